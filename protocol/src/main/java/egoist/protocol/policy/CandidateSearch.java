@@ -24,6 +24,12 @@ final class CandidateSearch {
     /** Peers in the order in which they were reached. A peer may occur more than once. */
     private int[] reached = {};
 
+    private final Detours detours = new Detours();
+    /** Whether the detours are those of the present bar. */
+    private boolean sorted;
+    /** Links that the walk is to follow: its lead behind the link in the upper half, the number of the link in the lower. */
+    private long[] ahead = new long[64];
+
     private int count;
     private boolean overflowed;
     private long lead;
@@ -36,6 +42,7 @@ final class CandidateSearch {
         overflowed = false;
         if (arrival.length < graph.peers) {
             arrival = new int[graph.peers];
+            reached = new int[graph.peers + 1];
         }
     }
 
@@ -56,7 +63,20 @@ final class CandidateSearch {
     /** Begins the search for paths shorter than the given lengths. */
     void startFrom(int[] toBeat) {
         bar = toBeat;
+        sorted = false;
         System.arraycopy(bar, 0, arrival, 0, graph.peers);
+    }
+
+    /**
+     * Sorts the links by their detours, which pays if many walks are to come.
+     *
+     * @param least for each peer a length that no walk beats
+     */
+    void sortLinks(int[] least) {
+        sorted = graph.additive;
+        if (sorted) {
+            detours.sort(graph, bar, least);
+        }
     }
 
     /** Whether the length of a path did not fit an int. */
@@ -75,7 +95,9 @@ final class CandidateSearch {
         count = 1;
         makeRoom();
         reached[0] = start;
-        if (graph.additive) {
+        if (sorted) {
+            walkSorted(start);
+        } else if (graph.additive) {
             walkShortest();
         } else {
             walkWidest();
@@ -119,6 +141,50 @@ final class CandidateSearch {
         overflowed |= longest > graph.longest;
         lead = sum;
         count = tail;
+    }
+
+    /** The same by {@link Detours}. Links wait in the queue instead of peers, so there is no inner loop whose end is hard to predict. */
+    private void walkSorted(int start) {
+        long[] firsts = detours.first;
+        long[] links = detours.links;
+        int[] arrivals = arrival;
+        int[] bars = bar;
+        int[] peers = reached;
+        long[] queue = ahead;
+        int startLead = (int) lead - (int) (firsts[start] >> 32);
+        queue[0] = ((long) startLead << 32) | (int) firsts[start];
+        int tail = startLead > 0 ? 1 : 0;
+        int found = 1;
+        int longest = arrivals[start];
+        long sum = lead;
+        for (int head = 0; head < tail; head++) {
+            if (tail + 2 > queue.length) {
+                queue = Arrays.copyOf(queue, 2 * tail + 2);
+            }
+            int number = (int) queue[head];
+            int left = (int) (queue[head] >> 32);
+            long link = links[number];
+            int target = (int) link;
+            long onward = firsts[target];
+            int before = arrivals[target];
+            int toBeat = bars[target];
+            int after = Math.min(before, toBeat - left);
+            arrivals[target] = after;
+            peers[found] = target;
+            found += (toBeat - before - 1) >>> 31;
+            sum += before - after;
+            longest = Math.max(longest, after);
+            int beside = left - (int) (link >> 32);
+            queue[tail] = ((long) beside << 32) | (number + 1);
+            tail += -beside >>> 31;
+            int behind = left - (int) (onward >> 32);
+            queue[tail] = ((long) behind << 32) | (int) onward;
+            tail += (-behind & (after - before)) >>> 31;
+        }
+        ahead = queue;
+        overflowed |= longest > graph.longest;
+        lead = sum;
+        count = found;
     }
 
     private void walkWidest() {

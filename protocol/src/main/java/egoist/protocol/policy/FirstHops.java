@@ -10,6 +10,7 @@ import java.util.Arrays;
 final class FirstHops {
     private ResidualGraph graph = new ResidualGraph();
     private int[] reach = {};
+    private boolean[] undominated = {};
     private int[] queue = {};
     private boolean overflowed;
 
@@ -20,7 +21,12 @@ final class FirstHops {
 
     /** Whether a direct link is at least as short as the path to {@code peer} through any other first hop. */
     boolean undominated(int peer) {
-        return reach[peer] == graph.direct[peer];
+        return undominated[peer];
+    }
+
+    /** For each peer a length that no path from self beats. */
+    int[] least() {
+        return reach;
     }
 
     /**
@@ -39,6 +45,9 @@ final class FirstHops {
         open(residual);
         System.arraycopy(graph.direct, 0, reach, 0, graph.peers);
         spread();
+        for (int peer = 0; peer < graph.peers; peer++) {
+            undominated[peer] = reach[peer] == graph.direct[peer];
+        }
     }
 
     /**
@@ -53,7 +62,7 @@ final class FirstHops {
         }
         spread();
         for (int peer = 0; peer < graph.peers; peer++) {
-            reach[peer] = reach[peer] == second[peer] ? direct[peer] : reach[peer];
+            undominated[peer] = reach[peer] == second[peer] || reach[peer] == direct[peer];
         }
     }
 
@@ -61,6 +70,7 @@ final class FirstHops {
         graph = residual;
         if (reach.length < graph.peers) {
             reach = new int[graph.peers];
+            undominated = new boolean[graph.peers];
         }
     }
 

@@ -32,6 +32,11 @@ final class SwapEngine implements SwapSearch {
     /** Greatest number of peers for a matrix, which then takes 16 MB. */
     private static final int MOST_ROWS = 2000;
 
+    /** From so many candidates and links of a peer on, {@link Detours} spare more time than they take. */
+    private static final int MANY_CANDIDATES = 100;
+
+    private static final int MANY_LINKS = 7;
+
     private static final int[] NONE = {};
 
     private final ResidualGraph graph = new ResidualGraph();
@@ -45,6 +50,7 @@ final class SwapEngine implements SwapSearch {
     private final HopRows rows = new HopRows();
     private final RowSearch rowSearch = new RowSearch(rows);
     private final int mostRows;
+    private final boolean alwaysSorts;
     private int[] candidates = {};
     private int candidateCount;
     /** Lead of each candidate at its last walk, minus the growth of second-best lengths until then. */
@@ -53,12 +59,16 @@ final class SwapEngine implements SwapSearch {
     private @Nullable PathSums others;
 
     SwapEngine() {
-        this(MOST_ROWS);
+        this(MOST_ROWS, false);
     }
 
-    /** @param mostRows greatest number of peers for which restarts keep a matrix of path lengths */
-    SwapEngine(int mostRows) {
+    /**
+     * @param mostRows greatest number of peers for which restarts keep a matrix of path lengths
+     * @param alwaysSorts whether small problems get {@link Detours} too
+     */
+    SwapEngine(int mostRows, boolean alwaysSorts) {
         this.mostRows = mostRows;
+        this.alwaysSorts = alwaysSorts;
     }
 
     @Override
@@ -113,6 +123,7 @@ final class SwapEngine implements SwapSearch {
         int free = links.free();
         if (free > 0) {
             links.allowOnly(links.slotAt((int) Long.remainderUnsigned(lot, free)));
+            startSearch();
             findBest(0, graph.peers);
             if (best.entering != LinkSlots.EMPTY) {
                 exchange(best.slot, best.entering);
@@ -199,6 +210,7 @@ final class SwapEngine implements SwapSearch {
         boolean reachesMore = false;
         int blocks = rule.blocks();
         links.allowAll();
+        startSearch();
         int clean = 0;
         for (int block = 0; clean < blocks && !overflowed(); block = block + 1 == blocks ? 0 : block + 1) {
             findBest(rule.blockStart(block, graph.peers), rule.blockStart(block + 1, graph.peers));
@@ -210,6 +222,7 @@ final class SwapEngine implements SwapSearch {
                     return;
                 }
                 exchange(best.slot, best.entering);
+                startSearch();
                 clean = 0;
             }
         }
@@ -248,9 +261,16 @@ final class SwapEngine implements SwapSearch {
         lengths.read(graph, labels, links.count);
     }
 
+    private void startSearch() {
+        search.start(lengths, links.count);
+        boolean pays = candidateCount >= MANY_CANDIDATES && links.count >= MANY_LINKS;
+        if ((pays || alwaysSorts) && !overflowed()) {
+            search.sortLinks(firstHops.least());
+        }
+    }
+
     private void findBest(int from, int to) {
         best.none();
-        search.start(lengths, links.count);
         long leastLoss = lengths.leastLoss(links);
         for (int i = 0; i < candidateCount && !overflowed(); i++) {
             int peer = candidates[i];

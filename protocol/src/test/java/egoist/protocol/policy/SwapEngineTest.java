@@ -48,6 +48,7 @@ class SwapEngineTest {
     @Test
     void engineEqualsDefinition() {
         SwapEngine engine = new SwapEngine();
+        SwapEngine sorting = new SwapEngine(0, true);
         PlainSwapSearch definition = new PlainSwapSearch(new PrimitiveDijkstra());
         int changed = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -55,6 +56,7 @@ class SwapEngineTest {
             int[] donated = donated(seed, problem.overlay().peers());
             Wiring expected = definition.improve(problem, donated, rule(seed));
             assertEquals(expected, engine.improve(problem, donated, rule(seed)), "seed " + seed);
+            assertEquals(expected, sorting.improve(problem, donated, rule(seed)), "by detours, seed " + seed);
             changed += expected.equals(problem.current()) ? 0 : 1;
         }
         assertTrue(changed > SEEDS / 2, "too few problems with anything to do: " + changed);
@@ -104,7 +106,8 @@ class SwapEngineTest {
             SearchRule eight = new SearchRule(0, 8, order);
             Wiring found = engine.improve(problem, new int[0], eight);
             assertEquals(definition.improve(problem, new int[0], eight), found, "seed " + seed);
-            assertEquals(new SwapEngine(0).improve(problem, new int[0], eight), found, "by walking, seed " + seed);
+            assertEquals(
+                    new SwapEngine(0, false).improve(problem, new int[0], eight), found, "by walking, seed " + seed);
             assertEquals(problem.current(), engine.improve(problem, new int[0], new SearchRule(0, 1, order)));
             assertEquals(problem.current(), engine.improve(problem, new int[0], new SearchRule(0.9, 8, order)));
             left += WiringCost.of(problem, found)
