@@ -35,6 +35,14 @@ public final class Overlay {
         this.costs = new int[peers * stride];
     }
 
+    private Overlay(Overlay other) {
+        this.peers = other.peers;
+        this.stride = other.stride;
+        this.degrees = other.degrees.clone();
+        this.targets = other.targets.clone();
+        this.costs = other.costs.clone();
+    }
+
     /** Number of peer ids, present or not. */
     public int peers() {
         return peers;
@@ -106,11 +114,7 @@ public final class Overlay {
 
     /** An independent copy. */
     public Overlay copy() {
-        Overlay copy = new Overlay(peers, stride);
-        System.arraycopy(degrees, 0, copy.degrees, 0, peers);
-        System.arraycopy(targets, 0, copy.targets, 0, targets.length);
-        System.arraycopy(costs, 0, copy.costs, 0, costs.length);
-        return copy;
+        return new Overlay(this);
     }
 
     /** The same links at other costs. */

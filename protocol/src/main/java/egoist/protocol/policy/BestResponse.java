@@ -127,6 +127,11 @@ public final class BestResponse implements WiringPolicy {
     }
 
     @Override
+    public boolean remembers() {
+        return false;
+    }
+
+    @Override
     public Connectivity connectivity() {
         return Connectivity.SELFISH;
     }

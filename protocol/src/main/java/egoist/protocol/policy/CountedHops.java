@@ -36,7 +36,7 @@ public record CountedHops(WiringPolicy policy, int hopMicros) implements WiringP
 
     @Override
     public Memory remember(WiringProblem problem, Wiring chosen) {
-        return policy.remember(longer(problem), chosen);
+        return remembers() ? policy.remember(longer(problem), chosen) : Memory.NONE;
     }
 
     private WiringProblem longer(WiringProblem problem) {
@@ -54,6 +54,11 @@ public record CountedHops(WiringPolicy policy, int hopMicros) implements WiringP
     @Override
     public boolean drawsLots() {
         return policy.drawsLots();
+    }
+
+    @Override
+    public boolean remembers() {
+        return policy.remembers();
     }
 
     @Override

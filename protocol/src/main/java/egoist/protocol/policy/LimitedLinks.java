@@ -59,12 +59,17 @@ public record LimitedLinks(WiringPolicy policy, int mostLinks, double inLinks) i
 
     @Override
     public Memory remember(WiringProblem problem, Wiring chosen) {
-        return policy.remember(limited(problem), chosen);
+        return remembers() ? policy.remember(limited(problem), chosen) : Memory.NONE;
     }
 
     @Override
     public boolean drawsLots() {
         return policy.drawsLots();
+    }
+
+    @Override
+    public boolean remembers() {
+        return policy.remembers();
     }
 
     @Override

@@ -2,7 +2,6 @@ package egoist.protocol.policy;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
-import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.random.SplitMix64;
@@ -78,19 +77,37 @@ public final class SampledBestResponse implements WiringPolicy {
             // For a newcomer all peers are unreachable, and it must compare only m.
             return present;
         }
-        long[] paths = new long[problem.overlay().peers()];
-        new PrimitiveDijkstra()
-                .fromRewired(
-                        problem.overlay(),
-                        problem.algebra(),
-                        problem.self(),
-                        Wiring.of(present),
-                        problem.linkCosts(),
-                        paths);
-        int[] lost = Arrays.stream(pool)
-                .filter(peer -> paths[peer] == problem.algebra().unreachable())
-                .toArray();
+        byte[] reached = reached(problem, present);
+        int[] lost = Arrays.stream(pool).filter(peer -> reached[peer] == 0).toArray();
         return draw(lost, sample, problem.seed() + 1);
+    }
+
+    /** For each peer 1 if a path over these neighbours leads to it. A link without any bandwidth leads nowhere. */
+    private static byte[] reached(WiringProblem problem, int[] neighbours) {
+        Overlay overlay = problem.overlay();
+        boolean additive = problem.algebra() == PathAlgebra.ADDITIVE;
+        byte[] reached = new byte[overlay.peers()];
+        int[] queue = new int[overlay.peers()];
+        int tail = 0;
+        reached[problem.self()] = 1;
+        for (int neighbour : neighbours) {
+            if (additive || problem.linkCosts()[neighbour] > 0) {
+                reached[neighbour] = 1;
+                queue[tail++] = neighbour;
+            }
+        }
+        for (int head = 0; head < tail; head++) {
+            int link = queue[head] * overlay.stride();
+            for (int end = link + overlay.degree(queue[head]); link < end; link++) {
+                if (additive || overlay.costs()[link] > 0) {
+                    int target = overlay.targets()[link];
+                    queue[tail] = target;
+                    tail += 1 - reached[target];
+                    reached[target] = 1;
+                }
+            }
+        }
+        return reached;
     }
 
     private static int[] draw(int[] pool, int count, long seed) {
@@ -175,6 +192,11 @@ public final class SampledBestResponse implements WiringPolicy {
             }
             return count;
         }
+    }
+
+    @Override
+    public boolean remembers() {
+        return false;
     }
 
     @Override

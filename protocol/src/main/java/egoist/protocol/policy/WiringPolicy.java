@@ -63,6 +63,11 @@ public interface WiringPolicy {
         return Memory.NONE;
     }
 
+    /** Whether {@link #remember} may return anything but {@link Memory#NONE}. If not, no problem needs to be made for it. */
+    default boolean remembers() {
+        return true;
+    }
+
     /** How this policy keeps the overlay connected. */
     default Connectivity connectivity() {
         return Connectivity.RING;

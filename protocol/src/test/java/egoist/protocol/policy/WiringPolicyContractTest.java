@@ -46,6 +46,7 @@ class WiringPolicyContractTest {
                 assertEquals(wiring, entry.create(Map.of()).choose(again), entry.name() + ", seed " + seed);
                 assertTrue(wiring.size() <= first.degree(), entry.name() + ", seed " + seed + ": " + wiring);
                 first = first.after(wiring, policy.remember(first, wiring));
+                assertTrue(policy.remembers() || first.memory() == Memory.NONE, entry.name() + ", seed " + seed);
                 again = again.after(wiring, policy.remember(again, wiring));
             }
         }

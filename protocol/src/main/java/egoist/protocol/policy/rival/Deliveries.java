@@ -1,13 +1,11 @@
 package egoist.protocol.policy.rival;
 
 import egoist.protocol.metric.PathAlgebra;
-import egoist.protocol.overlay.Overlay;
-import egoist.protocol.overlay.PrimitiveDijkstra;
-import egoist.protocol.overlay.ShortestPaths;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The times at which flooded blocks would reach a peer through each of its partners. The rules of block-chain overlays learn only
@@ -24,22 +22,27 @@ final class Deliveries {
     final int own;
     /** Number of blocks. */
     final int blocks;
-    /** For each partner and block the arrival time, or {@link #NEVER}. */
-    private final long[][] arrival;
-    /** For each block its first arrival time. */
-    private final long[] first;
 
-    private Deliveries(int[] partners, int own, long[][] arrival, int blocks) {
+    private final PathAlgebra algebra;
+    private final BlockPaths paths;
+    /** The cost of the link from each partner, by id. */
+    private final int[] lastHops;
+    /**
+     * For each partner, and at last for all together, the arrival time of each block, or {@link #NEVER}. A row is computed when it is
+     * asked for, since rules judge only some partners.
+     */
+    private final long[] @Nullable [] arrival;
+
+    private Deliveries(WiringProblem problem, int[] partners, int own, int[] sources) {
         this.partners = partners;
         this.own = own;
-        this.arrival = arrival;
-        this.blocks = blocks;
-        this.first = new long[blocks];
-        Arrays.fill(first, NEVER);
-        for (long[] times : arrival) {
-            for (int block = 0; block < blocks; block++) {
-                first[block] = Math.min(first[block], times[block]);
-            }
+        this.blocks = sources.length;
+        this.algebra = problem.algebra();
+        this.paths = new BlockPaths(problem, sources);
+        this.lastHops = new int[problem.overlay().peers()];
+        this.arrival = new long[partners.length + 1][];
+        for (int partner : partners) {
+            lastHops[partner] = lastHop(problem, partner);
         }
     }
 
@@ -51,20 +54,7 @@ final class Deliveries {
                 Arrays.stream(problem.members()).filter(peer -> linksHere[peer]).toArray();
         int[] partners = Arrays.copyOf(own, own.length + others.length);
         System.arraycopy(others, 0, partners, own.length, others.length);
-
-        int[] sources = sources(problem, blocks);
-        Overlay backwards = backwards(problem);
-        PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
-        long[] lengths = new long[problem.overlay().peers()];
-        long[][] arrival = new long[partners.length][sources.length];
-        for (int i = 0; i < partners.length; i++) {
-            dijkstra.from(backwards, problem.algebra(), partners[i], ShortestPaths.NOBODY, lengths);
-            int lastHop = lastHop(problem, partners[i]);
-            for (int block = 0; block < sources.length; block++) {
-                arrival[i][block] = time(problem.algebra(), lengths[sources[block]], lastHop);
-            }
-        }
-        return new Deliveries(partners, own.length, arrival, sources.length);
+        return new Deliveries(problem, partners, own.length, sources(problem, blocks));
     }
 
     private static int[] sources(WiringProblem problem, int blocks) {
@@ -79,45 +69,39 @@ final class Deliveries {
         return sources;
     }
 
-    /** The overlay without self, with all links reversed. */
-    private static Overlay backwards(WiringProblem problem) {
-        Overlay overlay = problem.overlay();
-        Overlay turned = new Overlay(overlay.peers(), overlay.stride());
-        for (int from = 0; from < overlay.peers(); from++) {
-            int first = from * overlay.stride();
-            for (int link = first; link < first + overlay.degree(from); link++) {
-                int to = overlay.targets()[link];
-                if (from != problem.self() && to != problem.self()) {
-                    turned.add(to, from, overlay.costs()[link]);
-                }
-            }
-        }
-        return turned;
-    }
-
     /** Announced cost of the link from a partner, or the cost of the link to it if none is announced. */
     private static int lastHop(WiringProblem problem, int partner) {
         int announced = problem.overlay().cost(partner, problem.self());
         return announced == PathAlgebra.NO_LINK ? problem.linkCosts()[partner] : announced;
     }
 
-    private static long time(PathAlgebra algebra, long path, int lastHop) {
+    private long[] row(int partner) {
+        long[] row = arrival[partner];
+        if (row == null) {
+            long[] costs = paths.over(partner == partners.length ? partners : new int[] {partners[partner]}, lastHops);
+            row = new long[blocks];
+            Arrays.setAll(row, block -> time(costs[block]));
+            arrival[partner] = row;
+        }
+        return row;
+    }
+
+    private long time(long path) {
         if (path == algebra.unreachable()) {
             return NEVER;
         }
-        long whole = algebra.extend(path, lastHop);
-        return algebra == PathAlgebra.ADDITIVE ? whole : PathAlgebra.MAX_WIDTH - whole;
+        return algebra == PathAlgebra.ADDITIVE ? path : PathAlgebra.MAX_WIDTH - path;
     }
 
     /** Arrival time of a block through a partner. */
     long arrival(int partner, int block) {
-        return arrival[partner][block];
+        return row(partner)[block];
     }
 
     /** Delay of a block through a partner compared with the fastest partner, or {@link #NEVER}. */
     long lateness(int partner, int block) {
-        long time = arrival[partner][block];
-        return time == NEVER ? NEVER : time - first[block];
+        long time = arrival(partner, block);
+        return time == NEVER ? NEVER : time - arrival(partners.length, block);
     }
 
     /** The lateness of all blocks through a partner. */
@@ -129,18 +113,15 @@ final class Deliveries {
         return late;
     }
 
-    /**
-     * For each partner the number of blocks that it delivers first. Among equally fast ones the first partner counts.
-     */
-    int[] firsts() {
-        int[] firsts = new int[partners.length];
+    /** The number of blocks that a partner delivers first. Among equally fast ones the first partner counts. */
+    int firsts(int partner) {
+        int firsts = 0;
         for (int block = 0; block < blocks; block++) {
-            for (int partner = 0; partner < partners.length; partner++) {
-                if (first[block] != NEVER && arrival[partner][block] == first[block]) {
-                    firsts[partner]++;
-                    break;
-                }
+            boolean first = lateness(partner, block) == 0;
+            for (int other = 0; first && other < partner; other++) {
+                first = lateness(other, block) > 0;
             }
+            firsts += first ? 1 : 0;
         }
         return firsts;
     }
@@ -150,9 +131,18 @@ final class Deliveries {
         if (values.length == 0) {
             return 0;
         }
-        long[] sorted = values.clone();
-        Arrays.sort(sorted);
-        int rank = (int) StrictMath.ceil(share * sorted.length);
-        return sorted[Math.max(0, rank - 1)];
+        int rank = Math.max(1, (int) StrictMath.ceil(share * values.length));
+        // The greatest values, ascending. Rules ask for high shares, so these are few.
+        long[] greatest = Arrays.copyOfRange(values, rank - 1, values.length);
+        Arrays.sort(greatest);
+        for (int i = 0; i < rank - 1; i++) {
+            if (values[i] > greatest[0]) {
+                int found = Arrays.binarySearch(greatest, values[i]);
+                int at = found < 0 ? -found - 2 : found;
+                System.arraycopy(greatest, 1, greatest, 0, at);
+                greatest[at] = values[i];
+            }
+        }
+        return greatest[0];
     }
 }

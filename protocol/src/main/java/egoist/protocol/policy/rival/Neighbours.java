@@ -85,6 +85,9 @@ final class Neighbours {
         int[] givenUpInOrder = givenUp.clone();
         Arrays.sort(givenUpInOrder);
         for (boolean known : new boolean[] {false, true}) {
+            if (full()) {
+                break;
+            }
             int[] pool = Arrays.stream(linkable)
                     .filter(peer -> linksHere[peer] == known && Arrays.binarySearch(givenUpInOrder, peer) < 0)
                     .toArray();

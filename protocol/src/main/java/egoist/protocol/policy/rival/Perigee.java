@@ -183,6 +183,11 @@ public final class Perigee implements WiringPolicy {
     }
 
     @Override
+    public boolean remembers() {
+        return score == Score.UCB;
+    }
+
+    @Override
     public Connectivity connectivity() {
         return Connectivity.RING;
     }

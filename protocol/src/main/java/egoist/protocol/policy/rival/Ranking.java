@@ -3,6 +3,7 @@ package egoist.protocol.policy.rival;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 
 /** Orders peers by a score, and equal ones by id. */
 final class Ranking {
@@ -10,11 +11,11 @@ final class Ranking {
 
     /** The peers, the least score first. */
     static int[] ascending(int[] peers, IntToLongFunction score) {
-        return Arrays.stream(peers)
+        long[] scores = Arrays.stream(peers).mapToLong(score).toArray();
+        return IntStream.range(0, peers.length)
                 .boxed()
-                .sorted(Comparator.<Integer>comparingLong(peer -> score.applyAsLong(peer))
-                        .thenComparingInt(peer -> peer))
-                .mapToInt(Integer::intValue)
+                .sorted(Comparator.<Integer>comparingLong(at -> scores[at]).thenComparingInt(at -> peers[at]))
+                .mapToInt(at -> peers[at])
                 .toArray();
     }
 

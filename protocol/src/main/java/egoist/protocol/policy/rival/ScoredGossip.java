@@ -77,13 +77,12 @@ public final class ScoredGossip implements WiringPolicy {
     }
 
     private Scores scores(WiringProblem problem, Deliveries heard, int[] peers) {
-        int[] firsts = heard.firsts();
         Scores before = Scores.in(problem);
         long[] values = new long[peers.length];
         for (int i = 0; i < peers.length; i++) {
             values[i] = (long) (decay * before.of(peers[i]));
             for (int partner = 0; partner < heard.partners.length; partner++) {
-                values[i] += heard.partners[partner] == peers[i] ? firsts[partner] * POINT : 0;
+                values[i] += heard.partners[partner] == peers[i] ? heard.firsts(partner) * POINT : 0;
             }
         }
         return new Scores(peers, values);

@@ -84,6 +84,11 @@ public final class Scramble implements WiringPolicy {
     }
 
     @Override
+    public boolean remembers() {
+        return false;
+    }
+
+    @Override
     public Connectivity connectivity() {
         return Connectivity.RING;
     }

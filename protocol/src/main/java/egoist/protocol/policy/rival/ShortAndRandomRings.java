@@ -1,23 +1,11 @@
 package egoist.protocol.policy.rival;
 
-import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.Deque;
-import java.util.List;
-import org.jgrapht.Graph;
-import org.jgrapht.Graphs;
-import org.jgrapht.alg.spanning.KruskalMinimumSpanningTree;
-import org.jgrapht.graph.AsSubgraph;
-import org.jgrapht.graph.DefaultWeightedEdge;
-import org.jgrapht.graph.SimpleWeightedGraph;
 
 /**
  * Rings after DGRO (Wu, Raghavan, Di, Chen, Cappello 2024, arXiv 2410.11142): each peer is on several rings over all members.
@@ -46,9 +34,7 @@ public final class ShortAndRandomRings implements WiringPolicy {
             next.add(ahead(tour, problem.self(), ring + 1));
         }
         for (int ring = 0; ring < problem.degree() - shortRings; ring++) {
-            int number = ring;
-            int[] order = Ranking.ascending(problem.members(), peer -> hash(peer, number));
-            next.add(ahead(order, problem.self(), 1));
+            next.add(nextOnRandomRing(problem, ring));
         }
         return next.fill().wiring();
     }
@@ -61,6 +47,21 @@ public final class ShortAndRandomRings implements WiringPolicy {
         return ring[(at + steps) % ring.length];
     }
 
+    private static int nextOnRandomRing(WiringProblem problem, int ring) {
+        long own = hash(problem.self(), ring);
+        int next = problem.self();
+        long least = -1;
+        for (int member : problem.members()) {
+            // Without a sign, differences go round the ring, and this peer itself comes last.
+            long between = hash(member, ring) - own - 1;
+            if (Long.compareUnsigned(between, least) < 0) {
+                least = between;
+                next = member;
+            }
+        }
+        return next;
+    }
+
     /** A place on a random ring that every peer can compute. */
     private static long hash(int peer, int ring) {
         return SplitMix64.mix((peer + 1L) * 0x9E3779B97F4A7C15L + (ring + 1L) * 0xD1B54A32D192ED03L);
@@ -71,55 +72,30 @@ public final class ShortAndRandomRings implements WiringPolicy {
      * connect all members, the trees follow each other by id.
      */
     static int[] tour(WiringProblem problem) {
-        Graph<Integer, DefaultWeightedEdge> links = announced(problem);
-        Graph<Integer, DefaultWeightedEdge> tree = new AsSubgraph<>(
-                links,
-                links.vertexSet(),
-                new KruskalMinimumSpanningTree<>(links).getSpanningTree().getEdges());
-        boolean[] seen = new boolean[problem.overlay().peers()];
+        Overlay tree = SpanningTree.of(problem);
+        boolean[] seen = new boolean[tree.peers()];
         int[] tour = new int[problem.members().length];
         int count = 0;
-        Deque<Integer> waiting = new ArrayDeque<>();
+        // The length of a branch and its peer, negated so that the nearest is on top.
+        long[] waiting = new long[tour.length];
         for (int root : problem.members()) {
-            waiting.push(root);
-            while (!waiting.isEmpty()) {
-                int peer = waiting.pop();
-                if (!seen[peer]) {
-                    seen[peer] = true;
-                    tour[count++] = peer;
-                    List<DefaultWeightedEdge> branches = new ArrayList<>(tree.edgesOf(peer));
-                    branches.sort(Comparator.<DefaultWeightedEdge>comparingDouble(tree::getEdgeWeight)
-                            .thenComparing(edge -> Graphs.getOppositeVertex(tree, edge, peer))
-                            .reversed());
-                    branches.forEach(edge -> waiting.push(Graphs.getOppositeVertex(tree, edge, peer)));
+            waiting[0] = -root;
+            int top = seen[root] ? 0 : 1;
+            while (top > 0) {
+                int peer = (int) -waiting[--top];
+                seen[peer] = true;
+                tour[count++] = peer;
+                int below = top;
+                int first = peer * tree.stride();
+                for (int link = first; link < first + tree.degree(peer); link++) {
+                    if (!seen[tree.targets()[link]]) {
+                        waiting[top++] = -(((long) tree.costs()[link] << 32) | tree.targets()[link]);
+                    }
                 }
+                Arrays.sort(waiting, below, top);
             }
         }
         return tour;
-    }
-
-    private static Graph<Integer, DefaultWeightedEdge> announced(WiringProblem problem) {
-        Graph<Integer, DefaultWeightedEdge> graph = new SimpleWeightedGraph<>(DefaultWeightedEdge.class);
-        Arrays.stream(problem.members()).forEach(graph::addVertex);
-        Overlay overlay = problem.overlay();
-        for (int from : problem.members()) {
-            int first = from * overlay.stride();
-            for (int link = first; link < first + overlay.degree(from); link++) {
-                int to = overlay.targets()[link];
-                if (graph.containsVertex(to)) {
-                    int cost = overlay.costs()[link];
-                    double length =
-                            problem.algebra() == PathAlgebra.ADDITIVE ? cost : PathAlgebra.MAX_WIDTH - (double) cost;
-                    DefaultWeightedEdge edge = graph.getEdge(from, to);
-                    if (edge == null) {
-                        graph.setEdgeWeight(graph.addEdge(from, to), length);
-                    } else {
-                        graph.setEdgeWeight(edge, Math.min(length, graph.getEdgeWeight(edge)));
-                    }
-                }
-            }
-        }
-        return graph;
     }
 
     @Override

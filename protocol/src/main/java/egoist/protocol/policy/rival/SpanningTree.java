@@ -1,0 +1,117 @@
+package egoist.protocol.policy.rival;
+
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.Overlay;
+import egoist.protocol.policy.WiringProblem;
+import java.util.Arrays;
+
+/**
+ * The minimum spanning forest of the links between members, whatever their direction, by Boruvka's algorithm on the overlay's own
+ * arrays. Among equally long links the pair of peers that the overlay lists first wins.
+ */
+final class SpanningTree {
+    private static final int NONE = -1;
+
+    private final Overlay overlay;
+    private final boolean additive;
+    /** For each member another of its tree, or itself; NONE for other peers. */
+    private final int[] leader;
+    /** For each leader the shortest link out of its tree, or NONE. */
+    private final int[] shortest;
+
+    private SpanningTree(WiringProblem problem) {
+        this.overlay = problem.overlay();
+        this.additive = problem.algebra() == PathAlgebra.ADDITIVE;
+        this.leader = new int[overlay.peers()];
+        this.shortest = new int[overlay.peers()];
+        Arrays.fill(leader, NONE);
+        for (int member : problem.members()) {
+            leader[member] = member;
+        }
+    }
+
+    /** The forest, with each link in both directions. Its costs are lengths: less is better for bandwidth too. */
+    static Overlay of(WiringProblem problem) {
+        SpanningTree trees = new SpanningTree(problem);
+        Overlay forest = new Overlay(problem.overlay().peers(), 8);
+        do {
+            trees.findShortest(problem.members());
+        } while (trees.join(problem.members(), forest));
+        return forest;
+    }
+
+    private void findShortest(int[] members) {
+        for (int member : members) {
+            leader[member] = root(member);
+        }
+        Arrays.fill(shortest, NONE);
+        int[] least = new int[leader.length];
+        Arrays.fill(least, Integer.MAX_VALUE);
+        for (int from : members) {
+            int near = leader[from];
+            int first = from * overlay.stride();
+            for (int link = first, end = first + overlay.degree(from); link < end; link++) {
+                int far = leader[overlay.targets()[link]];
+                if (far != NONE && length(link) <= Math.max(least[near], least[far]) && far != near) {
+                    offer(near, link, least);
+                    offer(far, link, least);
+                }
+            }
+        }
+    }
+
+    private void offer(int tree, int link, int[] least) {
+        int length = length(link);
+        if (length < least[tree]
+                || (length == least[tree] && (shortest[tree] == NONE || rank(link) < rank(shortest[tree])))) {
+            least[tree] = length;
+            shortest[tree] = link;
+        }
+    }
+
+    /** Joins each tree with its nearest one; false if there was none. */
+    private boolean join(int[] members, Overlay forest) {
+        boolean any = false;
+        for (int member : members) {
+            int link = shortest[member];
+            if (link == NONE) {
+                continue;
+            }
+            int from = link / overlay.stride();
+            int to = overlay.targets()[link];
+            if (root(from) != root(to)) {
+                leader[root(from)] = root(to);
+                forest.add(from, to, length(link));
+                forest.add(to, from, length(link));
+                any = true;
+            }
+        }
+        return any;
+    }
+
+    private int root(int member) {
+        int at = member;
+        while (leader[at] != at) {
+            leader[at] = leader[leader[at]];
+            at = leader[at];
+        }
+        return at;
+    }
+
+    private int length(int link) {
+        return additive ? overlay.costs()[link] : PathAlgebra.MAX_WIDTH - overlay.costs()[link];
+    }
+
+    /** The number of the first link between the ends of this one. */
+    private int rank(int link) {
+        int from = link / overlay.stride();
+        int to = overlay.targets()[link];
+        int first = to * overlay.stride();
+        for (int back = first; to < from && back < first + overlay.degree(to); back++) {
+            if (overlay.targets()[back] == from) {
+                return back;
+            }
+        }
+        return link;
+    }
+}

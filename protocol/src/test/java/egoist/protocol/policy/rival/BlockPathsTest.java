@@ -1,0 +1,72 @@
+package egoist.protocol.policy.rival;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.JGraphTDijkstra;
+import egoist.protocol.overlay.Overlay;
+import egoist.protocol.policy.RandomProblems;
+import egoist.protocol.policy.WiringProblem;
+import java.util.Arrays;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/** The quick ways to judge deliveries give what their definitions give. */
+class BlockPathsTest {
+    /** A random problem in which, for two seeds in three, every hop takes time. */
+    private static WiringProblem problem(long seed) {
+        WiringProblem any = RandomProblems.problem(seed, 30);
+        int longest = Arrays.stream(any.overlay().costs()).max().orElseThrow();
+        long hop = longest * (seed % 3) / 4;
+        Overlay overlay = any.overlay()
+                .copy(cost -> (int) Math.min(cost + hop, any.algebra().mostOfLink()));
+        return new WiringProblem(
+                any.self(), 1, any.algebra(), overlay, any.linkCosts(), any.members(), null, null, any.current(), seed);
+    }
+
+    private static long byDefinition(WiringProblem problem, int source, int[] partners) {
+        PathAlgebra algebra = problem.algebra();
+        long[] paths = new long[problem.overlay().peers()];
+        new JGraphTDijkstra().from(problem.overlay(), algebra, source, problem.self(), paths);
+        long best = algebra.unreachable();
+        for (int partner : partners) {
+            if (paths[partner] != algebra.unreachable()) {
+                long whole = algebra.extend(paths[partner], problem.linkCosts()[partner]);
+                best = algebra.better(whole, best) ? whole : best;
+            }
+        }
+        return best;
+    }
+
+    @Test
+    void pathsAreTheBestThatAvoidThePeer() {
+        for (long seed = 0; seed < 5_000; seed++) {
+            WiringProblem problem = problem(seed);
+            int[] sources = Arrays.stream(problem.members())
+                    .filter(peer -> peer != problem.self())
+                    .skip(seed % 7)
+                    .limit(4)
+                    .toArray();
+            int[] partners = Arrays.stream(problem.linkable()).limit(seed % 4).toArray();
+            long[] expected = Arrays.stream(sources)
+                    .mapToLong(source -> byDefinition(problem, source, partners))
+                    .toArray();
+            assertArrayEquals(
+                    expected, new BlockPaths(problem, sources).over(partners, problem.linkCosts()), "seed " + seed);
+        }
+    }
+
+    @Test
+    void quantilesAreThoseOfSortedValues() {
+        for (long seed = 0; seed < 2_000; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            long[] values = random.longs(random.nextInt(1, 60), 0, random.nextInt(1, 99))
+                    .toArray();
+            double share = random.nextInt(11) / 10.0;
+            long[] sorted = Arrays.stream(values).sorted().toArray();
+            int rank = Math.max(1, (int) Math.ceil(share * values.length));
+            assertEquals(sorted[rank - 1], Deliveries.quantile(values, share), "seed " + seed);
+        }
+    }
+}
