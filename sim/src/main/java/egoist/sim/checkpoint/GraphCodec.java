@@ -57,14 +57,15 @@ public final class GraphCodec {
         }
     }
 
-    /** The library wraps what went wrong with the stream; anything else is a mistake of the program. */
+    /** The library wraps what went wrong with the stream; anything else is a class that it was not told of. */
     private static IOException unwrapped(KryoException e) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
             if (cause instanceof IOException io) {
                 return io;
             }
         }
-        throw e;
+        String cause = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+        throw new IllegalStateException(cause.replaceFirst(".*not registered: (.*)", "$1 cannot be saved"), e);
     }
 
     /** An object of the world around as its number. */

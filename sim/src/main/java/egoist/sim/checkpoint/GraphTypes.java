@@ -93,7 +93,7 @@ public final class GraphTypes {
         } else if (type.isArray()) {
             found.add(type);
             followClass(type.getComponentType(), where);
-        } else if (type.getName().startsWith("egoist.") && Modifier.isFinal(type.getModifiers())) {
+        } else if (!type.getName().startsWith("java.") && Modifier.isFinal(type.getModifiers())) {
             if (found.add(type)) {
                 followFields(type);
             }

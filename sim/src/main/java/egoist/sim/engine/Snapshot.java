@@ -7,6 +7,8 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.overlay.AnnouncementArray;
 import egoist.protocol.overlay.AnnouncementStore;
+import egoist.protocol.policy.CountedHops;
+import egoist.protocol.policy.LimitedLinks;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.random.SplitMix64;
@@ -44,9 +46,20 @@ public final class Snapshot<T> {
         this.seenType = seenType;
     }
 
-    /** Writes the simulation as it is now; it is not touched. */
+    /**
+     * Writes the simulation as it is now; it is not touched.
+     *
+     * @throws IOException also if the policy remembers something that cannot be saved
+     */
     public void write(Simulator simulator, T seen, OutputStream out) throws IOException {
-        codec(simulator).write(new Moment(simulator.state(), new ArrayList<>(List.of(seen))), out);
+        try {
+            codec(simulator).write(new Moment(simulator.state(), new ArrayList<>(List.of(seen))), out);
+        } catch (IllegalStateException e) {
+            throw new IOException(
+                    e.getMessage()
+                            + ". A policy's memory is saved if it is a record declared inside the policy, of primitives, strings and arrays",
+                    e);
+        }
     }
 
     /** Goes on with a simulation that was written. */
@@ -92,9 +105,7 @@ public final class Snapshot<T> {
     /** Every class there is in a simulation. Of a policy's memories, those declared inside the policy are known. */
     private GraphTypes types() {
         List<Class<?>> memories = new ArrayList<>();
-        WiringPolicy policy = setting.config().policy();
-        WiringPolicy inside = policy instanceof CheckedPolicy own ? own.inner() : policy;
-        for (Class<?> inner : inside.getClass().getDeclaredClasses()) {
+        for (Class<?> inner : unwrapped(setting.config().policy()).getClass().getDeclaredClasses()) {
             if (Memory.class.isAssignableFrom(inner)) {
                 memories.add(inner);
             }
@@ -111,6 +122,16 @@ public final class Snapshot<T> {
                 .stand(AnnouncementStore.class, List.of(AnnouncementArray.class, LinkStateTable.Row.class))
                 .stand(Object.class, List.of(seenType))
                 .from(Moment.class, Peer.class);
+    }
+
+    private static WiringPolicy unwrapped(WiringPolicy policy) {
+        if (policy instanceof CountedHops counted) {
+            return unwrapped(counted.policy());
+        }
+        if (policy instanceof LimitedLinks limited) {
+            return unwrapped(limited.policy());
+        }
+        return policy instanceof CheckedPolicy own ? unwrapped(own.inner()) : policy;
     }
 
     /** What another version must agree in to read the same bytes. */

@@ -6,15 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.PeerConfig;
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicies;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.WiringProblem;
 import egoist.sim.churn.ChurnModels;
 import egoist.sim.fault.Fault;
 import egoist.sim.fault.FaultModels;
 import egoist.sim.random.SeedStreams;
+import example.Counting;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -70,8 +76,19 @@ class SnapshotTest {
     }
 
     private static Setting setting(String policy, long seed, int threads) {
-        PeerConfig config = Simulations.config(
-                WiringPolicies.registry().get(policy).create(Map.of()), seed == 3 ? LIVE : REPAIRING);
+        var entry = WiringPolicies.registry().get(policy);
+        // These settings wrap a policy in others, behind which its memory must be found.
+        Map<String, Object> wrapping =
+                new HashMap<>(Map.of("in-links", 2.5, "validation", "50ms", "links", "both-ways"));
+        wrapping.keySet()
+                .removeIf(key -> seed != 2
+                        || entry.parameters().stream()
+                                .noneMatch(each -> each.name().equals(key)));
+        return setting(entry.create(wrapping), seed, threads);
+    }
+
+    private static Setting setting(WiringPolicy policy, long seed, int threads) {
+        PeerConfig config = Simulations.config(policy, seed == 3 ? LIVE : REPAIRING);
         Plane plane = new Plane(PEERS, 7, 0.02);
         return new Setting(config, PEERS, plane, plane, new SeedStreams(seed), options(seed, threads));
     }
@@ -86,6 +103,44 @@ class SnapshotTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         new Snapshot<>(setting, TraceHash.class).write(simulator, SEEN, out);
         return out.toByteArray();
+    }
+
+    @Test
+    void keepsTheMemoryOfAUsersPolicy() throws IOException {
+        Setting setting = setting(new Counting(), 1, 1);
+        try (Simulator simulator = new Simulator(setting)) {
+            simulator.run(END / 2);
+            try (Simulator copy = resumed(setting, bytes(simulator, setting))) {
+                copy.run(END);
+                simulator.run(END);
+                assertSame(simulator, copy, "a user's policy");
+            }
+        }
+    }
+
+    /** Its memory is declared elsewhere. */
+    private record Borrowing(WiringPolicy lender) implements WiringPolicy {
+        @Override
+        public Wiring choose(WiringProblem problem) {
+            return lender.choose(problem);
+        }
+
+        @Override
+        public Memory remember(WiringProblem problem, Wiring chosen) {
+            return lender.remember(problem, chosen);
+        }
+    }
+
+    /** Runs go on after such a failure. */
+    @Test
+    void aMemoryThatCannotBeSavedIsNamed() {
+        Setting setting = setting(new Borrowing(new Counting()), 1, 1);
+        try (Simulator simulator = new Simulator(setting)) {
+            simulator.run(END / 2);
+            String said = assertThrows(IOException.class, () -> bytes(simulator, setting))
+                    .getMessage();
+            assertTrue(said.startsWith("example.Counting$Turns cannot be saved. A policy's memory is saved if"), said);
+        }
     }
 
     static Stream<String> policies() {
