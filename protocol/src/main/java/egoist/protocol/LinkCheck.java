@@ -5,6 +5,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.LinkAudit;
 import egoist.protocol.overlay.LinkDisputes;
 import egoist.protocol.overlay.Overlay;
+import java.util.BitSet;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -37,15 +38,26 @@ final class LinkCheck {
             @Nullable Announcement[] announcements,
             IntUnaryOperator measured,
             OwnCoordinate coordinate) {
-        Overlay there = heard
-                ? LinkDisputes.counted(
-                        announced, (from, to, cost) -> objection(from, to, cost, announcements), measured)
-                : announced;
+        Overlay there = heard ? heard(announced, announcements, measured) : announced;
         return switch (auditing.audit()) {
             case NONE -> there;
             case FAR_END -> LinkAudit.believed(there, (from, to, cost) -> reported(from, to, announcements));
             case COORDINATES -> LinkAudit.plausible(there, coordinate::foretold, auditing.tolerance());
         };
+    }
+
+    private Overlay heard(Overlay announced, @Nullable Announcement[] announcements, IntUnaryOperator measured) {
+        // Few far ends object to anything, so only the links of the owners they name are looked at.
+        BitSet owners = new BitSet();
+        for (Announcement farEnd : announcements) {
+            for (int i = 0; farEnd != null && i < farEnd.objections(); i++) {
+                if (farEnd.objectedOwner(i) < announced.peers()) {
+                    owners.set(farEnd.objectedOwner(i));
+                }
+            }
+        }
+        return LinkDisputes.counted(
+                announced, owners, (from, to, cost) -> objection(from, to, cost, announcements), measured);
     }
 
     private static int reported(int from, int to, @Nullable Announcement[] announcements) {

@@ -86,19 +86,18 @@ final class Orphans {
 
     /** Members without in-links that are not linked with this peer in either direction. */
     private BitSet among(Overlay view, int[] members, Wiring chosen) {
-        BitSet orphans = new BitSet(view.peers());
+        boolean[] linked = new boolean[view.peers()];
+        int[] targets = view.targets();
         for (int member : members) {
-            orphans.set(member);
+            int link = member * view.stride();
+            for (int end = member == self ? link : link + view.degree(member); link < end; link++) {
+                linked[targets[link] == self ? member : targets[link]] = true;
+            }
         }
+        BitSet orphans = new BitSet();
         for (int member : members) {
-            int first = member * view.stride();
-            for (int link = first; link < first + view.degree(member); link++) {
-                int target = view.targets()[link];
-                if (target == self) {
-                    orphans.clear(member);
-                } else if (member != self) {
-                    orphans.clear(target);
-                }
+            if (!linked[member]) {
+                orphans.set(member);
             }
         }
         for (int i = 0; i < chosen.size(); i++) {

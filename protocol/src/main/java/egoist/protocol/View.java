@@ -165,10 +165,13 @@ final class View {
     private Overlay overlay(int[] members, @Nullable Announcement[] announcements) {
         int ids = announcements.length;
         boolean[] there = new boolean[ids];
+        int stride = config.degree();
         for (int member : members) {
             there[member] = true;
+            Announcement announcement = announcements[member];
+            stride = Math.max(stride, announcement == null ? 0 : announcement.degree());
         }
-        Overlay overlay = new Overlay(ids, config.degree());
+        Overlay overlay = new Overlay(ids, Math.min(stride, ids));
         int most = config.metric().algebra().mostOfLink();
         for (int member : members) {
             boolean avoided = member != self && config.bias().to(member).excluded();

@@ -144,10 +144,11 @@ public final class Announcement implements Message {
         this.objectedCosts = objectedCosts;
         this.coordinate = coordinate;
         this.signed = signed;
-        this.wireBytes = WireSize.announcement(this);
         this.digest = digest(epoch, sequence);
         this.neighbourBits = bits(neighbours);
         this.objectedBits = bits(objectedOwners);
+        // Last, because it reads the other fields.
+        this.wireBytes = WireSize.announcement(this);
     }
 
     private static long bits(int[] ids) {
@@ -289,7 +290,7 @@ public final class Announcement implements Message {
 
     /** Number of links to the origin that it objects to. */
     public int objections() {
-        return objectedOwners.length;
+        return objectedBits == 0 ? 0 : objectedOwners.length;
     }
 
     /** The peer that announces the {@code index}-th of these links. */

@@ -1,7 +1,7 @@
 package egoist.protocol.overlay;
 
 import egoist.protocol.metric.PathAlgebra;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -34,7 +34,7 @@ public final class LinkDisputes {
      */
     private static final int UNDISPUTED = 2;
 
-    /** What far ends report. */
+    /** What far ends report, the same whenever they are asked. */
     public interface FarEnds {
         /**
          * The cost of a link according to its far end, {@link #DENIED}, or {@link PathAlgebra#NO_LINK} if it does not object.
@@ -43,16 +43,16 @@ public final class LinkDisputes {
     }
 
     private final Overlay announced;
-    private final int[] reported;
+    private final FarEnds farEnds;
     private final int[] in;
     private final int[] objections;
     private final int[] objected;
     private final int[] refuted;
     private boolean anyObjection;
 
-    private LinkDisputes(Overlay announced) {
+    private LinkDisputes(Overlay announced, FarEnds farEnds) {
         this.announced = announced;
-        this.reported = new int[announced.targets().length];
+        this.farEnds = farEnds;
         this.in = new int[announced.peers()];
         this.objections = new int[announced.peers()];
         this.objected = new int[announced.peers()];
@@ -65,27 +65,30 @@ public final class LinkDisputes {
      * @param measured the judging peer's own cost to a peer, or {@link PathAlgebra#NO_LINK} if it is not known
      */
     public static Overlay counted(Overlay announced, FarEnds farEnds, IntUnaryOperator measured) {
-        LinkDisputes disputes = new LinkDisputes(announced);
-        disputes.collect(farEnds, measured);
+        BitSet all = new BitSet();
+        all.set(0, announced.peers());
+        return counted(announced, all, farEnds, measured);
+    }
+
+    /** The same where far ends object to no links but those of these owners. */
+    public static Overlay counted(Overlay announced, BitSet owners, FarEnds farEnds, IntUnaryOperator measured) {
+        LinkDisputes disputes = new LinkDisputes(announced, farEnds);
+        owners.stream().forEach(owner -> disputes.collect(owner, measured));
         return disputes.anyObjection ? disputes.decided() : announced;
     }
 
-    private void collect(FarEnds farEnds, IntUnaryOperator measured) {
-        Arrays.fill(reported, PathAlgebra.NO_LINK);
-        for (int from = 0; from < announced.peers(); from++) {
-            int first = from * announced.stride();
-            for (int link = first; link < first + announced.degree(from); link++) {
-                int to = announced.targets()[link];
-                int cost = announced.costs()[link];
-                in[to]++;
-                reported[link] = farEnds.objection(from, to, cost);
-                if (reported[link] != PathAlgebra.NO_LINK) {
-                    anyObjection = true;
-                    objections[to]++;
-                    objected[from]++;
-                    if (reported[link] != DENIED) {
-                        refute(from, to, cost, reported[link], measured);
-                    }
+    private void collect(int from, IntUnaryOperator measured) {
+        int first = from * announced.stride();
+        for (int link = first; link < first + announced.degree(from); link++) {
+            int to = announced.targets()[link];
+            int cost = announced.costs()[link];
+            int reported = farEnds.objection(from, to, cost);
+            if (reported != PathAlgebra.NO_LINK) {
+                anyObjection = true;
+                objections[to]++;
+                objected[from]++;
+                if (reported != DENIED) {
+                    refute(from, to, cost, reported, measured);
                 }
             }
         }
@@ -101,19 +104,33 @@ public final class LinkDisputes {
     }
 
     private Overlay decided() {
-        Overlay counted = new Overlay(announced.peers(), announced.stride());
         for (int from = 0; from < announced.peers(); from++) {
             int first = from * announced.stride();
-            for (int link = first; link < first + announced.degree(from); link++) {
-                int to = announced.targets()[link];
-                if (reported[link] == PathAlgebra.NO_LINK || !farEndBelieved(from, to, reported[link] == DENIED)) {
-                    counted.add(from, to, announced.costs()[link]);
-                } else if (reported[link] != DENIED) {
-                    counted.add(from, to, reported[link]);
-                }
+            for (int link = first, end = first + announced.degree(from); link < end; link++) {
+                in[announced.targets()[link]]++;
+            }
+        }
+        Overlay counted = announced.copy();
+        for (int from = 0; from < announced.peers(); from++) {
+            if (objected[from] > 0) {
+                decide(from, counted);
             }
         }
         return counted;
+    }
+
+    private void decide(int from, Overlay counted) {
+        counted.clear(from);
+        int first = from * announced.stride();
+        for (int link = first; link < first + announced.degree(from); link++) {
+            int to = announced.targets()[link];
+            int reported = farEnds.objection(from, to, announced.costs()[link]);
+            if (reported == PathAlgebra.NO_LINK || !farEndBelieved(from, to, reported == DENIED)) {
+                counted.add(from, to, announced.costs()[link]);
+            } else if (reported != DENIED) {
+                counted.add(from, to, reported);
+            }
+        }
     }
 
     private boolean farEndBelieved(int from, int to, boolean denied) {
