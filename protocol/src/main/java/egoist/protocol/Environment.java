@@ -45,6 +45,9 @@ public interface Environment {
     /** Signs of life of that member matter from now on. Foreseen ones under way, to it or from it, must become messages. */
     default void irregular(int member) {}
 
+    /** {@link Peer#floodTargets} are others from now on. */
+    default void floodTargetsChanged() {}
+
     /** The load of this machine right now, like the Unix load average; the peer smooths it. */
     double localLoad();
 }

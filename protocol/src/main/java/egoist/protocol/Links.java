@@ -54,13 +54,15 @@ final class Links {
         }
     }
 
+    private final Environment environment;
     private final PeerConfig.Flooding flooding;
     private final boolean usedBothWays;
     private final List<Link> links = new ArrayList<>();
     /** Replaced when it changes, so that others may keep it. */
     private int[] floodTargets = {};
 
-    Links(PeerConfig config) {
+    Links(PeerConfig config, Environment environment) {
+        this.environment = environment;
         this.flooding = config.announcing().flooding();
         this.usedBothWays = config.policy().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
     }
@@ -108,6 +110,7 @@ final class Links {
         }
         if (!Arrays.equals(targets, 0, count, floodTargets, 0, floodTargets.length)) {
             floodTargets = Arrays.copyOf(targets, count);
+            environment.floodTargetsChanged();
         }
     }
 

@@ -75,7 +75,7 @@ public final class Peer extends PeerNews implements Machine {
         this.environment = environment;
         this.database = new LinkStateDatabase(store);
         PeerContext context = new PeerContext(id, config, environment, random, counters);
-        this.links = new Links(config);
+        this.links = new Links(config, environment);
         this.restarts = new Restarts(environment);
         this.membership = new Membership(context, links, this);
         this.prober = new LinkProber(context, links, restarts, membership, this);

@@ -242,6 +242,11 @@ public final class FloodWorkload implements Underlay, LinkCosts {
         }
     }
 
+    @Override
+    public boolean steady() {
+        return true;
+    }
+
     /** The latency of the link; a millisecond between peers without one, for messages other than floods. */
     @Override
     public int oneWayMicros(int from, int to, long atMicros) {

@@ -5,6 +5,7 @@ import egoist.protocol.message.Announcement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,6 @@ final class Floods {
     private final int words;
 
     private final boolean sentOnAtOnce;
-    private final boolean sentBack;
     private final InFlight inFlight;
     private final Network network;
     private final Population population;
@@ -38,7 +38,7 @@ final class Floods {
         private final long bornMicros;
         /** Whether there are peers that need not see it at once. */
         private boolean notedLater;
-        /** Whom its origin gave up its link to. */
+        /** Whom its origin gave up its link to, ascending. */
         private int[] cut = {};
 
         private Flood(int slot, Announcement announcement, long bornMicros) {
@@ -59,7 +59,6 @@ final class Floods {
         PeerConfig.Announcing announcing = setting.config().announcing();
         this.words = words(setting.peers());
         this.sentOnAtOnce = announcing.pacingMicros() == 0;
-        this.sentBack = announcing.flooding() == PeerConfig.Flooding.OUT;
         this.inFlight = inFlight;
         this.network = network;
         this.population = population;
@@ -138,7 +137,7 @@ final class Floods {
         int origin = announcement.origin();
         forgetThoseOver();
         for (Flood flood : cutting) {
-            if (Arrays.stream(flood.cut).anyMatch(id -> id == origin)) {
+            if (Arrays.binarySearch(flood.cut, origin) >= 0) {
                 alertNeighbours(flood.slot, announcement);
                 // Who has the one before the last by now will have an older one.
                 table.addHoldersBefore(origin, inFlight.rows(), inFlight.row(flood.slot));
@@ -232,19 +231,43 @@ final class Floods {
         return true;
     }
 
-    /** Where that peer sends on what it notes later. */
-    int[] targets(int id) {
-        return withheld.targets(id, population, network);
+    /** Whether the fate of all copies that take at most so long is known now, unless their targets come or go. */
+    boolean calm(int slot, long nowMicros, int longestMicros) {
+        Flood flood = floods[slot];
+        return flood != null
+                && longestMicros <= SparedCopies.MOST_MICROS
+                && nowMicros + longestMicros - flood.bornMicros < Integer.MAX_VALUE
+                && network.calm(nowMicros, nowMicros + longestMicros);
     }
 
-    /** How long that takes to each of them, if the network is steady and without faults. */
-    int[] delays(int id) {
-        return withheld.delays(id);
-    }
-
-    /** Whether peers also send back what they send on. */
-    boolean sentBack() {
-        return sentBack;
+    /**
+     * Spares those copies of a {@link #calm} fanout that cannot be the first to arrive, as {@link #spares} would. It has no
+     * branch on that, so the processor fetches what it needs of all targets at once.
+     *
+     * @param except a target that gets no copy
+     * @param rest receives the places in the fanout of the other targets, that one among them
+     * @return their number
+     */
+    int spareRepeats(int slot, int[] fanout, int except, long nowMicros, int[] rest) {
+        long[] rows = inFlight.rows();
+        int row = inFlight.row(slot) + words;
+        int earlyNow = Integer.MAX_VALUE - (int) (nowMicros - Objects.requireNonNull(floods[slot]).bornMicros);
+        int passed = repeats.begin(nowMicros);
+        int longest = 0;
+        int count = 0;
+        for (int at = 1; at < fanout.length; at += 2) {
+            int to = fanout[at];
+            int delay = fanout[at + 1];
+            int earliest = (int) (rows[row + (to >> 1)] >>> ((to & 1) << 5));
+            int staying = (int) ((nowMicros + delay - stays.untilMicros(to)) >> 63);
+            int spared = (~(earliest - (earlyNow - delay)) & staying & -(to ^ except)) >>> 31;
+            repeats.addAfter(passed + delay, spared);
+            longest = Math.max(longest, delay & -spared);
+            rest[count] = at;
+            count += 1 - spared;
+        }
+        inFlight.outlast(slot, nowMicros + longest);
+        return count;
     }
 
     /** The peer is gone, or begins a new life. */

@@ -35,6 +35,8 @@ final class LinkStateTable {
     private final long[] haveLatest;
 
     private final long[] haveBefore;
+    /** How many have the one before, of each origin. Mostly nobody has, and then a peer's view is read without these bits. */
+    private final int[] behind;
     /** The peers that {@link #advance} gave an announcement of that origin in their present generation. */
     private final long[] renewed;
     /** By how much the latest announcement's digest is greater than that of the one before. */
@@ -60,6 +62,7 @@ final class LinkStateTable {
         this.words = (peers + Long.SIZE - 1) / Long.SIZE;
         this.haveLatest = new long[peers * words];
         this.haveBefore = new long[peers * words];
+        this.behind = new int[peers];
         this.renewed = new long[peers * words];
         this.growth = new long[peers];
         this.renewedDigest = new long[peers];
@@ -103,6 +106,10 @@ final class LinkStateTable {
         }
         System.arraycopy(haveLatest, first, haveBefore, first, words);
         Arrays.fill(haveLatest, first, first + words, 0);
+        behind[origin] = 0;
+        for (int word = 0; word < words; word++) {
+            behind[origin] += Long.bitCount(haveBefore[first + word]);
+        }
         before[origin] = known;
         latest[origin] = announcement;
         growth[origin] = known == null ? 0 : announcement.digest() - known.digest();
@@ -120,6 +127,7 @@ final class LinkStateTable {
         }
         haveBefore[at] &= ~bit;
         haveLatest[at] |= bit;
+        behind[origin]--;
         renewed[at] |= bit;
         renewedDigest[peer] += growth[origin];
         renewals[peer]++;
@@ -164,7 +172,7 @@ final class LinkStateTable {
             return null;
         }
         if (place == RECENT) {
-            boolean last = (haveLatest[origin * words + (peer >> 6)] >>> peer & 1) != 0;
+            boolean last = behind[origin] == 0 || (haveLatest[origin * words + (peer >> 6)] >>> peer & 1) != 0;
             return last ? latest[origin] : before[origin];
         }
         @Nullable Announcement[] own = place == APART ? apart[peer] : null;
@@ -174,6 +182,7 @@ final class LinkStateTable {
     private void put(int peer, int origin, @Nullable Announcement announcement) {
         int at = origin * words + (peer >> 6);
         long bit = 1L << peer;
+        behind[origin] -= Long.bitCount(haveBefore[at] & bit);
         haveLatest[at] &= ~bit;
         haveBefore[at] &= ~bit;
         int place = RECENT;
@@ -183,6 +192,7 @@ final class LinkStateTable {
             haveLatest[at] |= bit;
         } else if (announcement == before[origin]) {
             haveBefore[at] |= bit;
+            behind[origin]++;
         } else {
             place = take(origin, announcement);
         }

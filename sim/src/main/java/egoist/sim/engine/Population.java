@@ -25,6 +25,8 @@ final class Population {
     /** Who is there, side by side as every message asks. */
     private final boolean[] there;
 
+    private final boolean[] honest;
+
     private int present;
 
     Population(Simulator simulator, Setting setting, Network network, @Nullable Withheld withheld) {
@@ -34,9 +36,11 @@ final class Population {
         this.seeds = setting.seeds();
         this.environments = new SimEnvironment[setting.peers()];
         this.there = new boolean[setting.peers()];
+        this.honest = new boolean[setting.peers()];
         Claims claims = setting.options().claims();
         for (int id = 0; id < environments.length; id++) {
             Liar liar = claims.misbehaves(id) ? new Liar(claims, id, config.hearsFarEnds()) : null;
+            honest[id] = liar == null;
             environments[id] = new SimEnvironment(simulator, id, network.drifts(id) ? network : null, liar);
         }
     }
@@ -75,7 +79,7 @@ final class Population {
 
     /** Whether what that peer sends is what its messages say. */
     boolean honest(int id) {
-        return environments[id].honest();
+        return honest[id];
     }
 
     /** The present life under that id if it has that number, of which 16 bits count; or null. */

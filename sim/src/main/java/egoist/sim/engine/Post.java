@@ -3,6 +3,7 @@ package egoist.sim.engine;
 import egoist.protocol.Bootstrap;
 import egoist.protocol.ForeseenPings;
 import egoist.protocol.Peer;
+import egoist.protocol.PeerConfig;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.Chirp;
 import egoist.protocol.message.Message;
@@ -31,6 +32,12 @@ final class Post {
 
     private final @Nullable Stays stays;
 
+    private final Fanouts fanouts;
+    /** Whether peers also send back what they send on. */
+    private final boolean sentBack;
+    /** The places in a fanout of the copies that may be the first. */
+    private final int[] rest;
+
     private long messages;
     private long repeats;
     private long strays;
@@ -47,6 +54,9 @@ final class Post {
         this.trace = trace;
         this.population = population;
         this.network = network;
+        this.fanouts = new Fanouts(population, network);
+        this.sentBack = setting.config().announcing().flooding() == PeerConfig.Flooding.OUT;
+        this.rest = new int[population.size()];
         this.inFlight = new InFlight(population.size(), withheld == null ? 0 : Floods.rowLongs(population.size()));
         if (withheld == null) {
             this.stays = null;
@@ -161,8 +171,13 @@ final class Post {
         }
     }
 
+    void floodTargetsChanged(int id) {
+        fanouts.forget(id);
+    }
+
     /** A peer is gone, or begins a new life. */
     void forget(int id) {
+        fanouts.forget(id);
         inFlight.forgetSeen(id);
         if (floods != null && pings != null) {
             floods.forget(id);
@@ -210,21 +225,24 @@ final class Post {
     /** Sends an announcement on as the peer would that has it from another. */
     private void sendOn(Floods quick, int slot, int from, int to) {
         long now = queue.nowMicros();
-        int[] targets = quick.targets(to);
-        int[] delays = quick.delays(to);
-        boolean known = delays.length == targets.length && !network.faulty(now);
-        int sent = 0;
-        for (int i = 0; i < targets.length; i++) {
-            if (!quick.sentBack() && targets[i] == from) {
-                continue;
+        int[] fanout = fanouts.of(to);
+        int except = sentBack ? ROSTER : from;
+        if (!quick.calm(slot, now, fanout[0])) {
+            for (int at = 1; at < fanout.length; at += 2) {
+                if (fanout[at] != except) {
+                    send(slot, to, fanout[at]);
+                }
             }
-            if (!known || delays[i] == Network.LOST) {
-                send(slot, to, targets[i]);
-                continue;
-            }
-            sent++;
-            if (!spares(quick, slot, targets[i], now, now + delays[i])) {
-                queue(slot, Events.arrival(slot, to, targets[i]), now + delays[i]);
+            return;
+        }
+        int sent = fanout.length / 2;
+        for (int i = 0, count = quick.spareRepeats(slot, fanout, except, now, rest); i < count; i++) {
+            int target = fanout[rest[i]];
+            long arrival = now + fanout[rest[i] + 1];
+            if (target == except) {
+                sent--;
+            } else if (!spares(quick, slot, target, now, arrival)) {
+                queue(slot, Events.arrival(slot, to, target), arrival);
             }
         }
         traffic.addForwarded(inFlight.kind(slot), inFlight.wireBits(slot), sent);

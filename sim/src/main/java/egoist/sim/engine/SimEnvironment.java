@@ -35,10 +35,6 @@ final class SimEnvironment implements Environment {
         return peer;
     }
 
-    boolean honest() {
-        return liar == null;
-    }
-
     int lives() {
         return lives;
     }
@@ -102,6 +98,11 @@ final class SimEnvironment implements Environment {
     @Override
     public void irregular(int member) {
         simulator.regard(id, member, false);
+    }
+
+    @Override
+    public void floodTargetsChanged() {
+        simulator.floodTargetsChanged(id);
     }
 
     @Override

@@ -261,6 +261,10 @@ public final class Simulator implements AutoCloseable {
         post.regard(id, member, regular);
     }
 
+    void floodTargetsChanged(int id) {
+        post.floodTargetsChanged(id);
+    }
+
     double load(int id) {
         return network.loadThousandths(id, queue.nowMicros()) / 1000.0;
     }

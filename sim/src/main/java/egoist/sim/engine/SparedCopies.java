@@ -14,8 +14,20 @@ final class SparedCopies {
 
     /** A copy arrives at a time that is at most {@link #MOST_MICROS} ahead. */
     void add(long nowMicros, long atMicros) {
-        arrived(nowMicros);
-        coming[(int) (atMicros / MICROS_PER_BUCKET) & (BUCKETS - 1)]++;
+        addAfter(begin(nowMicros) + (int) (atMicros - nowMicros), 1);
+    }
+
+    /** Moves on to the present millisecond; the microseconds that have passed of it. */
+    int begin(long nowMicros) {
+        if (nowMicros >= (bucket + 1) * MICROS_PER_BUCKET) {
+            arrived(nowMicros);
+        }
+        return (int) (nowMicros - bucket * MICROS_PER_BUCKET);
+    }
+
+    /** So many copies arrive that long after the present millisecond began. */
+    void addAfter(int micros, int copies) {
+        coming[((int) bucket + micros / MICROS_PER_BUCKET) & (BUCKETS - 1)] += copies;
     }
 
     /** One that would arrive then is a message after all. */

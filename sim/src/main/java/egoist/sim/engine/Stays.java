@@ -45,6 +45,11 @@ final class Stays {
         untilMicros[peer] = next[peer] == NONE ? Long.MAX_VALUE : atMicros[next[peer]];
     }
 
+    /** When the peer may come or go next. */
+    long untilMicros(int peer) {
+        return untilMicros[peer];
+    }
+
     /** Whether the peer does neither come nor go up to that moment. */
     boolean certain(int peer, long upToMicros) {
         return upToMicros < untilMicros[peer];
