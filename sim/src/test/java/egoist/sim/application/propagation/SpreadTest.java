@@ -23,7 +23,7 @@ class SpreadTest {
         return new FirstArrivals(EXAMPLE.links(), EXAMPLE, 0, relaying, SendingOrder.BY_ID).from(0);
     }
 
-    private static double figure(List<Measured> figures, String name) {
+    static double figure(List<Measured> figures, String name) {
         return figures.stream()
                 .filter(each -> each.name().equals(name) && each.at().isEmpty())
                 .findFirst()

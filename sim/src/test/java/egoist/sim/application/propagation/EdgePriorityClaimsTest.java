@@ -1,0 +1,159 @@
+package egoist.sim.application.propagation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import egoist.protocol.overlay.Overlay;
+import egoist.sim.network.LinkCosts;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Aliaga's thesis on Perigee: how much sooner than with random links nine tenths of 10,000 peers have a block. Its figures are those
+ * of its own score, edge priority, after 10,000 blocks: of its 20 out-links a peer keeps the 16 that delivered most blocks of a round
+ * first. All peers judge the same blocks and re-wire together. Games let peers decide in turn, so the rounds are played here, on the
+ * simulator's spreads and measure. A minute or two for each row.
+ */
+@Tag("experiment")
+class EdgePriorityClaimsTest {
+    private static final int PEERS = 10_000;
+    private static final int BLOCKS = 10_000;
+    private static final int OPENED = 20;
+    private static final int KEPT = 16;
+    private static final int MOST_IN_LINKS = 80;
+    private static final int VALIDATION_MICROS = 500_000;
+
+    private final Random random = new Random(1);
+    private final Cube world = Cube.drawn(random);
+    private final List<List<Integer>> opened = IntStream.range(0, PEERS)
+            .<List<Integer>>mapToObj(peer -> new ArrayList<>())
+            .toList();
+
+    /** Peers lie in a cube of ten dimensions, whose diagonal takes two seconds. */
+    private record Cube(double[][] places) implements LinkCosts {
+        private static final int DIMENSIONS = 10;
+
+        static Cube drawn(Random random) {
+            double[][] places = new double[PEERS][];
+            Arrays.setAll(places, peer -> random.doubles(DIMENSIONS).toArray());
+            return new Cube(places);
+        }
+
+        @Override
+        public int peers() {
+            return PEERS;
+        }
+
+        @Override
+        public int cost(int from, int to, long atMicros) {
+            double squares = 0;
+            for (int i = 0; i < DIMENSIONS; i++) {
+                squares += Math.pow(places[from][i] - places[to][i], 2);
+            }
+            return (int) (2e6 * Math.sqrt(squares / DIMENSIONS));
+        }
+
+        @Override
+        public void row(int from, long atMicros, int[] costs) {
+            Arrays.setAll(costs, to -> cost(from, to, atMicros));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60, 12.3", "100, 15.6", "500, 12.5"})
+    void gainsAsPublished(int blocksOfRound, double percent) {
+        Overlay links = filled();
+        double before = millis(links);
+        for (int round = 0; round < BLOCKS / blocksOfRound; round++) {
+            keepBest(firstDeliveries(links, blocksOfRound));
+            links = filled();
+        }
+        double gain = 100 * (1 - millis(links) / before);
+        System.out.printf("%d blocks a round: %.1f %% less than %.0f ms%n", blocksOfRound, gain, before);
+        assertEquals(percent, gain, 4);
+    }
+
+    /** Opens the missing links at random. Each peer's out-links come first in the overlay. */
+    private Overlay filled() {
+        int[] inLinks = new int[PEERS];
+        opened.forEach(own -> own.forEach(to -> inLinks[to]++));
+        Overlay links = new Overlay(PEERS, 2 * OPENED);
+        for (int peer = 0; peer < PEERS; peer++) {
+            List<Integer> own = opened.get(peer);
+            while (own.size() < OPENED) {
+                int to = random.nextInt(PEERS);
+                if (to != peer
+                        && inLinks[to] < MOST_IN_LINKS
+                        && !own.contains(to)
+                        && !opened.get(to).contains(peer)) {
+                    own.add(to);
+                    inLinks[to]++;
+                }
+            }
+            // Equal scores go by lot.
+            Collections.shuffle(own, random);
+            for (int to : own) {
+                links.add(peer, to, world.cost(peer, to, 0));
+            }
+        }
+        for (int peer = 0; peer < PEERS; peer++) {
+            for (int to : opened.get(peer)) {
+                links.add(to, peer, world.cost(to, peer, 0));
+            }
+        }
+        return links;
+    }
+
+    private Spread[] spreads(Overlay links, int blocks) {
+        FirstArrivals arrivals = new FirstArrivals(
+                links, world, 0, new Relaying(VALIDATION_MICROS, 0, false, false), SendingOrder.BY_ID);
+        return random.ints(blocks, 0, PEERS).mapToObj(arrivals::from).toArray(Spread[]::new);
+    }
+
+    /** For each peer and out-link how many blocks came by it first. */
+    private int[][] firstDeliveries(Overlay links, int blocks) {
+        int[][] firsts = new int[PEERS][OPENED];
+        for (Spread spread : spreads(links, blocks)) {
+            long[] arrival = spread.arrivalMicros();
+            for (int peer = 0; peer < PEERS; peer++) {
+                for (int i = 0; i < OPENED; i++) {
+                    int link = peer * links.stride() + i;
+                    int sender = links.targets()[link];
+                    long sent = sender == spread.source() ? 0 : arrival[sender] + VALIDATION_MICROS;
+                    firsts[peer][i] += sent + links.costs()[link] == arrival[peer] ? 1 : 0;
+                }
+            }
+        }
+        return firsts;
+    }
+
+    private void keepBest(int[][] firsts) {
+        for (int peer = 0; peer < PEERS; peer++) {
+            int[] scores = firsts[peer];
+            List<Integer> own = opened.get(peer);
+            own.retainAll(IntStream.range(0, OPENED)
+                    .boxed()
+                    .sorted(Comparator.comparingInt(i -> -scores[i]))
+                    .limit(KEPT)
+                    .map(own::get)
+                    .toList());
+        }
+    }
+
+    /** The time until nine tenths have a block. In the thesis the source validates it too. */
+    private double millis(Overlay links) {
+        int[] weights = new int[PEERS];
+        Arrays.fill(weights, 1);
+        int[] all = IntStream.range(0, PEERS).toArray();
+        return VALIDATION_MICROS / 1000.0
+                + SpreadTest.figure(
+                        Propagation.figures(spreads(links, 200), all, weights, new int[0]), "propagation-p90-ms");
+    }
+}
