@@ -163,7 +163,8 @@ final class ServiceRun {
         out.println("Egoist " + role.label() + " " + Version.text());
         line("name", config.name() + ", id " + node.id());
         line("overlay", config.overlay());
-        line("listens", config.listen() + ", announced as " + joined(node.endpoints()));
+        // Scripts wait for these words, which the released version prints.
+        line("listens", config.listen() + ", told others as " + joined(node.endpoints()));
         line(
                 "joins",
                 config.bootstraps().isEmpty()
