@@ -5,12 +5,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The endpoints where others reach this node: configured ones, or those derived from the machine's addresses and from
@@ -29,6 +31,10 @@ public final class OwnEndpoints {
     /** The address that each of the last observers saw. */
     private final Map<Object, Endpoint> seen = new LinkedHashMap<>();
 
+    /** Observers that have said nothing since the machine's addresses were looked at. */
+    private final Set<Object> earlier = new HashSet<>();
+
+    private @Nullable MachineAddresses last;
     private List<Endpoint> before = List.of();
 
     /**
@@ -71,6 +77,7 @@ public final class OwnEndpoints {
             seen.values().removeIf(old::equals); // the address changed, so other observations of it are outdated
         }
         seen.put(observer, now);
+        earlier.remove(observer);
         if (seen.size() > OBSERVERS) {
             seen.remove(seen.keySet().iterator().next());
         }
@@ -86,6 +93,7 @@ public final class OwnEndpoints {
             return configured.isEmpty() ? List.of(listen) : configured;
         }
         MachineAddresses machine = new MachineAddresses(network, others);
+        forgetOutdated(machine);
         List<Endpoint> voted = voted(machine);
         Set<Endpoint> all = new LinkedHashSet<>();
         voted.stream()
@@ -98,6 +106,27 @@ public final class OwnEndpoints {
         all.addAll(voted);
         before = all.stream().limit(MOST).toList();
         return before;
+    }
+
+    /**
+     * Forgets observations of addresses that the machine has lost, which would pass for translated ones. A translated address goes
+     * with the one that it stood for.
+     */
+    private void forgetOutdated(MachineAddresses machine) {
+        MachineAddresses former = last == null ? machine : last;
+        List<InetAddress> lost = former.best().stream()
+                .filter(address -> former.has(address) && !machine.has(address))
+                .toList();
+        seen.entrySet().removeIf(observation -> {
+            InetAddress address =
+                    MachineAddresses.literal(observation.getValue().host());
+            boolean moved = earlier.contains(observation.getKey())
+                    && lost.stream().anyMatch(one -> one.getClass() == address.getClass());
+            return !machine.has(address) && (former.has(address) || moved);
+        });
+        earlier.clear();
+        earlier.addAll(seen.keySet());
+        last = machine;
     }
 
     /**

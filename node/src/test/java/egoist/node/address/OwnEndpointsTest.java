@@ -120,6 +120,31 @@ class OwnEndpointsTest {
     }
 
     @Test
+    void anAddressThatTheMachineLostIsNotToldThoughOthersSawIt() {
+        Machine host = new Machine().card("eth0", "10.0.0.5", "fd00::5");
+        OwnEndpoints own = found(host);
+        assertEquals("10.0.0.5:61223 [fd00::5]:61223", now(own));
+        own.seen("a", at("10.0.0.5", 40000), false);
+        own.seen("b", at("10.0.0.5", 61223), true);
+        host.card("eth0", "fd00::5");
+        assertEquals("[fd00::5]:61223", now(own));
+    }
+
+    @Test
+    void aTranslatedAddressStaysBehindInItsNetwork() {
+        Machine laptop = new Machine().card("eth0", "192.168.1.5", "fd00::5");
+        OwnEndpoints own = found(laptop);
+        own.seen("a", at("203.0.113.7", 40000), false);
+        own.seen("b", at("203.0.113.7", 40001), false);
+        assertEquals("203.0.113.7:61223 192.168.1.5:61223 [fd00::5]:61223", now(own));
+        laptop.card("eth0", "192.168.1.5");
+        assertEquals("203.0.113.7:61223 192.168.1.5:61223", now(own), "IPv6 has nothing to do with it");
+        laptop.card("eth0", "10.0.0.5");
+        own.seen("c", at("198.51.100.3", 40002), false);
+        assertEquals("198.51.100.3:61223 10.0.0.5:61223", now(own));
+    }
+
+    @Test
     void aForwardedPortIsSeenByThoseWhoCalledThere() {
         Machine home = new Machine().card("eth0", "192.168.1.5").route("", "192.168.1.5");
         OwnEndpoints own = found(home);

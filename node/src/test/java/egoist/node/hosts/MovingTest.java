@@ -88,7 +88,7 @@ class MovingTest {
                 "joining once the network is up",
                 SOON,
                 () -> nodes.get(1).reached().equals(BOTH_BY_UDP));
-        assertEquals("10.2.0.2:61223", nodes.get(1).address());
+        hosts.await("its new address", SOON, () -> nodes.get(1).address().equals("10.2.0.2:61223"));
     }
 
     @Test
