@@ -131,6 +131,10 @@ final class RivalTunnels implements AutoCloseable {
                 UsePAM no
                 PasswordAuthentication no
                 """.formatted(server, directory));
+        if ("root".equals(System.getProperty("user.name"))) {
+            // Root's sshd wants this folder, which only a running ssh service makes.
+            Files.createDirectories(Path.of("/run/sshd"));
+        }
         Process sshd = begin("sshd", "-D", "-e", "-f", file);
         awaitPort(sshd, "sshd", server);
         return sshd;
