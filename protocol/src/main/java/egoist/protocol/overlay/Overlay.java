@@ -119,10 +119,16 @@ public final class Overlay {
 
     /** The same links at other costs. */
     public Overlay copy(IntUnaryOperator cost) {
-        Overlay copy = copy();
+        return copy(cost, new Overlay(peers, stride));
+    }
+
+    /** The same in the arrays of an overlay that is not needed any more, if they fit. */
+    public Overlay copy(IntUnaryOperator cost, Overlay spare) {
+        Overlay copy = spare.peers == peers && spare.stride == stride ? spare : new Overlay(peers, stride);
+        System.arraycopy(degrees, 0, copy.degrees, 0, peers);
         for (int peer = 0; peer < peers; peer++) {
-            int first = peer * stride;
-            for (int link = first; link < first + degrees[peer]; link++) {
+            for (int link = peer * stride, end = link + degrees[peer]; link < end; link++) {
+                copy.targets[link] = targets[link];
                 copy.costs[link] = cost.applyAsInt(costs[link]);
             }
         }

@@ -10,11 +10,8 @@ import java.util.Arrays;
 /**
  * A policy for messages that every peer looks at before it passes them on: each link costs that time too. The time of a message
  * has it once less than its path has links, which changes no choice.
- *
- * @param policy that chooses by delay
- * @param hopMicros time that a peer takes, at least 0
  */
-public record CountedHops(WiringPolicy policy, int hopMicros) implements WiringPolicy {
+public final class CountedHops implements WiringPolicy {
     /** The setting of policies that may count hops. */
     public static final Parameter VALIDATION = Parameter.duration(
             "validation",
@@ -22,6 +19,26 @@ public record CountedHops(WiringPolicy policy, int hopMicros) implements WiringP
             "0s",
             "10s",
             "time that a peer takes to pass a message on, counted with the delay of each link");
+
+    private final WiringPolicy policy;
+    private final int hopMicros;
+    /** Where there are hubs, the arrays of an overlay are megabytes of room: too much to make for each decision. */
+    private final ThreadLocal<Overlay> spare;
+
+    /**
+     * @param policy that chooses by delay, and keeps no overlay beyond its decision
+     * @param hopMicros time that a peer takes, at least 0
+     */
+    public CountedHops(WiringPolicy policy, int hopMicros) {
+        this.policy = policy;
+        this.hopMicros = hopMicros;
+        this.spare = ThreadLocal.withInitial(() -> new Overlay(0, 1));
+    }
+
+    /** The policy that chooses. */
+    public WiringPolicy policy() {
+        return policy;
+    }
 
     /** The policy with the time that is given. */
     public static WiringPolicy of(WiringPolicy policy, Parameters parameters) {
@@ -40,7 +57,8 @@ public record CountedHops(WiringPolicy policy, int hopMicros) implements WiringP
     }
 
     private WiringProblem longer(WiringProblem problem) {
-        Overlay overlay = problem.overlay().copy(this::longer);
+        Overlay overlay = problem.overlay().copy(this::longer, spare.get());
+        spare.set(overlay);
         int[] linkCosts = Arrays.stream(problem.linkCosts())
                 .map(cost -> cost == PathAlgebra.NO_LINK ? cost : longer(cost))
                 .toArray();
