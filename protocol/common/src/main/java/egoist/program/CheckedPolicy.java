@@ -88,7 +88,8 @@ public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
         String chose = "chose " + Arrays.toString(links).replace(" ", "") + ": ";
         for (int link : links) {
             if (link < 0 || link >= may.length || !may[link]) {
-                return chose + link + " is no peer it may link to";
+                return chose + link + (link == problem.self() ? ", the peer itself," : "")
+                        + " is no peer it may link to";
             }
             if (taken[link]) {
                 return chose + link + " stands twice";

@@ -100,7 +100,7 @@ final class ScriptProcess {
         }
         greeted = true;
         byte[] question = ("{\"egoist\":" + ScriptProgram.VERSION + "}\n").getBytes(StandardCharsets.UTF_8);
-        return ask(question, FIRST_ANSWER_TICKS, "at its start");
+        return ask(question, FIRST_ANSWER_TICKS, "while it was loaded");
     }
 
     /**

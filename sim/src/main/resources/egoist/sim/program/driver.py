@@ -174,6 +174,41 @@ def is_beside(module: types.ModuleType) -> bool:
     return file.startswith(folder + os.sep) and "site-packages" not in file and file != path
 
 
+class Reads:
+    """The user's files that the script reads. Finished cells are of no use once one of them changes."""
+
+    # Python itself, its packages and the system are not the user's.
+    INSTALLED = tuple(os.path.join(each, "") for each in (sys.prefix, sys.base_prefix, "/dev", "/etc", "/proc", "/sys"))
+
+    def __init__(self) -> None:
+        self.watched: set[str] = set()
+        self.told: set[str] = set()
+        self.during = ""
+
+    def hear(self, event: str, arguments: tuple[Any, ...]) -> None:
+        """Watches what is read beside the script while it is loaded. Other files cannot be known before a cell runs."""
+        if event != "open" or not self.during or isinstance(arguments[0], int) or arguments[2] & (os.O_WRONLY | os.O_CREAT):
+            return
+        file = os.path.abspath(os.fsdecode(arguments[0]))
+        beside = file.startswith(folder + os.sep)
+        installed = any(file.startswith(each) and not (beside and path.startswith(each)) for each in self.INSTALLED)
+        if installed or "-packages" + os.sep in file or file == path or not os.path.isfile(file):
+            return
+        if beside and self.during == "load":
+            if not file.endswith(".pyc"):
+                self.watched.add(file)
+        elif file not in self.watched and file not in self.told:
+            self.told.add(file)
+            print(
+                f"egoist: a change of {file} runs no finished cell anew; keep it beside the script"
+                " and read or import it outside of choose, or run with --force",
+                file=sys.stderr,
+            )
+
+
+reads = Reads()
+
+
 def load() -> types.ModuleType:
     """The script, begun anew with all modules beside it."""
     for name in [name for name, module in sys.modules.items() if name not in known_modules and is_beside(module)]:
@@ -181,8 +216,12 @@ def load() -> types.ModuleType:
     module = types.ModuleType("policy")
     module.__file__ = path
     sys.modules["policy"] = module
-    with open(path, "rb") as file:
-        exec(compile(file.read(), path, "exec"), module.__dict__)  # noqa: S102 - an import might read an older cache
+    reads.during = "load"
+    try:
+        with open(path, "rb") as file:
+            exec(compile(file.read(), path, "exec"), module.__dict__)  # noqa: S102 - an import might read an older cache
+    finally:
+        reads.during = ""
     if not callable(getattr(module, "choose", None)):
         raise TypeError("there is no function choose(problem) in it")
     return module
@@ -216,10 +255,12 @@ def describe(module: types.ModuleType) -> dict[str, Any]:
             continue
         version = getattr(each, "__version__", None)
         if is_beside(each) and each.__file__:
-            with open(each.__file__, "rb") as file:
-                beside[os.path.relpath(each.__file__, folder)] = hashlib.sha256(file.read()).hexdigest()
+            reads.watched.add(each.__file__)
         elif "." not in name and name not in sys.stdlib_module_names and isinstance(version, str):
             packages[name] = version
+    for name in filter(os.path.isfile, reads.watched):
+        with open(name, "rb") as file:
+            beside[os.path.relpath(name, folder)] = hashlib.sha256(file.read()).hexdigest()
     return {
         "egoist": WIRE,
         "about": text.strip().split("\n")[0].rstrip("."),
@@ -266,9 +307,11 @@ class Cell:
             _alike=asked.get("alike", False),
         )
         random.seed(problem.seed)
+        reads.during = "choose"
         try:
             chosen = self.module.choose(problem, **self.given)
         finally:
+            reads.during = ""
             self.links[me] = own
         answer: dict[str, Any] = {"turn": asked["turn"]}
         if isinstance(chosen, tuple) and len(chosen) == 2 and not hasattr(chosen[0], "__index__"):
@@ -290,6 +333,7 @@ def main() -> None:
     """Answers until the questions end."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C is for Egoist, which then ends the questions
     threading.Thread(target=watch, args=(os.getppid(),), daemon=True).start()
+    sys.addaudithook(reads.hear)
     cell: Cell | None = None
     for line in questions:
         asked = json.loads(line)

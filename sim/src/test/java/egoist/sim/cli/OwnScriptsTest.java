@@ -109,12 +109,44 @@ class OwnScriptsTest {
         assertEquals(once, lines("memory.py"));
     }
 
+    @Test
+    void dataThatAScriptReadsCountLikeTheScript() throws IOException {
+        own.write("skip.txt", "0");
+        own.write("data.py", """
+            import pathlib, statistics
+            skip = int(pathlib.Path("skip.txt").read_text())
+            def choose(problem):
+                return problem.nearest()[skip:skip + problem.k]
+            """);
+        run("k-closest, data.py").expect(0);
+        assertEquals(lines("k-closest"), lines("data.py"));
+        own.write("skip.txt", "3");
+        String said = run("k-closest, data.py").expect(0).err();
+        assertTrue(said.contains("2 of 4 cells are finished already") && !said.contains("a change of"), said);
+        assertNotEquals(lines("k-closest"), lines("data.py"));
+    }
+
+    @Test
+    void whatIsReadTooLateToCountIsTold() throws IOException {
+        own.write("skip.txt", "0");
+        own.write("helper.py", "skip = 0");
+        own.write("late.py", """
+            def choose(problem):
+                import helper, fractions
+                return problem.nearest()[helper.skip + int(open("skip.txt").read()):][:problem.k]
+            """);
+        run("late.py").expect(0);
+        String said = Files.readString(results().resolve("late.py.log"));
+        assertTrue(said.contains("skip.txt runs no finished cell anew"), said);
+        assertTrue(said.contains("helper.py runs no finished cell anew") && !said.contains("fractions"), said);
+    }
+
     /** Every program fails in its own way, in a cell of its own, and none of them is left. */
     @Test
     void eachMisbehaviourEndsTheCellWithASentence() throws IOException {
         Map<String, String> expected = new LinkedHashMap<>();
         python(expected, "zero", "1 / 0", "zero.py line 2: ZeroDivisionError: division by zero (peer ");
-        python(expected, "self", "return [problem.self]", "is no peer it may link to (peer ");
+        python(expected, "self", "return [problem.self]", ", the peer itself, is no peer it may link to (peer ");
         python(expected, "nothing", "pass", "nothing.py: TypeError: choose returned nothing");
         python(
                 expected,
