@@ -25,11 +25,15 @@ public final class AllowedFolders {
     public static AllowedFolders ofUser() {
         String given = System.getProperty("egoist.config");
         String shared = System.getenv("XDG_CONFIG_HOME");
+        String home = System.getenv().getOrDefault("HOME", "");
         Path folder = given != null
                 ? Path.of(given)
                 : shared != null && Path.of(shared).isAbsolute()
                         ? Path.of(shared, "egoist")
-                        : Path.of(System.getProperty("user.home"), ".config", "egoist");
+                        : Path.of(
+                                Path.of(home).isAbsolute() ? home : System.getProperty("user.home"),
+                                ".config",
+                                "egoist");
         return new AllowedFolders(folder.resolve("allowed-folders"));
     }
 
