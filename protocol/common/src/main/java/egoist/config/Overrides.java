@@ -62,22 +62,38 @@ final class Overrides {
 
     /** Whether any text is allowed there. If so, the value of a flag or variable is taken literally, not as YAML. */
     private boolean isText(List<Part> parts) {
+        return shape(parts) instanceof Shape.Scalar scalar
+                && (scalar.parameter().kind() == Parameter.Kind.TEXT
+                        || scalar.parameter().kind() == Parameter.Kind.FILE);
+    }
+
+    private @Nullable Shape shape(List<Part> parts) {
         @Nullable Shape shape = root;
         for (Part part : parts) {
             shape = shape == null ? null : shape.below(new YamlMap(Map.of(), part.origin()), part.key());
         }
-        return shape instanceof Shape.Scalar scalar
-                && (scalar.parameter().kind() == Parameter.Kind.TEXT
-                        || scalar.parameter().kind() == Parameter.Kind.FILE);
+        return shape;
     }
 
     private static YamlValue literal(Source source, String text, int before) {
         return new YamlScalar(text, text, new Origin(source, 1, before + 1, Math.max(1, text.length())));
     }
 
-    /** What follows the key in {@code --set}: YAML, but for text in brackets, which is an IPv6 address. */
+    /**
+     * What follows the key in {@code --set}: YAML, but for text in brackets, which is an IPv6 address. A list needs no brackets, also
+     * if it has entries in braces.
+     */
     private @Nullable YamlValue given(List<Part> parts, Source source, String text, int before) {
+        if (shape(parts) instanceof Shape.Several && isBareList(source, text)) {
+            return value(source, "[" + text + "]", before - 1);
+        }
         return text.startsWith("[") && isText(parts) ? literal(source, text, before) : value(source, text, before);
+    }
+
+    private static boolean isBareList(Source source, String text) {
+        return text.contains("{")
+                && YamlReader.read(source, "[" + text + "]", 1, new ArrayList<>()) instanceof YamlList list
+                && list.items().size() > 1;
     }
 
     private YamlMap apply(YamlMap tree, List<Part> parts, @Nullable YamlValue value) {

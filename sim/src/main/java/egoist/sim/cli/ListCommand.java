@@ -20,6 +20,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExamples:%n",
         footer = {
             "  egoist sim list policies",
+            "  egoist sim list policies perigee-subset",
             "  egoist sim list models --format json",
             "  egoist sim list policies my-policy.py"
         },
@@ -59,7 +61,8 @@ final class ListCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "FILE",
-            description = "a policy, metric or model of your own: what it is, and its parameters")
+            description =
+                    "a name from the list, or a policy, metric or model of your own: what it is, and its parameters")
     private @Nullable Path file;
 
     @Mixin
@@ -72,7 +75,7 @@ final class ListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<Line> lines = file == null ? lines() : own(file);
+        List<Line> lines = file == null ? lines() : named(file);
         Listing listing = new Listing(
                 kind.name(),
                 List.of("kind", "name", "description"),
@@ -104,6 +107,29 @@ final class ListCommand implements Callable<Integer> {
         return text.toString();
     }
 
+    private List<Line> named(Path name) {
+        Set<String> kinds = kind == Kind.scenarios
+                ? Set.of()
+                : lines().stream().map(Line::kind).collect(Collectors.toSet());
+        List<Line> builtIn = ScenarioRegistries.standard().all().stream()
+                .filter(registry ->
+                        kinds.contains(registry.kind()) && registry.names().contains(name.toString()))
+                .flatMap(registry -> described(registry.kind(), registry.get(name.toString())).stream())
+                .toList();
+        return builtIn.isEmpty() ? own(name) : builtIn;
+    }
+
+    private static List<Line> described(String kind, Registry.Entry<?> entry) {
+        List<Line> lines = new ArrayList<>(List.of(new Line(kind, entry.name(), entry.description())));
+        for (Parameter parameter : entry.parameters()) {
+            Object value = parameter.defaultValue();
+            String otherwise = value == null ? ", must be given" : value.equals("") ? "" : ", default " + value;
+            String text = parameter.description() + " (" + new Shape.Scalar(parameter).expects() + otherwise + ")";
+            lines.add(new Line("parameter", parameter.name(), text.strip()));
+        }
+        return lines;
+    }
+
     private List<Line> own(Path program) {
         List<Class<?>> wanted = switch (kind) {
             case policies -> List.of(WiringPolicy.class);
@@ -114,18 +140,7 @@ final class ListCommand implements Callable<Integer> {
         InvalidProgramException fault = new InvalidProgramException("there is no model in " + program);
         for (Class<?> each : wanted) {
             try {
-                Registry.Entry<?> entry = OwnPrograms.all().open(program, each).entry();
-                List<Line> lines = new ArrayList<>(List.of(new Line("file", entry.name(), entry.description())));
-                entry.parameters()
-                        .forEach(parameter -> lines.add(new Line(
-                                "parameter",
-                                parameter.name(),
-                                (parameter.description() + " (" + new Shape.Scalar(parameter).expects()
-                                                + (parameter.defaultValue() == null
-                                                        ? ", must be given)"
-                                                        : ", default " + parameter.defaultValue() + ")"))
-                                        .strip())));
-                return lines;
+                return described("file", OwnPrograms.all().open(program, each).entry());
             } catch (InvalidProgramException e) {
                 fault = e;
             }

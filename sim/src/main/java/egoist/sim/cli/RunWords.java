@@ -10,6 +10,7 @@ import egoist.sim.run.RunFolder;
 import egoist.sim.run.Stopwatch;
 import egoist.sim.run.SweepRun;
 import egoist.sim.scenario.Engines;
+import egoist.sim.scenario.OtherWorlds;
 import egoist.sim.scenario.Repeats;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.Sweep;
@@ -63,7 +64,11 @@ final class RunWords {
 
     /** What in a scenario has no effect, or another one than one may think. */
     static List<String> notes(Scenario scenario) {
-        return Stream.of(Unused.notes(scenario), Repeats.notes(scenario), Engines.notes(scenario))
+        return Stream.of(
+                        Unused.notes(scenario),
+                        Repeats.notes(scenario),
+                        Engines.notes(scenario),
+                        OtherWorlds.notes(scenario))
                 .flatMap(List::stream)
                 .map(note -> "note: " + note)
                 .toList();

@@ -115,6 +115,14 @@ public final class FixedWirings implements WiringPolicy {
         return new FixedWirings(links, of, all);
     }
 
+    /** Whether the file names peers by their numbers, and does not tell seeds apart. */
+    public boolean sameNumbersForAllSeeds() {
+        return !links.columns().contains("seed")
+                && links.links().values().stream()
+                        .flatMap(List::stream)
+                        .allMatch(link -> link.from().matches("[0-9]+"));
+    }
+
     /** The links of the file that are of this setting. */
     private List<Ends> chosen(Wanted wanted) {
         Map<List<String>, List<Ends>> left = links.links();

@@ -63,6 +63,40 @@ class WiringsInAndOutTest {
         assertEquals(costs(run, "best-response"), costs(again, "best-response"));
     }
 
+    @Test
+    void linksOfOneWorldInOthersAreWarnedOf() throws IOException {
+        StringBuilder ring = new StringBuilder("from,to\n");
+        for (int peer = 0; peer < 12; peer++) {
+            ring.append(peer).append(',').append((peer + 1) % 12).append('\n');
+        }
+        String one = "{policy: wirings, file: " + Files.writeString(folder.resolve("ring.csv"), ring) + "}";
+        String each = "{policy: wirings, file: " + run.resolve("wirings.csv") + ", of: k-closest}";
+        assertEquals(List.of(true, false, false), List.of(warns(one, 2), warns(one, 1), warns(each, 2)));
+    }
+
+    /** The list of policies has no brackets, as people type it. */
+    private boolean warns(String policy, int seeds) {
+        return Run.egoist(
+                        "run",
+                        folder.resolve("first.yaml").toString(),
+                        "--set",
+                        "policies=k-random," + policy,
+                        "--set",
+                        "seeds=" + seeds,
+                        "--out",
+                        folder.resolve("warned").toString())
+                .expect(ExitCodes.OK)
+                .err()
+                .contains("wirings has the same links for all seeds");
+    }
+
+    @Test
+    void theListTellsWhatTheParametersOfAPolicyAre() {
+        String said =
+                Run.egoist("list", "policies", "wirings").expect(ExitCodes.OK).out();
+        assertTrue(said.contains("any table with columns from,to, or GraphML") && said.contains("whose links"), said);
+    }
+
     /** Most rivals use a link both ways, which a file has to say. */
     @Test
     void linksUsedBothWaysAreSoAgain() throws IOException {
