@@ -9,6 +9,9 @@ import tools.jackson.databind.JsonNode;
 
 /** Where the results of a run are from, by its manifest: the data it was played on and the command that gives it again. */
 final class Origins {
+    /** The launcher of a checkout, or else an installed one. */
+    private static final String EGOIST = "$(command -v ./egoist || echo egoist)";
+
     private Origins() {}
 
     /** A row for each data file; of a generated network one with its models. */
@@ -57,8 +60,8 @@ final class Origins {
     }
 
     /**
-     * What a shell needs to run the scenario again from the folder of Egoist, the scenario's text included. Where that names data files
-     * it is put beside the scenario it was, so that their paths are right.
+     * What a shell needs to run the scenario again from the folder where it was started, the scenario's text included. Where that names
+     * files it is put beside the scenario it was, so that their paths are right.
      */
     static String command(JsonNode manifest) {
         String scenario = manifest.path("scenario").asString("");
@@ -72,12 +75,12 @@ final class Origins {
         String name = manifest.path("name").asString("run").replaceAll("[^A-Za-z0-9._-]+", "-");
         Path folder = Path.of(manifest.path("scenario_file").asString("scenario.yaml"))
                 .getParent();
-        boolean measured = !manifest.path("data_sha256").isEmpty() && folder != null;
-        StringBuilder run = new StringBuilder("./egoist sim run ");
-        String file = measured ? quoted(folder + "/" + name + "-again.yaml") : "/dev/stdin";
+        boolean beside = namesFiles(manifest) && folder != null;
+        StringBuilder run = new StringBuilder(EGOIST + " sim run ");
+        String file = beside ? quoted(folder + "/" + name + "-again.yaml") : "/dev/stdin";
         run.append(file);
         manifest.path("set").forEach(override -> run.append(" --set ").append(quoted(override.asString(""))));
-        if (!measured && scenario.lines().noneMatch(line -> line.startsWith("name:"))) {
+        if (!beside && scenario.lines().noneMatch(line -> line.startsWith("name:"))) {
             run.append(" --set ").append(quoted("name=" + manifest.path("name").asString("")));
         }
         option(run, "--only", manifest.path("only").asString(""));
@@ -88,7 +91,20 @@ final class Origins {
         }
         run.append(" --out ").append("results/" + name + "-again");
         String text = " <<'" + end + "'\n" + scenario + (scenario.endsWith("\n") ? "" : "\n") + end + "\n";
-        return measured ? "cat > " + file + text + run + "\n" : run + text;
+        return beside ? "cat > " + file + text + run + "\n" : run + text;
+    }
+
+    /** Whether data or programs were used that {@code --set} did not bring. Shipped scenarios may lie where nobody can write. */
+    private static boolean namesFiles(JsonNode manifest) {
+        List<String> names = new ArrayList<>();
+        manifest.path("data_sha256").propertyNames().forEach(file -> names.add(name(file)));
+        manifest.path("programs")
+                .forEach(program -> names.add(name(program.path("file").asString(""))));
+        String scenario = manifest.path("scenario").asString("");
+        String set = manifest.path("set").toString();
+        return !names.isEmpty()
+                && (names.stream().anyMatch(scenario::contains)
+                        || names.stream().noneMatch(set::contains));
     }
 
     private static void option(StringBuilder command, String name, String value) {

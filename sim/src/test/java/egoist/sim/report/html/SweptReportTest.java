@@ -163,12 +163,24 @@ class SweptReportTest {
     }
 
     @Test
+    void onlyAScenarioThatNamesFilesIsPutBesideThem() {
+        String shipped = Origins.command(JsonMapper.shared().readTree("""
+            {"name": "a", "scenario": "k: 2", "scenario_file": "/usr/share/a.yaml",
+             "set": ["network.latency.file=rtt.csv"], "data_sha256": {"/study/rtt.csv": "0"}}"""));
+        assertTrue(shipped.contains(" sim run /dev/stdin ") && !shipped.contains("/usr"), shipped);
+        String own = Origins.command(JsonMapper.shared().readTree("""
+            {"name": "a", "scenario": "policies: my.py", "scenario_file": "study/a.yaml",
+             "programs": [{"file": "/study/my.py"}]}"""));
+        assertTrue(own.startsWith("cat > study/a-again.yaml "), own);
+    }
+
+    @Test
     void resultsOfAnOlderVersionHaveAllOfIt() {
         Path stored = Path.of("../../shared/released/915b121/results-game");
         assumeTrue(Files.isDirectory(stored), "no stored results");
         JsonNode old = data(stored);
         old.path("summary").forEach(row -> assertTrue(row.path("efficiencyHalf").isNumber(), row.toString()));
         assertFalse(old.path("origins").isEmpty());
-        assertTrue(old.path("meta").path("command").asString().startsWith("./egoist sim run "));
+        assertTrue(old.path("meta").path("command").asString().contains(" sim run /dev/stdin "));
     }
 }
