@@ -48,7 +48,9 @@ final class Readiness {
         } else if (status.measured() < others) {
             missing = "it has measured " + status.measured() + " of " + others + " members";
         }
-        if (links > 0 || wanted == 0) {
+        // A node that is cut off wants no links either, but must not pass for linked when it hears of a member again.
+        boolean cutOff = others == 0 && known > 1;
+        if (links > 0 || (wanted == 0 && !cutOff)) {
             linkedMicros = nowMicros;
         }
         if (missing.isEmpty() || (was ? staysReady(others, nowMicros) : isSettled(status, others, nowMicros))) {

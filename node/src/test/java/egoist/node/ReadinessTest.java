@@ -68,6 +68,7 @@ class ReadinessTest {
         assertEquals("", after(5, 0, 4, 4));
         assertEquals("it has lost all its links", after(6, 0, 4, 4));
         assertEquals("it has lost all members it knew", after(20, 0, 0, 0));
+        assertEquals("it has lost all its links", after(1, 0, 1, 4), "to hear members again is not enough");
         assertEquals("", after(20, 1, 1, 4), "it is back");
     }
 
