@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -14,6 +15,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 /**
  * One line in the log for each change of state of a node. What others can cause at will, like input that is refused, is told
  * once in a while for each peer and reason, with the number of times it was not told, so that nobody fills a disk from afar.
+ * A change of readiness that comes too soon after its like is put off, not dropped, so that the last such line holds.
  */
 final class EventLog implements NodeListener {
     private static final int REMEMBERED = 4096;
@@ -31,6 +33,9 @@ final class EventLog implements NodeListener {
             return size() > REMEMBERED;
         }
     };
+
+    private NodeEvent.@Nullable Kind toldReadiness;
+    private @Nullable NodeEvent putOff;
 
     private record Subject(NodeEvent.Kind kind, String about, String reason) {}
 
@@ -53,7 +58,37 @@ final class EventLog implements NodeListener {
 
     @Override
     public void happened(NodeEvent event) {
-        long suppressed = mayComeOften(event.kind()) ? untold(event) : 0;
+        switch (event.kind()) {
+            case READY, NOT_READY -> tellReadiness(event);
+            case STARTED, LEFT, CREDENTIALS -> tell(event, 0);
+            default -> tell(event, untold(event));
+        }
+    }
+
+    /** Tells the change of readiness that was put off, if its time has come. */
+    synchronized void catchUp() {
+        NodeEvent event = putOff;
+        if (event != null && !tooSoon(told.get(subject(event)))) {
+            putOff = null;
+            toldReadiness = event.kind();
+            tell(event, untold(event));
+        }
+    }
+
+    private synchronized void tellReadiness(NodeEvent event) {
+        if (putOff != null) {
+            leaveOut(subject(putOff));
+            putOff = null;
+        }
+        if (event.kind() == toldReadiness && tooSoon(told.get(subject(event)))) {
+            leaveOut(subject(event));
+        } else {
+            putOff = event;
+            catchUp();
+        }
+    }
+
+    private void tell(NodeEvent event, long suppressed) {
         if (suppressed < 0) {
             return;
         }
@@ -75,14 +110,6 @@ final class EventLog implements NodeListener {
         line.log(event.kind().label() + (detail.isEmpty() ? "" : ": " + detail));
     }
 
-    /** What a node is, it says each time, so that the last line holds; what happens to it may happen often. */
-    private static boolean mayComeOften(NodeEvent.Kind kind) {
-        return switch (kind) {
-            case STARTED, READY, NOT_READY, LEFT, CREDENTIALS -> false;
-            default -> true;
-        };
-    }
-
     private static Level level(NodeEvent.Kind kind) {
         return switch (kind) {
             case REJECTED, CONNECT_FAILED, LINK_LOST, NOT_READY, WARNING -> Level.WARN;
@@ -93,15 +120,29 @@ final class EventLog implements NodeListener {
 
     /** How many of its like were not told since the last that was; -1 if this one is not to be told either. */
     private synchronized long untold(NodeEvent event) {
-        Subject subject = new Subject(event.kind(), about(event), event.reason());
-        long now = nowMicros.getAsLong();
+        Subject subject = subject(event);
         Told last = told.get(subject);
-        if (last != null && now - last.atMicros < repeatMicros) {
-            told.put(subject, new Told(last.atMicros, last.suppressed + 1));
+        if (tooSoon(last)) {
+            leaveOut(subject);
             return -1;
         }
-        told.put(subject, new Told(now, 0));
+        told.put(subject, new Told(nowMicros.getAsLong(), 0));
         return last == null ? 0 : last.suppressed;
+    }
+
+    private boolean tooSoon(@Nullable Told last) {
+        return last != null && nowMicros.getAsLong() - last.atMicros < repeatMicros;
+    }
+
+    private void leaveOut(Subject subject) {
+        told.computeIfPresent(subject, (same, last) -> new Told(last.atMicros, last.suppressed + 1));
+    }
+
+    private static Subject subject(NodeEvent event) {
+        return switch (event.kind()) {
+            case READY, NOT_READY -> new Subject(event.kind(), "", "");
+            default -> new Subject(event.kind(), about(event), event.reason());
+        };
     }
 
     /** Whom it is about; where it is about this node, the file or part of it that its text begins with. */

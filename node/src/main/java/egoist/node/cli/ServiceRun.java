@@ -81,9 +81,9 @@ final class ServiceRun {
 
     private void serve() throws InterruptedException {
         LogSetup.apply(config.log());
+        EventLog log = new EventLog(LOG, config.log().repeatMicros(), () -> System.nanoTime() / 1000);
         Node node;
         try {
-            EventLog log = new EventLog(LOG, config.log().repeatMicros(), () -> System.nanoTime() / 1000);
             node = Node.start(config.nodeSettings(role), log);
             log.names(node::name);
         } catch (IOException | IllegalArgumentException e) {
@@ -108,7 +108,9 @@ final class ServiceRun {
         }
         greet(node, pages);
         StartNotice.send(LOG);
-        told.await();
+        while (!told.await(1, TimeUnit.SECONDS)) {
+            log.catchUp();
+        }
         node.leave(GOOD_BYE, restarts);
         if (pages != null) {
             pages.close();

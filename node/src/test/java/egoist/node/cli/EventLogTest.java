@@ -34,12 +34,35 @@ class EventLogTest {
         return told;
     }
 
+    private void loseAndRegainReadiness(String why) {
+        log.happened(new NodeEvent(NodeEvent.Kind.NOT_READY, "", "", why));
+        log.happened(new NodeEvent(NodeEvent.Kind.READY, "", "", ""));
+    }
+
     @Test
-    void tellsEveryChangeOfState() {
+    void readinessThatReturnsTooSoonIsToldWhenItsMinuteIsOver() {
         log.happened(new NodeEvent(NodeEvent.Kind.READY, "", "", ""));
-        log.happened(new NodeEvent(NodeEvent.Kind.NOT_READY, "", "", "it has 2 of 3 links"));
-        log.happened(new NodeEvent(NodeEvent.Kind.READY, "", "", ""));
-        assertEquals(3, told().size(), "the last line is what holds");
+        loseAndRegainReadiness("it has 2 of 3 links");
+        nowMicros = 59_000_000;
+        log.catchUp();
+        assertEquals(List.of("INFO ready ", "WARN not-ready: it has 2 of 3 links "), told());
+        nowMicros = 60_000_000;
+        log.catchUp();
+        log.catchUp();
+        assertEquals(List.of("INFO ready "), told());
+    }
+
+    @Test
+    void readinessThatComesAndGoesIsCountedAndItsLastLineHolds() {
+        for (int i = 0; i < 10; i++) {
+            loseAndRegainReadiness(i + " links are missing");
+        }
+        nowMicros = 60_000_000;
+        log.catchUp();
+        assertEquals(List.of("WARN not-ready: 0 links are missing ", "INFO ready "), told());
+        loseAndRegainReadiness("it has no link");
+        assertEquals(
+                List.of("WARN not-ready: it has no link [suppressed=\"9\"]", "INFO ready [suppressed=\"9\"]"), told());
     }
 
     @Test
