@@ -7,11 +7,15 @@ import java.util.Arrays;
  * search in which every peer keeps its best path and the best one that begins with another link.
  *
  * <p>A label is {@code length << bits | slot}: the length of a path and the slot of the link it begins with. Extending a path
- * keeps the slot, and comparing labels compares lengths. Labels spread first in, first out. The two best are selected by minima
- * and masks without branches, because processors could not predict them.
+ * keeps the slot, and comparing labels compares lengths. Labels spread in bands of length, the shortest first, so that
+ * few spread that a better one replaces later. The two best are selected by minima and masks
+ * without branches, because processors could not predict them.
  */
 final class LinkLabels {
     private static final int NO_LABEL = Integer.MAX_VALUE;
+    private static final int BANDS = Long.SIZE;
+    /** So many peers' links tell how wide a band is. */
+    private static final int SAMPLE = 16;
 
     private ResidualGraph graph = new ResidualGraph();
     private int bits;
@@ -26,6 +30,15 @@ final class LinkLabels {
     private long[] queue = {};
 
     private int tail;
+    /** For each band its last label in the queue, and for each label the one before it in its band; -1 for none. */
+    private final int[] lastOfBand = new int[BANDS];
+
+    private int[] previous = {};
+    /** A label shifted by so many bits is its band. */
+    private int bandShift;
+    /** The labels of one band that are still among the two best. */
+    private long[] due = {};
+
     private int[] bereft = {};
     /** Links into peers that lost a label: source in the upper half, number of the link in the lower. */
     private long[] bereftLinks = {};
@@ -51,6 +64,19 @@ final class LinkLabels {
         other[graph.self] = -1;
         room = (graph.additive ? 30 : 31) - bits;
         overflowed = room < 1;
+        bandShift = Math.min(Integer.SIZE - 1, bits + bandBits());
+    }
+
+    /** A band is an eighth to a quarter as wide as a link is long. */
+    private int bandBits() {
+        long sum = 0;
+        int count = 0;
+        for (int peer = 0; peer < Math.min(SAMPLE, graph.peers); peer++) {
+            for (int i = 0; i < graph.degrees[peer]; i++, count++) {
+                sum += graph.length(graph.costs[peer * graph.stride + i]);
+            }
+        }
+        return Long.SIZE - Long.numberOfLeadingZeros(sum / Math.max(1, count) / 8);
     }
 
     /** Whether a length did not fit the labels for this number of slots. Then all results are invalid. */
@@ -183,10 +209,47 @@ final class LinkLabels {
     private void makeRoom(int more) {
         if (tail + more > queue.length) {
             queue = Arrays.copyOf(queue, 2 * (tail + more) + graph.peers);
+            previous = Arrays.copyOf(previous, queue.length);
+            due = Arrays.copyOf(due, queue.length);
         }
     }
 
     private void spread() {
+        Arrays.fill(lastOfBand, -1);
+        long bands = band(0);
+        while (bands != 0 && !overflowed) {
+            int banded = tail;
+            follow(take(Long.numberOfTrailingZeros(bands)));
+            bands = (bands & (bands - 1)) | band(banded);
+        }
+    }
+
+    /** Puts the labels from that place of the queue on into their bands, and returns a bit for each of these. */
+    private long band(int from) {
+        long bands = 0;
+        for (int at = from; at < tail; at++) {
+            int band = Math.min(BANDS - 1, (int) (queue[at] >>> 32 >>> bandShift));
+            previous[at] = lastOfBand[band];
+            lastOfBand[band] = at;
+            bands |= 1L << band;
+        }
+        return bands;
+    }
+
+    /** Empties a band into {@link #due}, and returns the number of labels there. */
+    private int take(int band) {
+        int count = 0;
+        for (int at = lastOfBand[band]; at >= 0; at = previous[at]) {
+            long entry = queue[at];
+            due[count] = entry;
+            int label = (int) (entry >>> 32);
+            count += (((best[(int) entry] ^ label) - 1) | ((other[(int) entry] ^ label) - 1)) >>> 31;
+        }
+        lastOfBand[band] = -1;
+        return count;
+    }
+
+    private void follow(int count) {
         int[] targets = graph.targets;
         int[] costs = graph.costs;
         int[] firsts = best;
@@ -197,12 +260,9 @@ final class LinkLabels {
         int mask = noSlot;
         boolean additive = graph.additive;
         int end = tail;
-        for (int head = 0; head < end; head++) {
-            int peer = (int) queue[head];
-            int label = (int) (queue[head] >>> 32);
-            if (label != firsts[peer] && label != seconds[peer]) {
-                continue;
-            }
+        for (int head = count - 1; head >= 0; head--) {
+            int peer = (int) due[head];
+            int label = (int) (due[head] >>> 32);
             if (end + stride > queue.length) {
                 tail = end;
                 makeRoom(stride);
@@ -229,5 +289,6 @@ final class LinkLabels {
                 return;
             }
         }
+        tail = end;
     }
 }

@@ -4,6 +4,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <li>{@link TargetLengths}: the cost of losing each link.
  * <li>{@link CandidateSearch}: the gain of each candidate for each leaving link, by a walk from the candidate as long as it beats
  * the second-best link. For most candidates an upper bound shows that no swap can win, and the rest is skipped.
- * <li>The best swap is made, the labels are updated, and step 3 follows again, until no swap helps.
+ * <li>The best swap is made, the labels are updated, and step 3 follows again, until no swap helps. {@link SwapBounds} spare
+ * most candidates another walk.
  * </ol>
  *
  * For lengths beyond its 32-bit labels it uses {@link PlainSwapSearch}. One instance serves one thread at a time.
@@ -46,6 +48,7 @@ final class SwapEngine implements SwapSearch {
     private final TargetLengths lengths = new TargetLengths();
     private final CandidateSearch search = new CandidateSearch();
     private final LinkGrowth growth = new LinkGrowth();
+    private final SwapBounds bounds = new SwapBounds();
     private final BestSwap best = new BestSwap();
     private final HopRows rows = new HopRows();
     private final RowSearch rowSearch = new RowSearch(rows);
@@ -123,6 +126,7 @@ final class SwapEngine implements SwapSearch {
         int free = links.free();
         if (free > 0) {
             links.allowOnly(links.slotAt((int) Long.remainderUnsigned(lot, free)));
+            bounds.start(graph, links, lengths, candidateCount);
             startSearch();
             findBest(0, graph.peers);
             if (best.entering != LinkSlots.EMPTY) {
@@ -210,6 +214,7 @@ final class SwapEngine implements SwapSearch {
         boolean reachesMore = false;
         int blocks = rule.blocks();
         links.allowAll();
+        bounds.start(graph, links, lengths, candidateCount);
         startSearch();
         int clean = 0;
         for (int block = 0; clean < blocks && !overflowed(); block = block + 1 == blocks ? 0 : block + 1) {
@@ -221,7 +226,9 @@ final class SwapEngine implements SwapSearch {
                 if (!reachesMore && rule.givesUp(before, gain, best.sum)) {
                     return;
                 }
+                bounds.keepLengths();
                 exchange(best.slot, best.entering);
+                bounds.grow(best);
                 startSearch();
                 clean = 0;
             }
@@ -272,20 +279,23 @@ final class SwapEngine implements SwapSearch {
     private void findBest(int from, int to) {
         best.none();
         long leastLoss = lengths.leastLoss(links);
-        for (int i = 0; i < candidateCount && !overflowed(); i++) {
+        int first = Arrays.binarySearch(candidates, 0, candidateCount, from);
+        for (int i = first < 0 ? ~first : first; i < candidateCount && candidates[i] < to && !overflowed(); i++) {
             int peer = candidates[i];
-            boolean eligible = peer >= from && peer < to && !links.linked[peer];
-            if (!eligible
+            if (links.linked[peer]
                     || graph.direct[peer] >= lengths.second[peer]
-                    || dismissed(leads[i] + lengths.risen, leastLoss, peer)) {
+                    || dismissed(leads[i] + lengths.risen, leastLoss, peer)
+                    || bounds.dismisses(i, peer, best)) {
                 continue;
             }
             long lead = search.walk(peer, graph.direct[peer]);
             leads[i] = lead - lengths.risen;
             if (dismissed(lead, leastLoss, peer)) {
                 search.forget();
+                bounds.rate(i, lead);
             } else {
                 search.split();
+                bounds.rate(i, search.gains);
                 search.gains.offer(peer, links, best);
             }
         }
