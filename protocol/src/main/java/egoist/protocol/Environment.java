@@ -37,8 +37,8 @@ public interface Environment {
     }
 
     /**
-     * A ping to that member was answered. Another one would change nothing here but the measured delay, and a new announcement of it
-     * nothing but the database.
+     * A ping to that member was answered in a time that {@link ForeseenPings#allows}. Another one would change nothing here but the
+     * measured delay, and a new announcement of it nothing but the database.
      */
     default void regular(int member) {}
 

@@ -2,12 +2,12 @@ package egoist.protocol;
 
 import egoist.protocol.message.Announcement;
 import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.AnnouncementColumns;
 import egoist.protocol.overlay.LinkAudit;
 import egoist.protocol.overlay.LinkDisputes;
 import egoist.protocol.overlay.Overlay;
 import java.util.BitSet;
 import java.util.function.IntUnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides at which costs announced links count, after hearing both ends. A link does not count if its far end denies it, and
@@ -30,14 +30,12 @@ final class LinkCheck {
     /**
      * The announced links at the costs that count.
      *
+     * @param announced may be changed
      * @param announcements those of all peers, by id
      * @param measured this peer's own link cost to each peer
      */
     Overlay counted(
-            Overlay announced,
-            @Nullable Announcement[] announcements,
-            IntUnaryOperator measured,
-            OwnCoordinate coordinate) {
+            Overlay announced, AnnouncementColumns announcements, IntUnaryOperator measured, OwnCoordinate coordinate) {
         Overlay there = heard ? heard(announced, announcements, measured) : announced;
         return switch (auditing.audit()) {
             case NONE -> there;
@@ -46,27 +44,28 @@ final class LinkCheck {
         };
     }
 
-    private Overlay heard(Overlay announced, @Nullable Announcement[] announcements, IntUnaryOperator measured) {
+    private Overlay heard(Overlay announced, AnnouncementColumns announcements, IntUnaryOperator measured) {
         // Few far ends object to anything, so only the links of the owners they name are looked at.
         BitSet owners = new BitSet();
-        for (Announcement farEnd : announcements) {
+        for (int id = 0; id < announced.peers(); id++) {
+            Announcement farEnd = announcements.objecting(id);
             for (int i = 0; farEnd != null && i < farEnd.objections(); i++) {
                 if (farEnd.objectedOwner(i) < announced.peers()) {
                     owners.set(farEnd.objectedOwner(i));
                 }
             }
         }
-        return LinkDisputes.counted(
+        return LinkDisputes.settle(
                 announced, owners, (from, to, cost) -> objection(from, to, cost, announcements), measured);
     }
 
-    private static int reported(int from, int to, @Nullable Announcement[] announcements) {
-        Announcement farEnd = announcements[to];
+    private static int reported(int from, int to, AnnouncementColumns announcements) {
+        Announcement farEnd = announcements.objecting(to);
         return farEnd == null ? PathAlgebra.NO_LINK : farEnd.objectionTo(from);
     }
 
     /** Denials always count here. Other disputes about the cost are left to the far-end audit if that is on. */
-    private int objection(int from, int to, int cost, @Nullable Announcement[] announcements) {
+    private int objection(int from, int to, int cost, AnnouncementColumns announcements) {
         int reported = reported(from, to, announcements);
         boolean worse = auditing.audit() != PeerConfig.Audit.FAR_END && algebra.better(cost, reported);
         return reported == LinkDisputes.DENIED || worse ? reported : PathAlgebra.NO_LINK;

@@ -20,9 +20,6 @@ import java.util.random.RandomGenerator;
  * bits of their own.
  */
 final class LinkProber {
-    private static final long MAX_TICK_MICROS = 1_000_000;
-    private static final long MIN_TICK_MICROS = 10_000;
-    private static final int MARGIN_TICKS = 2;
     /** In each period one in so many dead members is pinged, in case it returned. */
     private static final int DEAD_SHARE = 8;
 
@@ -39,8 +36,6 @@ final class LinkProber {
     private final Smoothing smoothing;
     private final OwnLoad load;
     private final long tickMicros;
-    private final int ticksPerPeriod;
-    private final int timeoutTicks;
     private final PingTurns turns;
 
     private final SmoothedCosts costs = new SmoothedCosts();
@@ -50,7 +45,7 @@ final class LinkProber {
     private final IdSet soon = new IdSet();
     private final TimedIds outOfTurn = new TimedIds(false);
     private final boolean foresees;
-    private final ForeseenPings foreseen = new ForeseenPings();
+    private final ForeseenPings foreseen;
 
     private final LocalHealth health;
     private final LossWatch losses;
@@ -72,27 +67,15 @@ final class LinkProber {
         this.news = news;
         this.metric = context.config().metric();
         this.smoothing = new Smoothing(config.smoothing());
-        this.tickMicros = Math.max(MIN_TICK_MICROS, Math.min(MAX_TICK_MICROS, config.timeoutMicros() / 3));
+        this.turns = new PingTurns(config, random);
+        this.tickMicros = turns.tickMicros();
         this.load = new OwnLoad(environment, tickMicros);
-        this.ticksPerPeriod = (int) Math.max(1, config.periodMicros() / tickMicros);
-        this.timeoutTicks = (int) (config.timeoutMicros() / tickMicros);
-        int most = mostPatience();
-        this.health = new LocalHealth(most, config.timeoutMicros());
+        this.health = new LocalHealth(turns.mostPatience(), config.timeoutMicros());
         this.losses = new LossWatch(context, links, restarts, membership, health);
         this.noise = new PingNoise(context.config());
-        this.turns = new PingTurns(config.limit(), ticksPerPeriod, random.nextInt(ticksPerPeriod), waitTicks(most));
         this.soonCursor = random.nextInt(1 << 16);
+        this.foreseen = new ForeseenPings(Math.min(tickMicros, config.timeoutMicros()));
         this.foresees = ForeseenPings.possible(context.config());
-    }
-
-    /** The greatest patience for which pings are judged before the same members are pinged again. */
-    private int mostPatience() {
-        int room = (ticksPerPeriod - MARGIN_TICKS) / timeoutTicks;
-        return config.periodMicros() == 0 ? config.patience() : Math.max(1, Math.min(config.patience(), room));
-    }
-
-    private int waitTicks(int patience) {
-        return patience * timeoutTicks + MARGIN_TICKS;
     }
 
     /** Whether this peer itself is late. */
@@ -182,7 +165,7 @@ final class LinkProber {
     /** The PROBE timer. */
     void tick() {
         long now = environment.nowMicros();
-        for (int id = foreseen.first(); id < foreseen.end(); id++) {
+        for (int id = foreseen.first(); foreseen.measures() && id < foreseen.end(); id++) {
             learn(id);
         }
         health.woke(now - tickDueMicros, now);
@@ -197,7 +180,7 @@ final class LinkProber {
         ticks++;
         if (config.periodMicros() > 0) {
             sendSlice(now);
-            sendOutOfTurn((int) Math.max(1, config.burst() * tickMicros / MAX_TICK_MICROS));
+            sendOutOfTurn(turns.inTick(config.burst()));
         }
         losses.tick();
         tickDueMicros = now + tickMicros;
@@ -217,7 +200,7 @@ final class LinkProber {
 
     /** Finds the pings that were not answered in time. */
     private void judge(long now) {
-        int wait = waitTicks(health.patience());
+        int wait = turns.waitTicks(health.patience());
         for (; judged + wait <= ticks + 1; judged++) {
             int to = turns.end(judged);
             for (int id = unanswered.nextSetBit(turns.first(judged));
@@ -259,14 +242,14 @@ final class LinkProber {
         turns.begin(ticks, membership.ids());
         int first = turns.first(ticks);
         int to = turns.end(ticks);
-        foreseen.begin(first, to, now, Math.min(tickMicros, config.timeoutMicros()));
+        foreseen.begin(first, to, now);
         if (foresees && health.allPunctual()) {
             counters.pingsSent += environment.foresee(foreseen);
         }
         Message probe = probe(now);
         long rotation = turns.rotation(ticks);
-        for (int id = first; id < to; id++) {
-            boolean turn = foreseen.roundTrip(id) == 0 && (!membership.dead(id) || deadsTurn(id, rotation));
+        for (int id = foreseen.nextOther(first); id < to; id = foreseen.nextOther(id + 1)) {
+            boolean turn = !membership.dead(id) || deadsTurn(id, rotation);
             if (turn && membership.known(id) && !restarts.awaited(id)) {
                 send(id, probe);
                 unanswered.set(id);
@@ -299,9 +282,11 @@ final class LinkProber {
 
     /** While answers come late, it counts who answers in time, so the foreseen answers under way must arrive. */
     private void countAnswersIfLate() {
-        if (!health.allPunctual()) {
+        if (foresees && !health.allPunctual()) {
+            int arrived = metric.cost(new LinkSample(environment.nowMicros() - foreseen.sentMicros(), 0, 0, 0));
             for (int id = foreseen.first(); id < foreseen.end(); id++) {
-                if (foreseen.roundTrip(id) > 0) {
+                learn(id);
+                if (foreseen.has(id) && (foreseen.measures() || Smoothing.value(costs.get(id)) >= arrived)) {
                     environment.irregular(id);
                 }
             }
@@ -314,10 +299,9 @@ final class LinkProber {
 
     /** If members are pinged only every few periods, link partners are still pinged in each. */
     private void probePartners() {
-        int inPeriod = (int) (ticks % ticksPerPeriod);
         int index = 0;
         for (Links.Link link : links.all()) {
-            if (link.own != Links.Own.NONE && index++ % ticksPerPeriod == inPeriod) {
+            if (link.own != Links.Own.NONE && turns.isInPeriod(ticks, index++)) {
                 soon.set(link.partner);
             }
         }
@@ -373,7 +357,7 @@ final class LinkProber {
      */
     void onAnswer(int from, long sentMicros, int remoteLoad, int kbps, boolean anew) {
         learn(from);
-        if (foreseen.roundTrip(from) > 0) {
+        if (foreseen.has(from)) {
             // This is a late answer to an earlier ping, and counts as the answer to the foreseen one.
             environment.irregular(from);
         }
@@ -401,7 +385,8 @@ final class LinkProber {
         }
         membership.heardFrom(from);
         boolean open = restarts.noted(from) || unanswered.get(from) || unansweredAgain.get(from) || lostOnce.get(from);
-        if (foresees && !open && costs.get(from) != Smoothing.NONE && membership.regular(from)) {
+        boolean foreseeable = foresees && !open && foreseen.allows(roundTrip);
+        if (foreseeable && costs.get(from) != Smoothing.NONE && membership.regular(from)) {
             environment.regular(from);
         }
     }

@@ -7,6 +7,7 @@ import egoist.protocol.message.Limits;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.MessageCodec;
 import egoist.protocol.message.SyncRequest;
+import egoist.protocol.overlay.AnnouncementColumns;
 import egoist.protocol.overlay.LinkStateDatabase;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
@@ -90,8 +91,13 @@ final class LinkState {
     }
 
     /** The driver sent on a newer announcement for this peer and put it into the database. */
-    void note(int origin) {
-        membership.announced(origin);
+    void note(int origin, boolean first) {
+        if (first) {
+            database.countIntroduced();
+            membership.learn(origin);
+        } else {
+            membership.announced(origin);
+        }
         restarts.forget(origin);
     }
 
@@ -253,19 +259,19 @@ final class LinkState {
     }
 
     /**
-     * The announcements to offer to others, without those of dead peers. Otherwise newcomers would pass on the links of a dead
+     * The origins whose announcements to offer to others, without dead peers. Otherwise newcomers would pass on the links of a dead
      * peer for ever, because each receives them as new. A peer that was suspended offers only its own announcement, because the
      * others may be outdated.
      */
-    private Announcement[] offered() {
+    private int[] offered(AnnouncementColumns known) {
         if (outOfDate()) {
-            return newest(new int[] {self});
+            return database.newest(self) == null ? new int[0] : new int[] {self};
         }
-        Announcement[] all = database.all();
+        int[] all = new int[database.size()];
         int count = 0;
-        for (Announcement announcement : all) {
-            if (!membership.dead(announcement.origin())) {
-                all[count++] = announcement;
+        for (int origin = 0; origin < known.ids(); origin++) {
+            if (known.isLive(origin) && !membership.dead(origin)) {
+                all[count++] = origin;
             }
         }
         return Arrays.copyOf(all, count);
@@ -279,47 +285,21 @@ final class LinkState {
     }
 
     private void sendSummary(int to) {
-        Announcement[] all = offered();
-        for (int i = 0; i < all.length; i += Limits.SUMMARY) {
-            int count = Math.min(all.length - i, Limits.SUMMARY);
-            int[] origins = new int[count];
-            long[] epochs = new long[count];
-            long[] sequences = new long[count];
-            for (int j = 0; j < count; j++) {
-                origins[j] = all[i + j].origin();
-                epochs[j] = all[i + j].epoch();
-                sequences[j] = all[i + j].sequence();
-            }
-            environment.send(to, new DatabaseSummary(origins, epochs, sequences));
-        }
+        AnnouncementColumns known = database.columns();
+        Summaries.of(offered(known), known).forEach(part -> environment.send(to, part));
     }
 
     void onSummary(int from, DatabaseSummary summary) {
-        int[] origins = summary.origins();
-        int[] wanted = new int[origins.length];
-        int wantedCount = 0;
-        Announcement[] departures = new Announcement[origins.length];
-        int departureCount = 0;
-        for (int i = 0; i < origins.length; i++) {
-            Announcement known = database.newest(origins[i]);
-            boolean newerHere = known != null && known.isNewerThan(summary.epochs()[i], summary.sequences()[i]);
-            boolean same =
-                    known != null && known.epoch() == summary.epochs()[i] && known.sequence() == summary.sequences()[i];
-            if (known != null && newerHere && known.departed() && !database.forgotten(origins[i])) {
-                departures[departureCount++] = known;
-            } else if (!newerHere && !same) {
-                wanted[wantedCount++] = origins[i];
-            }
+        Summaries.Difference difference = Summaries.difference(summary, database);
+        if (difference.wanted().length > 0) {
+            environment.send(from, new SyncRequest(difference.wanted()));
         }
-        if (wantedCount > 0) {
-            environment.send(from, new SyncRequest(Arrays.copyOf(wanted, wantedCount)));
-        }
-        sendParts(departures, departureCount, false, part -> environment.send(from, part));
+        sendParts(difference.departures(), difference.departures().length, false, part -> environment.send(from, part));
     }
 
     void onSyncRequest(int from, SyncRequest request) {
         boolean all = request.origins().length == 0 || outOfDate();
-        Announcement[] answer = all ? offered() : newest(request.origins());
+        Announcement[] answer = newest(all ? offered(database.columns()) : request.origins());
         sendParts(answer, answer.length, true, part -> environment.send(from, part));
     }
 

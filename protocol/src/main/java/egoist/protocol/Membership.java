@@ -84,6 +84,10 @@ final class Membership {
         return known.get(id) && !dead(id);
     }
 
+    boolean suspected(int id) {
+        return suspected.get(id);
+    }
+
     /** Known, not dead, and not suspected. */
     boolean trusted(int id) {
         return alive(id) && !suspected.get(id);

@@ -128,9 +128,11 @@ public final class Peer extends PeerNews implements Machine {
      * {@link #floodTargets}. It must replace one that neither of the two begins or ends anything with (a departure, a link with this
      * peer, the last link to an orphan this peer cares for). Then it may be noted at any time before the next input; if the origin is
      * {@link Environment#regular}, it need not be.
+     *
+     * @param first whether it replaces none; then it must be noted
      */
-    public void note(int origin) {
-        linkState.note(origin);
+    public void note(int origin, boolean first) {
+        linkState.note(origin, first);
     }
 
     /** For drivers of many peers: a foreseen ping to that member is a message after all. */

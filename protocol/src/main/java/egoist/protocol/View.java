@@ -3,6 +3,7 @@ package egoist.protocol;
 import static egoist.protocol.metric.PathAlgebra.NO_LINK;
 
 import egoist.protocol.message.Announcement;
+import egoist.protocol.overlay.AnnouncementColumns;
 import egoist.protocol.overlay.IdSet;
 import egoist.protocol.overlay.LinkStateDatabase;
 import egoist.protocol.overlay.Overlay;
@@ -59,16 +60,16 @@ final class View {
     WiringProblem freeze(IdSet refused, Wiring chosen, Memory memory, long seed) {
         // A neighbour that just left may have had the greatest id of all.
         int ids = Arrays.stream(chosen.toArray()).map(id -> id + 1).reduce(membership.ids(), Math::max);
-        @Nullable Announcement[] announcements = database.allLive(ids);
+        AnnouncementColumns announcements = database.columns();
         int[] members = staying(announcements);
         int[] linkCosts = new int[ids];
         Arrays.fill(linkCosts, NO_LINK);
         for (int member : members) {
-            if (membership.trusted(member) && !refused.get(member) && member != self) {
+            if (!membership.suspected(member) && !refused.get(member) && member != self) {
                 linkCosts[member] = config.bias().to(member).counted(linkCost(member));
             }
         }
-        Overlay overlay = overlay(members, announcements);
+        Overlay overlay = overlay(members, announcements, ids);
         int[] weights = config.preference().weights(self, members, ids);
         return new WiringProblem(
                 self,
@@ -91,14 +92,14 @@ final class View {
      * their id alone do not count.
      */
     int[] members() {
-        return members(database.allLive(membership.ids()));
+        return members(database.columns());
     }
 
-    private int[] members(@Nullable Announcement[] announcements) {
+    private int[] members(AnnouncementColumns announcements) {
         int[] members = membership.alive();
         int count = 0;
         for (int id : members) {
-            if (id == self || announcements[id] != null || prober.cost(id) >= 0) {
+            if (id == self || announcements.isLive(id) || prober.cost(id) >= 0) {
                 members[count++] = id;
             }
         }
@@ -106,13 +107,11 @@ final class View {
     }
 
     /** Members that do not leave soon, because the chosen wiring must be good without the leaving ones. */
-    private int[] staying(@Nullable Announcement[] announcements) {
+    private int[] staying(AnnouncementColumns announcements) {
         int[] members = members(announcements);
         int count = 0;
         for (int member : members) {
-            Announcement announcement = announcements[member];
-            boolean draining = announcement == null ? database.draining(member) : announcement.draining();
-            if (member == self || !draining) {
+            if (member == self || !announcements.draining(member)) {
                 members[count++] = member;
             }
         }
@@ -158,29 +157,22 @@ final class View {
 
     /** The announced links between members at the costs that count. */
     Overlay countedLinks() {
-        @Nullable Announcement[] announcements = database.allLive(membership.ids());
-        return overlay(members(announcements), announcements);
+        AnnouncementColumns announcements = database.columns();
+        return overlay(members(announcements), announcements, membership.ids());
     }
 
-    private Overlay overlay(int[] members, @Nullable Announcement[] announcements) {
-        int ids = announcements.length;
+    private Overlay overlay(int[] members, AnnouncementColumns announcements, int ids) {
         boolean[] there = new boolean[ids];
         int stride = config.degree();
         for (int member : members) {
             there[member] = true;
-            Announcement announcement = announcements[member];
-            stride = Math.max(stride, announcement == null ? 0 : announcement.degree());
+            stride = Math.max(stride, announcements.degree(member));
         }
         Overlay overlay = new Overlay(ids, Math.min(stride, ids));
         int most = config.metric().algebra().mostOfLink();
         for (int member : members) {
-            boolean avoided = member != self && config.bias().to(member).excluded();
-            Announcement announcement = avoided ? null : announcements[member];
-            for (int i = 0; announcement != null && i < announcement.degree(); i++) {
-                int neighbour = announcement.neighbour(i);
-                if (neighbour < ids && there[neighbour]) {
-                    overlay.add(member, neighbour, Math.min(announcement.cost(i), most));
-                }
+            if (member == self || !config.bias().to(member).excluded()) {
+                announcements.putLinks(member, there, most, overlay);
             }
         }
         Overlay counted = check.counted(overlay, announcements, prober::cost, coordinate);

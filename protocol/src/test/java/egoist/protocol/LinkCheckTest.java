@@ -46,7 +46,7 @@ class LinkCheckTest {
         }
         OwnCoordinate none = RecordingEnvironment.of(0, config).peer().coordinate;
         return new LinkCheck(config)
-                .counted(announced, database.allLive(4), to -> PathAlgebra.NO_LINK, none)
+                .counted(announced, database.columns(), to -> PathAlgebra.NO_LINK, none)
                 .cost(1, 2);
     }
 

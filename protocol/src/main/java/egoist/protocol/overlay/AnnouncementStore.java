@@ -21,7 +21,18 @@ public interface AnnouncementStore {
     /** Keeps an announcement for an origin below {@link #ids}, or none. */
     void put(int origin, @Nullable Announcement announcement);
 
-    /** Whether a driver has put the newest announcement of that origin here itself in this generation, in place of the one before. */
+    /** Whether the announcement of an origin below {@link #ids} has that epoch and sequence number. */
+    default boolean has(int origin, long epoch, long sequence) {
+        Announcement known = get(origin);
+        return known != null && known.epoch() == epoch && known.sequence() == sequence;
+    }
+
+    /** All announcements; valid until this store changes or another one of its driver is used. */
+    default AnnouncementColumns columns() {
+        return new AnnouncementColumns(ids()).read(this);
+    }
+
+    /** Whether a driver has put the newest announcement of that origin here itself in this generation. */
     default boolean renewed(int origin) {
         return false;
     }

@@ -22,9 +22,14 @@ public final class IdSet {
      * Number of ids while they are in the array. Afterwards the number of words left out before the first one of {@link #many}.
      */
     private int count;
+    /** One bit for each id, at its value modulo 64, and perhaps for removed ones. A cleared bit spares the look at an array. */
+    private long traces;
 
     /** Whether the id is in the set; false for negative ids. */
     public boolean get(int id) {
+        if ((traces >>> id & 1) == 0) {
+            return false;
+        }
         if (many != null) {
             int at = (id >> 6) - count;
             return at >= 0 && at < many.length && (many[at] >>> id & 1) != 0;
@@ -41,6 +46,7 @@ public final class IdSet {
         if (id < 0) {
             throw new IndexOutOfBoundsException("id " + id);
         }
+        traces |= 1L << id;
         if (many == null && !setAmongFew(id)) {
             spread();
         }
@@ -124,6 +130,9 @@ public final class IdSet {
 
     /** Removes an id. */
     public void clear(int id) {
+        if ((traces >>> id & 1) == 0) {
+            return;
+        }
         if (many != null) {
             int at = (id >> 6) - count;
             if (at >= 0 && at < many.length) {
@@ -135,6 +144,14 @@ public final class IdSet {
         if (at >= 0) {
             count--;
             System.arraycopy(few, at + 1, few, at, count - at);
+            retrace();
+        }
+    }
+
+    private void retrace() {
+        traces = 0;
+        for (int i = 0; i < count; i++) {
+            traces |= 1L << few[i];
         }
     }
 
@@ -143,6 +160,7 @@ public final class IdSet {
         many = null;
         few = NONE;
         count = 0;
+        traces = 0;
     }
 
     public boolean isEmpty() {
@@ -191,6 +209,7 @@ public final class IdSet {
         IdSet copy = new IdSet();
         copy.few = few.clone();
         copy.count = count;
+        copy.traces = traces;
         copy.many = many == null ? null : many.clone();
         return copy;
     }
@@ -219,5 +238,6 @@ public final class IdSet {
         many = null;
         few = left;
         count = all;
+        retrace();
     }
 }

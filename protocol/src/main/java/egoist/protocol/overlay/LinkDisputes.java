@@ -65,16 +65,21 @@ public final class LinkDisputes {
      * @param measured the judging peer's own cost to a peer, or {@link PathAlgebra#NO_LINK} if it is not known
      */
     public static Overlay counted(Overlay announced, FarEnds farEnds, IntUnaryOperator measured) {
-        BitSet all = new BitSet();
-        all.set(0, announced.peers());
-        return counted(announced, all, farEnds, measured);
+        LinkDisputes disputes = new LinkDisputes(announced, farEnds);
+        for (int owner = 0; owner < announced.peers(); owner++) {
+            disputes.collect(owner, measured);
+        }
+        return disputes.anyObjection ? disputes.decided(announced.copy()) : announced;
     }
 
-    /** The same where far ends object to no links but those of these owners. */
-    public static Overlay counted(Overlay announced, BitSet owners, FarEnds farEnds, IntUnaryOperator measured) {
+    /** The same in the overlay itself, where far ends object to no links but those of these owners. */
+    public static Overlay settle(Overlay announced, BitSet owners, FarEnds farEnds, IntUnaryOperator measured) {
+        if (owners.isEmpty()) {
+            return announced;
+        }
         LinkDisputes disputes = new LinkDisputes(announced, farEnds);
         owners.stream().forEach(owner -> disputes.collect(owner, measured));
-        return disputes.anyObjection ? disputes.decided() : announced;
+        return disputes.anyObjection ? disputes.decided(announced) : announced;
     }
 
     private void collect(int from, IntUnaryOperator measured) {
@@ -103,14 +108,13 @@ public final class LinkDisputes {
         }
     }
 
-    private Overlay decided() {
+    private Overlay decided(Overlay counted) {
         for (int from = 0; from < announced.peers(); from++) {
             int first = from * announced.stride();
             for (int link = first, end = first + announced.degree(from); link < end; link++) {
                 in[announced.targets()[link]]++;
             }
         }
-        Overlay counted = announced.copy();
         for (int from = 0; from < announced.peers(); from++) {
             if (objected[from] > 0) {
                 decide(from, counted);
@@ -120,12 +124,13 @@ public final class LinkDisputes {
     }
 
     private void decide(int from, Overlay counted) {
+        int degree = announced.degree(from);
         counted.clear(from);
         int first = from * announced.stride();
-        for (int link = first; link < first + announced.degree(from); link++) {
+        for (int link = first; link < first + degree; link++) {
             int to = announced.targets()[link];
             int reported = farEnds.objection(from, to, announced.costs()[link]);
-            if (reported == PathAlgebra.NO_LINK || !farEndBelieved(from, to, reported == DENIED)) {
+            if (reported == PathAlgebra.NO_LINK || !farEndBelieved(from, degree, to, reported == DENIED)) {
                 counted.add(from, to, announced.costs()[link]);
             } else if (reported != DENIED) {
                 counted.add(from, to, reported);
@@ -133,11 +138,10 @@ public final class LinkDisputes {
         }
     }
 
-    private boolean farEndBelieved(int from, int to, boolean denied) {
+    private boolean farEndBelieved(int from, int degree, int to, boolean denied) {
         if (!denied && refuted[from] != refuted[to]) {
             return refuted[to] < refuted[from];
         }
-        return (long) objections[to] * (announced.degree(from) + UNDISPUTED)
-                <= (long) objected[from] * (in[to] + UNDISPUTED);
+        return (long) objections[to] * (degree + UNDISPUTED) <= (long) objected[from] * (in[to] + UNDISPUTED);
     }
 }

@@ -104,13 +104,14 @@ public final class LinkStateDatabase {
         return announcement == null || announcement.departed() ? null : announcement;
     }
 
-    /** The {@link #live} announcements by id, for those who look at them all. */
-    public @Nullable Announcement[] allLive(int ids) {
-        @Nullable Announcement[] all = new @Nullable Announcement[ids];
-        for (int origin = Math.min(ids, newest.ids()) - 1; origin >= 0; origin--) {
-            all[origin] = live(origin);
-        }
-        return all;
+    /** Whether the newest announcement of an origin has that epoch and sequence number. */
+    public boolean has(int origin, long epoch, long sequence) {
+        return origin >= 0 && origin < newest.ids() && newest.has(origin, epoch, sequence);
+    }
+
+    /** The announcements for those who read them all at once; they must not be kept. */
+    public AnnouncementColumns columns() {
+        return newest.columns();
     }
 
     /** Whether that origin leaves soon. */
@@ -127,6 +128,11 @@ public final class LinkStateDatabase {
     /** Announcements that a driver put into the store itself and sent on. */
     public long renewals() {
         return newest.renewals();
+    }
+
+    /** One of the {@link #renewals} was of an origin that the store had nothing of. */
+    public void countIntroduced() {
+        live++;
     }
 
     /** Number of live origins. */

@@ -117,12 +117,7 @@ public final class Overlay {
         return new Overlay(this);
     }
 
-    /** The same links at other costs. */
-    public Overlay copy(IntUnaryOperator cost) {
-        return copy(cost, new Overlay(peers, stride));
-    }
-
-    /** The same in the arrays of an overlay that is not needed any more, if they fit. */
+    /** The same links at other costs, in the arrays of an overlay that is not needed any more, if they fit. */
     public Overlay copy(IntUnaryOperator cost, Overlay spare) {
         Overlay copy = spare.peers == peers && spare.stride == stride ? spare : new Overlay(peers, stride);
         System.arraycopy(degrees, 0, copy.degrees, 0, peers);

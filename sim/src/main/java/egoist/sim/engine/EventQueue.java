@@ -21,13 +21,16 @@ public final class EventQueue {
 
     private static final long PAYLOAD_MASK = (1L << PAYLOAD_BITS) - 1;
     private static final int BUCKET_BITS = 10;
-    private static final int STEPS_PER_BUCKET = 1 << BUCKET_BITS;
     /** Near buckets in a group (= one far bucket), far buckets in an epoch; a ring holds two of them. */
     private static final int GROUP_BITS = 11;
 
     private static final int GROUP_SHIFT = BUCKET_BITS + GROUP_BITS;
-    /** Up to here a bucket is cheaper to sort by insertion than by clearing and summing 1,024 counters. */
-    private static final int INSERTION_SORT = 40;
+    /** Up to here a bucket is cheaper to sort by insertion than by counting. */
+    private static final int INSERTION_SORT = 8;
+    /** A bucket is sorted by two digits of so many bits, since it mostly has far fewer events than steps. */
+    private static final int DIGIT_BITS = BUCKET_BITS / 2;
+
+    private static final int DIGITS = 1 << DIGIT_BITS;
 
     private final BucketRing near = new BucketRing();
     private final BucketRing far = new BucketRing();
@@ -44,7 +47,8 @@ public final class EventQueue {
     private long[] open = new long[64];
     private int position;
     private int openEnd;
-    private final int[] counts = new int[STEPS_PER_BUCKET];
+    private final int[] counts = new int[2 * DIGITS];
+    private long[] halfSorted = new long[64];
 
     private long now;
     private long payload;
@@ -131,7 +135,10 @@ public final class EventQueue {
 
     /** Bytes of the arrays inside. */
     public long bytes() {
-        return near.bytes() + far.bytes() + 8L * (distant.length + open.length) + 4L * counts.length;
+        return near.bytes()
+                + far.bytes()
+                + 8L * (distant.length + open.length + halfSorted.length)
+                + 4L * counts.length;
     }
 
     private void pushFar(long step, long payload) {
@@ -249,7 +256,7 @@ public final class EventQueue {
         distantEnd = kept;
     }
 
-    /** Makes the {@code count} drained events the open ones, stably sorted by their stepecond. */
+    /** Makes the {@code count} drained events the open ones, stably sorted by their step. */
     private void sort(int count) {
         long[] events = near.drained();
         if (open.length < count) {
@@ -269,23 +276,38 @@ public final class EventQueue {
             }
             return;
         }
-        countingSort(events, count, open, counts);
+        if (halfSorted.length < count) {
+            halfSorted = new long[open.length];
+        }
+        countDigits(events, count);
+        for (int i = 0; i < count; i++) {
+            halfSorted[counts[lowDigit(events[i])]++] = events[i];
+        }
+        for (int i = 0; i < count; i++) {
+            open[counts[DIGITS + highDigit(halfSorted[i])]++] = halfSorted[i];
+        }
     }
 
-    private static void countingSort(long[] events, int count, long[] sorted, int[] counts) {
+    private static int lowDigit(long event) {
+        return (int) (event >>> PAYLOAD_BITS) & (DIGITS - 1);
+    }
+
+    private static int highDigit(long event) {
+        return (int) (event >>> (PAYLOAD_BITS + DIGIT_BITS));
+    }
+
+    /** Counts for each low digit, and behind them for each high one, the events with a smaller one. */
+    private void countDigits(long[] events, int count) {
         Arrays.fill(counts, 0);
         for (int i = 0; i < count; i++) {
-            counts[(int) (events[i] >>> PAYLOAD_BITS)]++;
+            counts[lowDigit(events[i])]++;
+            counts[DIGITS + highDigit(events[i])]++;
         }
-        int before = 0;
-        for (int step = 0; step < STEPS_PER_BUCKET; step++) {
-            int here = counts[step];
-            counts[step] = before;
-            before += here;
-        }
-        for (int i = 0; i < count; i++) {
-            long event = events[i];
-            sorted[counts[(int) (event >>> PAYLOAD_BITS)]++] = event;
+        for (int digit = 0, low = 0, high = 0; digit < DIGITS; digit++) {
+            low += counts[digit];
+            counts[digit] = low - counts[digit];
+            high += counts[DIGITS + digit];
+            counts[DIGITS + digit] = high - counts[DIGITS + digit];
         }
     }
 }

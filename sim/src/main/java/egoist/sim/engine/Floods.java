@@ -27,6 +27,9 @@ final class Floods {
     private final SparedCopies repeats = new SparedCopies();
     private final SparedCopies strays = new SparedCopies();
 
+    /** The places in a fanout of the copies that may be the first. */
+    private final int[] firsts;
+
     private @Nullable Flood[] floods = new @Nullable Flood[1024];
     /** Those whose origin gave up links. */
     private final List<Flood> cutting = new ArrayList<>();
@@ -38,6 +41,8 @@ final class Floods {
         private final long bornMicros;
         /** Whether there are peers that need not see it at once. */
         private boolean notedLater;
+        /** Whether that also holds for peers that have the announcement before it, beside those that have none. */
+        private boolean renews;
         /** Whom its origin gave up its link to, ascending. */
         private int[] cut = {};
 
@@ -65,6 +70,7 @@ final class Floods {
         this.withheld = withheld;
         this.stays = stays;
         this.regularity = regularity;
+        this.firsts = new int[setting.peers()];
         this.table = withheld.table();
     }
 
@@ -97,15 +103,14 @@ final class Floods {
         int origin = announcement.origin();
         alertOthers(announcement);
         Announcement before = table.before(origin);
-        if (before != null
-                && table.latest(origin) == announcement
-                && stays(before)
-                && stays(announcement)
-                && sentOnAtOnce) {
+        if (table.latest(origin) == announcement && stays(announcement) && sentOnAtOnce) {
             flood.notedLater = true;
             alert(slot, origin);
             alertNeighbours(slot, announcement);
-            alertThoseWhoCare(flood, before);
+            if (before != null && stays(before)) {
+                flood.renews = true;
+                alertThoseWhoCare(flood, before);
+            }
         }
     }
 
@@ -218,56 +223,74 @@ final class Floods {
         if (flood == null || !flood.notedLater || withheld.full(to) || !population.honest(to)) {
             return false;
         }
-        Announcement announcement = flood.announcement;
+        int origin = flood.announcement.origin();
         boolean alerted = (inFlight.rows()[inFlight.row(slot) + (to >> 6)] >>> to & 1) != 0;
-        if (alerted
-                || table.latest(announcement.origin()) != announcement
-                || !table.advance(to, announcement.origin())) {
+        if (alerted || table.latest(origin) != flood.announcement) {
             return false;
         }
-        if (!regularity.is(announcement.origin(), to)) {
-            withheld.add(to, announcement.origin());
+        if (flood.renews && table.advance(to, origin)) {
+            if (regularity.mayMiss(origin, to)) {
+                withheld.add(to, origin);
+            }
+            return true;
         }
-        return true;
+        boolean first = table.introduce(to, flood.announcement);
+        if (first) {
+            withheld.addFirst(to, origin);
+        }
+        return first;
     }
 
-    /** Whether the fate of all copies that take at most so long is known now, unless their targets come or go. */
-    boolean calm(int slot, long nowMicros, int longestMicros) {
+    /** Whether the fate of all copies of a fanout is known now. */
+    boolean calm(int slot, long nowMicros, int[] fanout) {
         Flood flood = floods[slot];
+        long last = nowMicros + fanout[Fanouts.LONGEST];
         return flood != null
-                && longestMicros <= SparedCopies.MOST_MICROS
-                && nowMicros + longestMicros - flood.bornMicros < Integer.MAX_VALUE
-                && network.calm(nowMicros, nowMicros + longestMicros);
+                && fanout[Fanouts.LONGEST] <= SparedCopies.MOST_MICROS
+                && last - flood.bornMicros < Integer.MAX_VALUE
+                && network.calm(nowMicros, last)
+                && Fanouts.stay(fanout, last, stays);
     }
 
     /**
-     * Spares those copies of a {@link #calm} fanout that cannot be the first to arrive, as {@link #spares} would. It has no
-     * branch on that, so the processor fetches what it needs of all targets at once.
+     * Sends the copies of a {@link #calm} fanout as {@link #spares} would have it, but counts those not queued at once. The first
+     * loop has no branch, so the processor fetches what it needs of all targets together.
      *
      * @param except a target that gets no copy
-     * @param rest receives the places in the fanout of the other targets, that one among them
-     * @return their number
+     * @return the number of copies
      */
-    int spareRepeats(int slot, int[] fanout, int except, long nowMicros, int[] rest) {
+    int sendOn(int slot, int from, int[] fanout, int except, EventQueue queue) {
+        long now = queue.nowMicros();
         long[] rows = inFlight.rows();
         int row = inFlight.row(slot) + words;
-        int earlyNow = Integer.MAX_VALUE - (int) (nowMicros - Objects.requireNonNull(floods[slot]).bornMicros);
-        int passed = repeats.begin(nowMicros);
+        int earlyNow = Integer.MAX_VALUE - (int) (now - Objects.requireNonNull(floods[slot]).bornMicros);
         int longest = 0;
+        int sent = 0;
         int count = 0;
-        for (int at = 1; at < fanout.length; at += 2) {
+        for (int at = Fanouts.FIRST; at < fanout.length; at += 2) {
             int to = fanout[at];
             int delay = fanout[at + 1];
-            int earliest = (int) (rows[row + (to >> 1)] >>> ((to & 1) << 5));
-            int staying = (int) ((nowMicros + delay - stays.untilMicros(to)) >> 63);
-            int spared = (~(earliest - (earlyNow - delay)) & staying & -(to ^ except)) >>> 31;
-            repeats.addAfter(passed + delay, spared);
-            longest = Math.max(longest, delay & -spared);
-            rest[count] = at;
-            count += 1 - spared;
+            int earliest = (int) (rows[row + (to >> 1)] >>> (to << 5));
+            int gets = -(to ^ except) >> 31;
+            longest = Math.max(longest, delay & gets);
+            sent -= gets;
+            firsts[count] = at;
+            count += ((earliest - (earlyNow - delay)) & gets) >>> 31;
         }
-        inFlight.outlast(slot, nowMicros + longest);
-        return count;
+        inFlight.outlast(slot, now + longest);
+        repeats.addAtOnce(sent - count);
+        for (int i = 0; i < count; i++) {
+            int to = fanout[firsts[i]];
+            int delay = fanout[firsts[i] + 1];
+            if (population.present(to)) {
+                setEarliest(slot, to, earlyNow - delay);
+                inFlight.addCopy(slot, now + delay);
+                queue.push(now + delay, Events.arrival(slot, from, to));
+            } else {
+                strays.addAtOnce(1);
+            }
+        }
+        return sent;
     }
 
     /** The peer is gone, or begins a new life. */

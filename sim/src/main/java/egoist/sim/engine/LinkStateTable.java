@@ -1,6 +1,7 @@
 package egoist.sim.engine;
 
 import egoist.protocol.message.Announcement;
+import egoist.protocol.overlay.AnnouncementColumns;
 import egoist.protocol.overlay.AnnouncementStore;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +36,8 @@ final class LinkStateTable {
     private final long[] haveLatest;
 
     private final long[] haveBefore;
-    /** How many have the one before, of each origin. Mostly nobody has, and then a peer's view is read without these bits. */
-    private final int[] behind;
+    /** For each word of these bits a row: the origins where it is not 0. Mostly it is, and a peer's view is read without them. */
+    private final boolean[] behind;
     /** The peers that {@link #advance} gave an announcement of that origin in their present generation. */
     private final long[] renewed;
     /** By how much the latest announcement's digest is greater than that of the one before. */
@@ -55,14 +56,17 @@ final class LinkStateTable {
     /** Announcements without a place, by peer and origin; null for peers that never had any. */
     private final @Nullable Announcement[] @Nullable [] apart;
 
+    private final AnnouncementColumns columns;
+
     LinkStateTable(int peers) {
         this.peers = peers;
+        this.columns = new AnnouncementColumns(peers);
         this.latest = new @Nullable Announcement[peers];
         this.before = new @Nullable Announcement[peers];
         this.words = (peers + Long.SIZE - 1) / Long.SIZE;
         this.haveLatest = new long[peers * words];
         this.haveBefore = new long[peers * words];
-        this.behind = new int[peers];
+        this.behind = new boolean[words * peers];
         this.renewed = new long[peers * words];
         this.growth = new long[peers];
         this.renewedDigest = new long[peers];
@@ -106,9 +110,8 @@ final class LinkStateTable {
         }
         System.arraycopy(haveLatest, first, haveBefore, first, words);
         Arrays.fill(haveLatest, first, first + words, 0);
-        behind[origin] = 0;
         for (int word = 0; word < words; word++) {
-            behind[origin] += Long.bitCount(haveBefore[first + word]);
+            behind[word * peers + origin] = haveBefore[first + word] != 0;
         }
         before[origin] = known;
         latest[origin] = announcement;
@@ -125,11 +128,31 @@ final class LinkStateTable {
         if ((haveBefore[at] & bit) == 0) {
             return false;
         }
-        haveBefore[at] &= ~bit;
+        dropBefore(peer, origin);
         haveLatest[at] |= bit;
-        behind[origin]--;
         renewed[at] |= bit;
         renewedDigest[peer] += growth[origin];
+        renewals[peer]++;
+        return true;
+    }
+
+    private void dropBefore(int peer, int origin) {
+        int at = origin * words + (peer >> 6);
+        if (haveBefore[at] == 1L << peer) {
+            behind[(peer >> 6) * peers + origin] = false;
+        }
+        haveBefore[at] &= ~(1L << peer);
+    }
+
+    /** Gives a peer the latest announcement of an origin if it has none, or returns false. */
+    boolean introduce(int peer, Announcement announcement) {
+        int origin = announcement.origin();
+        if (place(peer, origin) != NONE) {
+            return false;
+        }
+        put(peer, origin, announcement);
+        renewed[origin * words + (peer >> 6)] |= 1L << peer;
+        renewedDigest[peer] += announcement.digest();
         renewals[peer]++;
         return true;
     }
@@ -172,7 +195,8 @@ final class LinkStateTable {
             return null;
         }
         if (place == RECENT) {
-            boolean last = behind[origin] == 0 || (haveLatest[origin * words + (peer >> 6)] >>> peer & 1) != 0;
+            boolean last = !behind[(peer >> 6) * peers + origin]
+                    || (haveLatest[origin * words + (peer >> 6)] >>> peer & 1) != 0;
             return last ? latest[origin] : before[origin];
         }
         @Nullable Announcement[] own = place == APART ? apart[peer] : null;
@@ -182,9 +206,8 @@ final class LinkStateTable {
     private void put(int peer, int origin, @Nullable Announcement announcement) {
         int at = origin * words + (peer >> 6);
         long bit = 1L << peer;
-        behind[origin] -= Long.bitCount(haveBefore[at] & bit);
+        dropBefore(peer, origin);
         haveLatest[at] &= ~bit;
-        haveBefore[at] &= ~bit;
         int place = RECENT;
         if (announcement == null) {
             place = NONE;
@@ -192,7 +215,7 @@ final class LinkStateTable {
             haveLatest[at] |= bit;
         } else if (announcement == before[origin]) {
             haveBefore[at] |= bit;
-            behind[origin]++;
+            behind[(peer >> 6) * peers + origin] = true;
         } else {
             place = take(origin, announcement);
         }
@@ -278,6 +301,18 @@ final class LinkStateTable {
         @Override
         public void put(int origin, @Nullable Announcement announcement) {
             table.put(peer, origin, announcement);
+        }
+
+        @Override
+        public boolean has(int origin, long epoch, long sequence) {
+            Announcement known = get(origin);
+            table.columns.put(origin, known);
+            return known != null && table.columns.epoch(origin) == epoch && table.columns.sequence(origin) == sequence;
+        }
+
+        @Override
+        public AnnouncementColumns columns() {
+            return table.columns.read(this);
         }
 
         @Override

@@ -65,6 +65,11 @@ final class Network {
         return steady;
     }
 
+    /** Whether {@link #delayMicros} never depends on anything but the two ids. */
+    boolean constant() {
+        return steady && faults.isEmpty();
+    }
+
     /** The delay from one peer to another in a {@link #steady} network without faults, or {@link #LOST}. */
     int calmDelayMicros(int from, int to) {
         int delay = underlay.oneWayMicros(from, to, 0);

@@ -35,8 +35,8 @@ final class Post {
     private final Fanouts fanouts;
     /** Whether peers also send back what they send on. */
     private final boolean sentBack;
-    /** The places in a fanout of the copies that may be the first. */
-    private final int[] rest;
+    /** Nobody needs exact counts before all that arrives earlier is among them. */
+    private long unreadMicros;
 
     private long messages;
     private long repeats;
@@ -56,7 +56,6 @@ final class Post {
         this.network = network;
         this.fanouts = new Fanouts(population, network);
         this.sentBack = setting.config().announcing().flooding() == PeerConfig.Flooding.OUT;
-        this.rest = new int[population.size()];
         this.inFlight = new InFlight(population.size(), withheld == null ? 0 : Floods.rowLongs(population.size()));
         if (withheld == null) {
             this.stays = null;
@@ -92,6 +91,11 @@ final class Post {
     @Nullable
     Stays stays() {
         return stays;
+    }
+
+    /** Counts of messages may run ahead until that moment. */
+    void countAheadUntil(long micros) {
+        unreadMicros = Math.max(unreadMicros, micros - SparedCopies.MICROS_PER_BUCKET);
     }
 
     long messages() {
@@ -159,7 +163,7 @@ final class Post {
 
     /** Foresees those pings of a peer that need no messages. */
     int foresee(int id, ForeseenPings wanted) {
-        return pings == null ? 0 : pings.foresee(id, wanted, traffic);
+        return pings == null ? 0 : pings.foresee(id, wanted, traffic, unreadMicros);
     }
 
     /** Signs of life of a member change nothing for a peer from now on, or they do. */
@@ -227,25 +231,16 @@ final class Post {
         long now = queue.nowMicros();
         int[] fanout = fanouts.of(to);
         int except = sentBack ? ROSTER : from;
-        if (!quick.calm(slot, now, fanout[0])) {
-            for (int at = 1; at < fanout.length; at += 2) {
-                if (fanout[at] != except) {
-                    send(slot, to, fanout[at]);
-                }
-            }
+        if (now + fanout[Fanouts.LONGEST] < unreadMicros && quick.calm(slot, now, fanout)) {
+            int sent = quick.sendOn(slot, to, fanout, except, queue);
+            traffic.addForwarded(inFlight.kind(slot), inFlight.wireBits(slot), sent);
             return;
         }
-        int sent = fanout.length / 2;
-        for (int i = 0, count = quick.spareRepeats(slot, fanout, except, now, rest); i < count; i++) {
-            int target = fanout[rest[i]];
-            long arrival = now + fanout[rest[i] + 1];
-            if (target == except) {
-                sent--;
-            } else if (!spares(quick, slot, target, now, arrival)) {
-                queue(slot, Events.arrival(slot, to, target), arrival);
+        for (int at = Fanouts.FIRST; at < fanout.length; at += 2) {
+            if (fanout[at] != except) {
+                send(slot, to, fanout[at]);
             }
         }
-        traffic.addForwarded(inFlight.kind(slot), inFlight.wireBits(slot), sent);
     }
 
     private void hand(int slot, int from, int to) {

@@ -47,6 +47,7 @@ final class QuietPings {
 
     /** They do from now on. */
     void irregular(int id, int member) {
+        regularity.doubt(member);
         if (regularity.is(member, id)) {
             regularity.set(member, id, false);
             makeMessage(id, member, false);
@@ -54,36 +55,50 @@ final class QuietPings {
         }
     }
 
-    /** Foresees those pings of a peer that need no messages, and counts them. */
-    int foresee(int id, ForeseenPings pings, Traffic traffic) {
+    /**
+     * Foresees those pings of a peer that need no messages, and counts them.
+     *
+     * @param unreadMicros what arrives earlier may be counted at once, as nobody reads the counts until then
+     */
+    int foresee(int id, ForeseenPings pings, Traffic traffic, long unreadMicros) {
         last[id] = pings;
         long now = queue.nowMicros();
         long end = now + pings.mostMicros();
         if (!stays.certain(id, end) || !network.calm(now, end)) {
             return 0;
         }
+        boolean unchanged = network.constant() && end < unreadMicros;
         int count = 0;
         for (int word = pings.first() >> 6; word << 6 < pings.end(); word++) {
-            for (long rest = regularity.mutual(id, word); rest != 0; rest &= rest - 1) {
-                int member = (word << 6) + Long.numberOfTrailingZeros(rest);
-                if (member >= pings.first() && member < pings.end()) {
-                    count += foresee(id, member, pings) ? 1 : 0;
+            long members = stays.certain(word, regularity.mutual(id, word) & inTurn(word, pings), end);
+            if (unchanged) {
+                pings.foreseeUnchanged(word, members);
+                count += Long.bitCount(members);
+            } else {
+                for (; members != 0; members &= members - 1) {
+                    count += foresee(id, (word << 6) + Long.numberOfTrailingZeros(members), pings) ? 1 : 0;
                 }
             }
+        }
+        if (unchanged) {
+            this.pings.addAtOnce(count);
+            pongs.addAtOnce(count);
         }
         traffic.add(Message.Kind.PING, MessageCodec.wireBytes(new Ping(now)) * Byte.SIZE, count);
         return count;
     }
 
+    private static long inTurn(int word, ForeseenPings pings) {
+        long from = word == pings.first() >> 6 ? -1L << pings.first() : -1L;
+        return word == pings.end() >> 6 ? from & ~(-1L << pings.end()) : from;
+    }
+
     private boolean foresee(int from, int to, ForeseenPings pings) {
         long now = queue.nowMicros();
-        if (!population.present(to) || !stays.certain(to, now + pings.mostMicros())) {
-            return false;
-        }
         long there = network.delayMicros(from, to, now);
         long back = there == Network.LOST ? Network.LOST : network.delayMicros(to, from, now + there);
         long roundTrip = there + back;
-        if (back == Network.LOST || roundTrip == 0 || roundTrip >= pings.mostMicros()) {
+        if (back == Network.LOST || !pings.allows(roundTrip)) {
             return false;
         }
         pings.foresee(to, (int) roundTrip);
@@ -99,13 +114,13 @@ final class QuietPings {
      */
     private void makeMessage(int from, int to, boolean byReceiver) {
         ForeseenPings pings = last[from];
-        int roundTrip = pings == null ? 0 : pings.roundTrip(to);
-        if (pings == null || roundTrip == 0) {
+        if (pings == null || !pings.has(to)) {
             return;
         }
         long now = queue.nowMicros();
         long sent = pings.sentMicros();
         long there = sent + network.delayMicros(from, to, sent);
+        long roundTrip = there + network.delayMicros(to, from, there) - sent;
         // What is due in this microsecond has arrived, as signs of life come first.
         if (now >= sent + roundTrip || (byReceiver && now >= there)) {
             return;

@@ -12,11 +12,24 @@ final class Regularity {
     private final long[] members;
     /** A row of bits for each member: the peers that it is regular to. */
     private final long[] peers;
+    /** The members whose signs of life ever mattered to anybody. Without pings there are none. */
+    private final boolean[] doubted;
 
     Regularity(int peers) {
         this.words = (peers + Long.SIZE - 1) / Long.SIZE;
         this.members = new long[peers * words];
         this.peers = new long[peers * words];
+        this.doubted = new boolean[peers];
+    }
+
+    /** Signs of life of that member matter to some peer. */
+    void doubt(int member) {
+        doubted[member] = true;
+    }
+
+    /** Whether a peer may take that member for dead, or wait for it. */
+    boolean mayMiss(int member, int peer) {
+        return doubted[member] && !is(member, peer);
     }
 
     boolean is(int member, int peer) {

@@ -137,6 +137,7 @@ public final class Simulator implements AutoCloseable {
 
     /** Lets everything before {@code untilMicros} happen. */
     public void run(long untilMicros) {
+        countAheadUntil(untilMicros);
         if (invariants.isEmpty()) {
             while (queue.pop(untilMicros)) {
                 handle(queue.payload());
@@ -151,6 +152,11 @@ public final class Simulator implements AutoCloseable {
                 invariant.check(this, peer);
             }
         }
+    }
+
+    /** Lets {@link #messages} and {@link #traffic} run ahead until that moment, which speeds up many short runs towards it. */
+    public void countAheadUntil(long micros) {
+        post.countAheadUntil(micros);
     }
 
     private void handle(long event) {

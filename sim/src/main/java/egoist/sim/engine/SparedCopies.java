@@ -5,7 +5,7 @@ final class SparedCopies {
     /** How far ahead an arrival may be. */
     static final long MOST_MICROS = 4_000_000;
 
-    private static final int MICROS_PER_BUCKET = 1000;
+    static final int MICROS_PER_BUCKET = 1000;
     private static final int BUCKETS = 1 << 12;
 
     private final int[] coming = new int[BUCKETS];
@@ -14,20 +14,15 @@ final class SparedCopies {
 
     /** A copy arrives at a time that is at most {@link #MOST_MICROS} ahead. */
     void add(long nowMicros, long atMicros) {
-        addAfter(begin(nowMicros) + (int) (atMicros - nowMicros), 1);
-    }
-
-    /** Moves on to the present millisecond; the microseconds that have passed of it. */
-    int begin(long nowMicros) {
         if (nowMicros >= (bucket + 1) * MICROS_PER_BUCKET) {
             arrived(nowMicros);
         }
-        return (int) (nowMicros - bucket * MICROS_PER_BUCKET);
+        coming[(int) (atMicros / MICROS_PER_BUCKET) & (BUCKETS - 1)]++;
     }
 
-    /** So many copies arrive that long after the present millisecond began. */
-    void addAfter(int micros, int copies) {
-        coming[((int) bucket + micros / MICROS_PER_BUCKET) & (BUCKETS - 1)] += copies;
+    /** So many copies arrive before anybody needs the exact number. */
+    void addAtOnce(int copies) {
+        arrived += copies;
     }
 
     /** One that would arrive then is a message after all. */

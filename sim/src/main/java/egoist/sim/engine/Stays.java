@@ -16,12 +16,15 @@ final class Stays {
     private final int[] next;
 
     private final long[] untilMicros;
+    /** For each 64 ids the least of these times, or an earlier one. */
+    private final long[] untilOfWord;
 
     Stays(int peers, List<ChurnEvent> churn) {
         this.atMicros = new long[churn.size()];
         this.following = new int[churn.size()];
         this.next = new int[peers];
         this.untilMicros = new long[peers];
+        this.untilOfWord = new long[(peers + Long.SIZE - 1) / Long.SIZE];
         Arrays.fill(next, NONE);
         for (int event = churn.size() - 1; event >= 0; event--) {
             int peer = churn.get(event).peer();
@@ -45,7 +48,22 @@ final class Stays {
         untilMicros[peer] = next[peer] == NONE ? Long.MAX_VALUE : atMicros[next[peer]];
     }
 
-    /** When the peer may come or go next. */
+    /** Those of these 64 ids, from 64 times {@code word} on, that do neither come nor go up to that moment. */
+    long certain(int word, long ids, long upToMicros) {
+        if (upToMicros < untilOfWord[word]) {
+            return ids;
+        }
+        long certain = ids;
+        long least = Long.MAX_VALUE;
+        for (int peer = word << 6; peer < Math.min(untilMicros.length, (word + 1) << 6); peer++) {
+            least = Math.min(least, untilMicros[peer]);
+            certain &= certain(peer, upToMicros) ? -1L : ~(1L << peer);
+        }
+        untilOfWord[word] = least;
+        return certain;
+    }
+
+    /** When the peer may come or go next. That stays true until then. */
     long untilMicros(int peer) {
         return untilMicros[peer];
     }

@@ -16,7 +16,7 @@ final class Withheld {
     /** What all peers have, with what waits for them. */
     private final LinkStateTable table;
 
-    /** The origins of the announcements that a peer is to note. */
+    /** The origins of the announcements that a peer is to note; the complement for the first one of an origin. */
     private final int[] waiting;
 
     private final int[] count;
@@ -41,12 +41,18 @@ final class Withheld {
         waiting[id * ROOM + count[id]++] = origin;
     }
 
+    /** The same where the peer had none of that origin. */
+    void addFirst(int id, int origin) {
+        add(id, ~origin);
+    }
+
     /** Hands over what waits for a peer that is about to have an input, or to be looked at. */
     void handOver(int id, Peer peer) {
         int end = id * ROOM + count[id];
         count[id] = 0;
         for (int i = id * ROOM; i < end; i++) {
-            peer.note(waiting[i]);
+            boolean first = waiting[i] < 0;
+            peer.note(first ? ~waiting[i] : waiting[i], first);
         }
     }
 

@@ -69,6 +69,8 @@ final class LongRun {
                 }
                 return false;
             }
+            long sampleAt = (now / timing.sampleMicros() + 1) * timing.sampleMicros();
+            simulator.countAheadUntil(Math.min(sampleAt, timing.durationMicros()));
             now = Math.min(now + STEP_MICROS, timing.durationMicros());
             simulator.run(now, timing.sampleMicros(), (atMicros, seen) -> {
                 watch.advanced(cell, seen, timing.durationMicros());

@@ -15,6 +15,8 @@ final class FreshAnnouncements implements Invariant {
     /** Whether the peer has it now. */
     private final boolean[][] held;
 
+    private long trace;
+
     FreshAnnouncements(int peers) {
         lives = new Peer[peers];
         newest = new Announcement[peers][];
@@ -23,9 +25,11 @@ final class FreshAnnouncements implements Invariant {
 
     @Override
     public void check(Simulator simulator, int id) {
-        if (id >= lives.length || !simulator.present(id)) {
+        // Pings, pongs and copies that a peer does not take leave no trace, and no other announcement.
+        if (id >= lives.length || !simulator.present(id) || simulator.traceHash() == trace) {
             return;
         }
+        trace = simulator.traceHash();
         Peer peer = simulator.peer(id);
         if (lives[id] != peer) {
             lives[id] = peer;
@@ -33,15 +37,17 @@ final class FreshAnnouncements implements Invariant {
             held[id] = new boolean[lives.length];
         }
         for (int origin = 0; origin < lives.length; origin++) {
-            Announcement now = peer.ids() > origin ? peer.announcement(origin) : null;
+            Announcement now = peer.announcement(origin);
             Announcement before = newest[id][origin];
+            if (now == before && held[id][origin]) {
+                continue;
+            }
             boolean tombstone = now != null
                     && before != null
                     && now.departed()
                     && now.epoch() == before.epoch()
                     && now.sequence() == before.sequence();
-            boolean kept = now == before && (now == null || held[id][origin]);
-            if (now != null && !kept && !tombstone && before != null && !now.isNewerThan(before)) {
+            if (now != null && !tombstone && before != null && !now.isNewerThan(before)) {
                 throw new AssertionError(
                         "at " + simulator.nowMicros() + " us peer " + id + " took " + now + " after " + before);
             }

@@ -24,6 +24,11 @@ final class Plane implements Underlay, LinkCosts {
     }
 
     @Override
+    public boolean steady() {
+        return true;
+    }
+
+    @Override
     public int peers() {
         return x.length;
     }

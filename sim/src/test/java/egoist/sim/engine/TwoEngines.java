@@ -56,6 +56,11 @@ record TwoEngines(
         }
 
         @Override
+        public boolean steady() {
+            return jitterMicros == 0;
+        }
+
+        @Override
         public double lossProbability() {
             return loss;
         }

@@ -20,7 +20,7 @@ class BlockPathsTest {
         int longest = Arrays.stream(any.overlay().costs()).max().orElseThrow();
         long hop = longest * (seed % 3) / 4;
         Overlay overlay = any.overlay()
-                .copy(cost -> (int) Math.min(cost + hop, any.algebra().mostOfLink()));
+                .copy(cost -> (int) Math.min(cost + hop, any.algebra().mostOfLink()), new Overlay(0, 1));
         return new WiringProblem(
                 any.self(), 1, any.algebra(), overlay, any.linkCosts(), any.members(), null, null, any.current(), seed);
     }

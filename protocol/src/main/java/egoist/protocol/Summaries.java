@@ -1,0 +1,58 @@
+package egoist.protocol;
+
+import egoist.protocol.message.Announcement;
+import egoist.protocol.message.DatabaseSummary;
+import egoist.protocol.message.Limits;
+import egoist.protocol.overlay.AnnouncementColumns;
+import egoist.protocol.overlay.LinkStateDatabase;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Makes the summaries by which partners compare their databases, and finds what differs. */
+final class Summaries {
+    /**
+     * How a partner's summary differs from a database.
+     *
+     * @param wanted the origins of which the partner has something newer
+     * @param departures those that the partner has missed
+     */
+    record Difference(int[] wanted, Announcement[] departures) {}
+
+    private Summaries() {}
+
+    /** The summary of these origins, in parts that fit a frame. */
+    static List<DatabaseSummary> of(int[] origins, AnnouncementColumns known) {
+        List<DatabaseSummary> parts = new ArrayList<>();
+        for (int first = 0; first < origins.length; first += Limits.SUMMARY) {
+            int[] part = Arrays.copyOfRange(origins, first, Math.min(origins.length, first + Limits.SUMMARY));
+            long[] epochs = new long[part.length];
+            long[] sequences = new long[part.length];
+            for (int i = 0; i < part.length; i++) {
+                epochs[i] = known.epoch(part[i]);
+                sequences[i] = known.sequence(part[i]);
+            }
+            parts.add(new DatabaseSummary(part, epochs, sequences));
+        }
+        return parts;
+    }
+
+    static Difference difference(DatabaseSummary summary, LinkStateDatabase database) {
+        IntStream.Builder wanted = IntStream.builder();
+        List<Announcement> departures = new ArrayList<>();
+        for (int i = 0; i < summary.origins().length; i++) {
+            int origin = summary.origins()[i];
+            if (database.has(origin, summary.epochs()[i], summary.sequences()[i])) {
+                continue;
+            }
+            Announcement known = database.newest(origin);
+            if (known == null || !known.isNewerThan(summary.epochs()[i], summary.sequences()[i])) {
+                wanted.add(origin);
+            } else if (known.departed() && !database.forgotten(origin)) {
+                departures.add(known);
+            }
+        }
+        return new Difference(wanted.build().toArray(), departures.toArray(Announcement[]::new));
+    }
+}

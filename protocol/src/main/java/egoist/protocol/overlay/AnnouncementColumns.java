@@ -1,0 +1,145 @@
+package egoist.protocol.overlay;
+
+import egoist.protocol.message.Announcement;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One announcement of each origin, with its fields side by side for those who read them all. Thousands of announcements lie all
+ * over the heap. The peers of a simulation have nearly the same ones, so they take turns with one instance, which reads only those
+ * that differ.
+ */
+public final class AnnouncementColumns {
+    private static final int LIVE = 1;
+    private static final int DRAINING = 2;
+    private static final int OBJECTS = 4;
+    private static final int LINKS_READ = 8;
+
+    private final @Nullable Announcement[] announcements;
+    private final byte[] marks;
+    private final long[] epochs;
+    private final long[] sequences;
+    private final int[] degrees;
+    /** Neighbour and cost in turn, {@link #stride} links for each origin. */
+    private int[] links = {};
+
+    private int stride;
+
+    public AnnouncementColumns(int ids) {
+        announcements = new @Nullable Announcement[ids];
+        marks = new byte[ids];
+        epochs = new long[ids];
+        sequences = new long[ids];
+        degrees = new int[ids];
+    }
+
+    /** Takes what a store of as many ids has, and returns itself. */
+    public AnnouncementColumns read(AnnouncementStore store) {
+        for (int origin = 0; origin < announcements.length; origin++) {
+            put(origin, store.get(origin));
+        }
+        return this;
+    }
+
+    /** Takes that announcement of an origin, or none. */
+    public void put(int origin, @Nullable Announcement announcement) {
+        if (announcement != announcements[origin]) {
+            readFields(origin, announcement);
+        }
+    }
+
+    private void readFields(int origin, @Nullable Announcement announcement) {
+        announcements[origin] = announcement;
+        int mark = 0;
+        if (announcement != null) {
+            epochs[origin] = announcement.epoch();
+            sequences[origin] = announcement.sequence();
+            degrees[origin] = announcement.degree();
+            mark = announcement.draining() ? DRAINING : 0;
+            if (!announcement.departed()) {
+                mark |= announcement.objections() > 0 ? LIVE | OBJECTS : LIVE;
+            }
+        }
+        marks[origin] = (byte) mark;
+    }
+
+    /** One more than the greatest origin there may be. */
+    public int ids() {
+        return marks.length;
+    }
+
+    private boolean marked(int origin, int mark) {
+        return origin >= 0 && origin < marks.length && (marks[origin] & mark) != 0;
+    }
+
+    /** Whether that origin has an announcement other than its departure. */
+    public boolean isLive(int origin) {
+        return marked(origin, LIVE);
+    }
+
+    /** That announcement if it has objections, or null. */
+    public @Nullable Announcement objecting(int origin) {
+        return marked(origin, OBJECTS) ? announcements[origin] : null;
+    }
+
+    /** Whether that origin leaves soon. */
+    public boolean draining(int origin) {
+        return marked(origin, DRAINING);
+    }
+
+    /** The epoch of an origin that has an announcement. */
+    public long epoch(int origin) {
+        return epochs[origin];
+    }
+
+    /** The sequence number of an origin that has an announcement. */
+    public long sequence(int origin) {
+        return sequences[origin];
+    }
+
+    /** The number of links of an origin; 0 unless it is live. */
+    public int degree(int origin) {
+        return isLive(origin) ? degrees[origin] : 0;
+    }
+
+    /**
+     * Gives an origin its links in an overlay that has room for them.
+     *
+     * @param there for each id of the overlay, whether links to it count
+     * @param most the greatest cost
+     */
+    public void putLinks(int origin, boolean[] there, int most, Overlay overlay) {
+        if (!isLive(origin)) {
+            return;
+        }
+        if (!marked(origin, LINKS_READ)) {
+            readLinks(origin);
+        }
+        int[] targets = overlay.targets();
+        int[] costs = overlay.costs();
+        int link = origin * overlay.stride();
+        for (int at = 2 * origin * stride, end = at + 2 * degrees[origin]; at < end; at += 2) {
+            if (links[at] < there.length && there[links[at]]) {
+                targets[link] = links[at];
+                costs[link++] = Math.min(links[at + 1], most);
+            }
+        }
+        overlay.degrees()[origin] = link - origin * overlay.stride();
+    }
+
+    private void readLinks(int origin) {
+        if (degrees[origin] > stride) {
+            stride = Arrays.stream(degrees).max().orElseThrow();
+            links = new int[2 * marks.length * stride];
+            for (int other = 0; other < marks.length; other++) {
+                marks[other] = (byte) (marks[other] & ~LINKS_READ);
+            }
+        }
+        Announcement announcement = announcements[origin];
+        for (int i = 0; announcement != null && i < degrees[origin]; i++) {
+            links[2 * (origin * stride + i)] = announcement.neighbour(i);
+            links[2 * (origin * stride + i) + 1] = announcement.cost(i);
+        }
+        marks[origin] = (byte) (marks[origin] | LINKS_READ);
+    }
+}
