@@ -50,10 +50,8 @@ class TwoEnginesTest {
         assertNull(TwoEngines.of(5003, 70, 80).difference(80 * SECOND));
     }
 
-    /** Where nothing goes wrong, most events are spared. */
-    @Test
-    void theQuickEngineHasFewerEvents() {
-        TwoEngines run = new TwoEngines(
+    private static TwoEngines calm() {
+        return new TwoEngines(
                 1,
                 100,
                 60,
@@ -62,6 +60,28 @@ class TwoEnginesTest {
                 new DelayMetric(),
                 SimulatorOptions.DEFAULT.withJoinOver(5 * SECOND),
                 new TwoEngines.Weather(new Plane(100, 1), 0, 0));
+    }
+
+    @Test
+    void countsThatRunAheadAreExactAtTheMomentNamed() {
+        try (Simulator plain = calm().simulator(false);
+                Simulator quick = calm().simulator(true)) {
+            quick.countAheadUntil(30 * SECOND);
+            plain.run(20 * SECOND);
+            quick.run(20 * SECOND);
+            assertTrue(quick.messages() > plain.messages());
+            for (long second = 30; second < 33; second++) {
+                plain.run(second * SECOND);
+                quick.run(second * SECOND);
+                assertEquals(TwoEngines.state(plain), TwoEngines.state(quick));
+            }
+        }
+    }
+
+    /** Where nothing goes wrong, most events are spared. */
+    @Test
+    void theQuickEngineHasFewerEvents() {
+        TwoEngines run = calm();
         try (Simulator plain = run.simulator(false);
                 Simulator quick = run.simulator(true)) {
             plain.run(60 * SECOND);
