@@ -41,7 +41,10 @@ final class Network {
     Network(Underlay underlay, SimulatorOptions options, long seed) {
         this.underlay = underlay;
         this.bootstrapMicros = options.bootstrapMicros();
-        this.faults = options.faults();
+        // A scenario without faults has the one called none.
+        this.faults = options.faults().stream()
+                .filter(fault -> fault.fromMicros() < fault.untilMicros())
+                .toList();
         this.seed = seed;
         this.lossThreshold = (long) (underlay.lossProbability() * (1L << 53));
         this.steady = underlay.steady() && lossThreshold == 0;

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** What the engines of mode protocol make of a scenario: which events the quick one cannot spare, and what takes it long. */
 public final class Engines {
-    /** From so many peers on a sample of candidates is as good as all. */
+    /** From so many peers on a sample of candidates is worth what it costs. */
     private static final int MANY_PEERS = 2000;
 
     private Engines() {}
@@ -47,7 +47,7 @@ public final class Engines {
         return scenario.simulated() && !scenario.floods() && many && all
                 ? List.of(
                         "best-response weighs every peer; 'sampled-best-response' with 'sample: 300' takes about half the"
-                                + " time for overlays as good, see three-thousand.yaml")
+                                + " time for about 1 % more path cost, see three-thousand.yaml")
                 : List.of();
     }
 }

@@ -17,6 +17,15 @@ class NetworkTest {
 
     /** Every message travels independently: a thousand on one link at once all take exactly its latency. */
     @Test
+    void theFaultCalledNoneLeavesDelaysConstant() {
+        for (String name : List.of("none", "loss")) {
+            Fault fault = FaultModels.registry().get(name).create(Map.of());
+            Network network = new Network(new Plane(2, 1), SimulatorOptions.DEFAULT.withFaults(List.of(fault)), 1);
+            assertEquals(name.equals("none"), network.constant(), name);
+        }
+    }
+
+    @Test
     void messagesOnOneLinkDoNotWaitForEachOther() {
         Network network = network(lossy(0), List.of());
         for (int i = 0; i < 1_000; i++) {
