@@ -35,7 +35,7 @@ final class Post {
     private final Fanouts fanouts;
     /** Whether peers also send back what they send on. */
     private final boolean sentBack;
-    /** Nobody needs exact counts before all that arrives earlier is among them. */
+    /** Messages that arrive before this moment may be counted at once. */
     private long unreadMicros;
 
     private long messages;

@@ -137,8 +137,8 @@ public final class Simulator implements AutoCloseable {
 
     /** Lets everything before {@code untilMicros} happen. */
     public void run(long untilMicros) {
-        countAheadUntil(untilMicros);
         if (invariants.isEmpty()) {
+            countAheadUntil(untilMicros);
             while (queue.pop(untilMicros)) {
                 handle(queue.payload());
             }
