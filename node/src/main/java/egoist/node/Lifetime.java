@@ -50,7 +50,9 @@ final class Lifetime {
         keeper.start();
     }
 
+    /** Waits for a write under way, because the data directory is given up next. */
     void end() {
         keeper.end();
+        keeper.join();
     }
 }

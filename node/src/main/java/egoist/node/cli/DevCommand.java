@@ -21,6 +21,7 @@ import egoist.program.JavaPolicies;
 import egoist.protocol.PeerRecipe;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -49,6 +50,7 @@ import picocli.CommandLine.Spec;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
 public final class DevCommand implements Callable<Integer> {
     private static final Duration GOOD_BYE = Duration.ofSeconds(2);
+    private static final Duration CLEANING = Duration.ofSeconds(30);
     private static final String OVERLAY = "dev";
     private static final int ATTEMPTS = 5;
 
@@ -101,6 +103,9 @@ public final class DevCommand implements Callable<Integer> {
     private final List<Node> running = new ArrayList<>();
     private final OverlayKeys keys = OverlayKeys.of(UUID.randomUUID().toString());
     private final PlaneDelays delays = new PlaneDelays();
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private final CountDownLatch done = new CountDownLatch(1);
+    private volatile boolean signalled;
 
     @Override
     public Integer call() throws Exception {
@@ -109,11 +114,51 @@ public final class DevCommand implements Callable<Integer> {
         }
         LogSetup.apply(new NodeConfig.Log("warn", false, 60_000_000));
         PeerRecipe recipe = recipe();
-        Path data = Files.createTempDirectory("egoist-dev");
-        CountDownLatch ended = new CountDownLatch(1);
+        try {
+            // Before the folder is made, so that no signal leaves it behind.
+            Runtime.getRuntime().addShutdownHook(new Thread(this::endOnSignal, "signal"));
+        } catch (IllegalStateException e) {
+            return ExitCodes.INTERRUPTED;
+        }
+        try {
+            run(recipe, Files.createTempDirectory("egoist-dev"));
+        } finally {
+            done.countDown();
+        }
+        return ExitCodes.OK;
+    }
+
+    private void run(PeerRecipe recipe, Path data) throws Exception {
+        try {
+            startNodes(recipe, data);
+            if (!signalled) {
+                serve(recipe, data);
+            }
+        } finally {
+            for (Node node : running) {
+                if (!signalled) {
+                    node.leave(GOOD_BYE);
+                }
+            }
+            end(data);
+        }
+    }
+
+    /** Keeps the process until the thread that makes the files has deleted them. */
+    private void endOnSignal() {
+        signalled = true;
+        ended.countDown();
+        try {
+            done.await(CLEANING.toSeconds(), TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void serve(PeerRecipe recipe, Path data) throws Exception {
         Path token = data.resolve("api.token");
         PrintWriter out = spec.commandLine().getOut();
-        try (StatusServer pages = start(recipe, data, Token.keptIn(token), ended);
+        try (StatusServer pages = startPages(recipe, Token.keptIn(token));
                 DevStreams streams = new DevStreams(running.subList(1, running.size()), out)) {
             out.println("a bootstrap node and " + nodes + " nodes run on 127.0.0.1, k " + degree + ", epoch " + epoch);
             out.println("  live map  http://127.0.0.1:" + pages.port() + "/");
@@ -125,17 +170,12 @@ public final class DevCommand implements Callable<Integer> {
             out.println(
                     "Ctrl-C ends it, or: egoist node leave --api 127.0.0.1:" + pages.port() + " --token-file " + token);
             out.flush();
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> end(data), "signal"));
             if (seconds > 0) {
                 ended.await(seconds, TimeUnit.SECONDS);
             } else {
                 ended.await();
             }
-        } finally {
-            running.forEach(node -> node.leave(GOOD_BYE));
-            end(data);
         }
-        return ExitCodes.OK;
     }
 
     private PeerRecipe recipe() {
@@ -159,17 +199,19 @@ public final class DevCommand implements Callable<Integer> {
         }
     }
 
-    private StatusServer start(PeerRecipe recipe, Path data, Token token, CountDownLatch ended)
-            throws IOException, GeneralSecurityException {
+    private void startNodes(PeerRecipe recipe, Path data) throws IOException, GeneralSecurityException {
         Node bootstrap = Node.start(settings("bootstrap", recipe, data).withRole(NodeSettings.Role.BOOTSTRAP));
         running.add(bootstrap);
         delays.meet(bootstrap.endpoint());
-        for (int i = 1; i <= nodes; i++) {
+        for (int i = 1; i <= nodes && !signalled; i++) {
             running.add(Node.start(settings("n" + i, recipe, data)
                     .withBootstraps(List.of(bootstrap.endpoint()))
                     .withUnderlay(delays)));
             delays.meet(running.get(i).endpoint());
         }
+    }
+
+    private StatusServer startPages(PeerRecipe recipe, Token token) throws IOException {
         About about = new About(Version.text(), List::of, recipe.config());
         LeavingView seen = new LeavingView(running.get(1), restarts -> ended.countDown());
         return StatusServer.start(new Endpoint("127.0.0.1", apiPort), seen, about, token);
@@ -181,8 +223,8 @@ public final class DevCommand implements Callable<Integer> {
                 .withLimits(NodeLimits.DEFAULT.withConnections(1024, 256, 256));
     }
 
-    /** Deletes the data of the trial, also when a signal ends it. */
-    private synchronized void end(Path data) {
+    /** Deletes the data of the trial. */
+    private void end(Path data) {
         running.forEach(Node::close);
         IOException trouble = null;
         for (int attempt = 0; attempt < ATTEMPTS && Files.exists(data); attempt++) {
@@ -191,6 +233,8 @@ public final class DevCommand implements Callable<Integer> {
                 trouble = null;
             } catch (IOException e) {
                 trouble = e; // a node may still be writing
+            } catch (UncheckedIOException e) {
+                trouble = e.getCause();
             }
         }
         if (trouble != null) {

@@ -384,5 +384,6 @@ public class NodeTransport implements AutoCloseable {
         context.deadlines().close();
         context.addresses().close();
         housekeeper.end();
+        housekeeper.join(); // it writes into the data directory, which is given up next
     }
 }

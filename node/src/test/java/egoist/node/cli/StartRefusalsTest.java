@@ -1,11 +1,13 @@
 package egoist.node.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.ClassPath;
 import egoist.node.NodeCli;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,9 +57,8 @@ class StartRefusalsTest {
         assertTrue(Files.notExists(data.resolve("node.key")), "a check makes no key");
     }
 
-    @Test
-    void aTrialThatIsInterruptedLeavesNothingBehind() throws Exception {
-        Process process = new ProcessBuilder(
+    private Process trial(int nodes) throws IOException {
+        return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
                         "-Djava.io.tmpdir=" + directory,
@@ -66,11 +67,37 @@ class StartRefusalsTest {
                         NodeCli.class.getName(),
                         "dev",
                         "--nodes",
-                        "2",
+                        Integer.toString(nodes),
                         "--api-port",
                         "0")
                 .redirectErrorStream(true)
                 .start();
+    }
+
+    private List<Path> trialFolders() throws IOException {
+        try (var left = Files.list(directory)) {
+            return left.filter(file -> file.getFileName().toString().startsWith("egoist-dev"))
+                    .toList();
+        }
+    }
+
+    @Test
+    void aTrialThatIsInterruptedWhileItStartsLeavesNothingBehind() throws Exception {
+        Process process = trial(50);
+        try (BufferedReader lines = process.inputReader()) {
+            while (trialFolders().isEmpty()) {
+                assertFalse(process.waitFor(5, TimeUnit.MILLISECONDS));
+            }
+            process.toHandle().destroy(); // which leaves its output open
+            assertTrue(lines.lines().noneMatch(line -> line.contains("live map")));
+            assertTrue(process.waitFor(20, TimeUnit.SECONDS));
+        }
+        assertEquals(List.of(), trialFolders());
+    }
+
+    @Test
+    void aTrialThatIsInterruptedLeavesNothingBehind() throws Exception {
+        Process process = trial(2);
         try (BufferedReader lines = process.inputReader()) {
             String line = lines.readLine();
             while (line != null && !line.startsWith("Ctrl-C")) {
@@ -79,11 +106,6 @@ class StartRefusalsTest {
             process.destroy();
             assertTrue(process.waitFor(20, TimeUnit.SECONDS));
         }
-        try (var left = Files.list(directory)) {
-            List<Path> folders = left.filter(
-                            file -> file.getFileName().toString().startsWith("egoist-dev"))
-                    .toList();
-            assertEquals(List.of(), folders);
-        }
+        assertEquals(List.of(), trialFolders());
     }
 }
