@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +24,9 @@ class DeniedStreamsTest {
     private static final int FAR = 50_000;
     private static final int NEAR = 8_000;
     private static final int[] EXITS = {3, 4, 5, 6};
+
+    @AutoClose
+    private final RunningClock clock = new RunningClock();
 
     @TempDir
     private Path directory;
@@ -45,9 +48,9 @@ class DeniedStreamsTest {
         assertEquals(1, socket.getInputStream().read());
     }
 
-    private static void assertEnds(String who, Socket socket, long sinceNanos) {
+    private void assertEnds(String who, Socket socket, long sinceMillis) {
         assertThrows(SocketException.class, () -> socket.getInputStream().read(), who);
-        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos);
+        long millis = clock.millis() - sinceMillis;
         assertTrue(millis < Times.here(1000), who + ": it ended after " + millis + " ms");
     }
 
@@ -87,7 +90,7 @@ class DeniedStreamsTest {
             assertEnds("the exit denies the entry", living.get(4), deny(streams, 4, 1));
             assertEnds("the relay denies the exit", living.get(5), deny(streams, RELAY, 5));
             echo(living.get(6));
-            long told = System.nanoTime();
+            long told = clock.millis();
             streams.follow(RELAY, StreamOverlay.rules("", "", "n3"));
             assertEnds("the relay relays for others alone", living.get(6), told);
         } finally {
@@ -97,9 +100,9 @@ class DeniedStreamsTest {
         }
     }
 
-    private static long deny(StreamOverlay streams, int by, int whom) throws IOException {
+    private long deny(StreamOverlay streams, int by, int whom) throws IOException {
         Files.writeString(streams.overlay.denied(by), streams.node(whom).id() + "\n");
-        long told = System.nanoTime();
+        long told = clock.millis();
         assertTrue(streams.node(by).readSecrets().contains("den"), "the list was read");
         return told;
     }

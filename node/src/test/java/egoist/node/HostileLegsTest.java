@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,6 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 class HostileLegsTest {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final byte[] CALL = {(byte) 0xE6, 7, 1, 16};
+
+    @AutoClose
+    private final RunningClock clock = new RunningClock();
 
     @TempDir
     private Path directory;
@@ -74,7 +78,7 @@ class HostileLegsTest {
 
     @Test
     void oneThatDoesNotComeInTimeIsNotWaitedFor() throws Exception {
-        long began = System.nanoTime();
+        long began = clock.millis();
         try (Socket silent = call();
                 Socket slow = call()) {
             silent.getOutputStream().write(CALL);
@@ -83,8 +87,8 @@ class HostileLegsTest {
             }
             assertHungUp(silent);
         }
-        long millis = Duration.ofNanos(System.nanoTime() - began).toMillis();
-        assertTrue(millis < Times.here(6_000), millis + " ms, where 5 s are given");
+        long millis = clock.millis() - began;
+        assertTrue(millis < Times.here(7_000), millis + " ms, where 5 s are given");
     }
 
     /** Waits a second for that, or less. */

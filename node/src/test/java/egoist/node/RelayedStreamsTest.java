@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +31,9 @@ class RelayedStreamsTest {
     private static final int[][] DETOUR = {
         {0, 5_000, 5_000, 5_000}, {5_000, 0, FAR, NEAR}, {5_000, FAR, 0, NEAR}, {5_000, NEAR, NEAR, 0}
     };
+
+    @AutoClose
+    private final RunningClock clock = new RunningClock();
 
     @TempDir
     private Path directory;
@@ -71,13 +74,13 @@ class RelayedStreamsTest {
                 assertArrayEquals(said, socket.getInputStream().readNBytes(said.length));
                 telling.join();
                 streams.overlay.crash(streams.node(3));
-                long killed = System.nanoTime();
+                long killed = clock.millis();
                 assertThrows(
                         SocketException.class, () -> socket.getInputStream().read());
                 try (Socket next = StreamOverlay.connect(port)) {
                     StreamOverlay.echoMillis(next);
                 }
-                long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - killed);
+                long millis = clock.millis() - killed;
                 assertTrue(millis < Times.here(1000), "a new stream works after " + millis + " ms");
                 streams.overlay.await(
                         "counting it",
@@ -102,11 +105,11 @@ class RelayedStreamsTest {
             streams.overlay.await("a relay ready beside it", StreamOverlay.LONG, () -> isReadyBeside(streams));
             assertEquals("direct", streams.wayTo(2));
             streams.overlay.cut(streams.node(1).endpoint(), streams.node(2).endpoint());
-            long cut = System.nanoTime();
+            long cut = clock.millis();
             try (Socket socket = StreamOverlay.connect(port)) {
                 StreamOverlay.echoMillis(socket);
             }
-            long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - cut);
+            long millis = clock.millis() - cut;
             assertTrue(millis < Times.here(1000), "a new stream works after " + millis + " ms");
             assertEquals(2, echo.served.get(), "the service saw each stream once");
         }

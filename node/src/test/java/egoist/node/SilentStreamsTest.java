@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import egoist.node.stream.rule.StreamRules;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -21,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class SilentStreamsTest {
     private static final String LISTENS = "0A";
+    private static final int STATE = 3;
+    private static final int INODE = 9;
 
     @TempDir
     private Path directory;
@@ -32,14 +37,33 @@ class SilentStreamsTest {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Ports of this network namespace that somebody listens at, by the kernel's own list. */
+    /** What the descriptors of this process stand for, such as {@code socket:[4711]}. */
+    private static Set<String> descriptors() throws IOException {
+        Set<String> all = new HashSet<>();
+        try (DirectoryStream<Path> links = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+            for (Path link : links) {
+                try {
+                    all.add(Files.readSymbolicLink(link).toString());
+                } catch (NoSuchFileException e) {
+                    // It was closed meanwhile.
+                }
+            }
+        }
+        return all;
+    }
+
+    /** The listening sockets of this process. The kernel's list also has those of tests that run beside it. */
     private static long listeners() throws IOException {
+        Set<String> own = descriptors();
         long all = 0;
         for (String table : List.of("/proc/self/net/tcp", "/proc/self/net/tcp6")) {
             if (Files.exists(Path.of(table))) {
                 all += Files.readAllLines(Path.of(table)).stream()
                         .map(line -> line.strip().split("\\s+"))
-                        .filter(fields -> fields.length > 3 && fields[3].equals(LISTENS))
+                        .filter(fields -> fields.length > INODE && fields[STATE].equals(LISTENS))
+                        .map(fields -> "socket:[" + fields[INODE] + "]")
+                        .filter(own::contains)
+                        .distinct()
                         .count();
             }
         }

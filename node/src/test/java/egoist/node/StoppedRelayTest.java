@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,6 +32,9 @@ class StoppedRelayTest {
 
     private static final int PORT = 8080;
     private static final int JOINING_SECONDS = 120;
+
+    @AutoClose
+    private final RunningClock clock = new RunningClock();
 
     @TempDir
     private Path directory;
@@ -69,8 +72,8 @@ class StoppedRelayTest {
                         .equals("p3");
     }
 
-    private static long millisSince(long nanos) {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
+    private long millisSince(long millis) {
+        return clock.millis() - millis;
     }
 
     @Test
@@ -100,10 +103,10 @@ class StoppedRelayTest {
         echo(living);
 
         nodes.get(3).signal("STOP");
-        long stopped = System.nanoTime();
+        long stopped = clock.millis();
         echo(connect(network));
         long firstMillis = millisSince(stopped);
-        long again = System.nanoTime();
+        long again = clock.millis();
         echo(connect(network));
         long nextMillis = millisSince(again);
         assertThrows(SocketException.class, () -> living.getInputStream().read());
@@ -118,8 +121,8 @@ class StoppedRelayTest {
         boolean holds();
     }
 
-    private static void await(String what, List<NodeProcess> nodes, Condition condition) throws InterruptedException {
-        long began = System.nanoTime();
+    private void await(String what, List<NodeProcess> nodes, Condition condition) throws InterruptedException {
+        long began = clock.millis();
         while (!condition.holds()) {
             if (millisSince(began) > JOINING_SECONDS * 1000L) {
                 StringBuilder logs = new StringBuilder();

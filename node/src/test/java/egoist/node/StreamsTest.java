@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,6 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 class StreamsTest {
     private static final int SERVICE = 80;
     private static final int SAID = 3_000_000;
+
+    @AutoClose
+    private final RunningClock clock = new RunningClock();
 
     @TempDir
     private static Path directory;
@@ -203,10 +207,12 @@ class StreamsTest {
                 busy.lock();
                 try {
                     overlay.overlay.await("a busy thread", StreamOverlay.LONG, busy::hasQueuedThreads);
-                    long millis = StreamOverlay.echoMillis(living);
+                    long began = clock.millis();
+                    StreamOverlay.echoMillis(living);
                     try (Socket next = StreamOverlay.connect(port)) {
-                        millis += StreamOverlay.echoMillis(next);
+                        StreamOverlay.echoMillis(next);
                     }
+                    long millis = clock.millis() - began;
                     assertTrue(millis < Times.here(500), millis + " ms");
                 } finally {
                     busy.unlock();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.RunningClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,10 +13,14 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class FirstToAnswerTest {
     private static final String HOST = "127.66.0.1";
+
+    @AutoClose
+    private final RunningClock clock = new RunningClock();
 
     private final FirstToAnswer caller =
             new FirstToAnswer(new InetSocketAddress(0).getAddress(), Duration.ofSeconds(2));
@@ -32,10 +37,10 @@ class FirstToAnswerTest {
             InetSocketAddress there = (InetSocketAddress) good.getLocalSocketAddress();
             InetSocketAddress last = closed();
             List<InetSocketAddress> addresses = new ArrayList<>(List.of(closed(), there, last));
-            long began = System.nanoTime();
+            long began = clock.millis();
             try (Socket socket = caller.call(addresses);
                     Socket accepted = good.accept()) {
-                assertTrue(System.nanoTime() - began < 1_000_000_000L);
+                assertTrue(clock.millis() - began < 1000);
                 assertEquals(there, socket.getRemoteSocketAddress());
                 assertEquals(List.of(last), addresses);
                 Thread reader = new Thread(() -> {
