@@ -14,7 +14,6 @@ import java.util.Arrays;
  */
 final class CandidateSearch {
     private ResidualGraph graph = new ResidualGraph();
-    private TargetLengths lengths = new TargetLengths();
     /**
      * Length to beat at each peer: that of the second-best path for a swap, that of the best path for an added link.
      */
@@ -24,16 +23,17 @@ final class CandidateSearch {
     /** Peers in the order in which they were reached. A peer may occur more than once. */
     private int[] reached = {};
 
-    private final Detours detours = new Detours();
-    /** Whether the detours are those of the present bar. */
-    private boolean sorted;
-    /** Links that the walk is to follow: its lead behind the link in the upper half, the number of the link in the lower. */
-    private long[] ahead = new long[64];
+    /** What {@link #find} found last. */
+    FoundPaths found = new FoundPaths(0);
+
+    private final ForestWalk forest = new ForestWalk();
+    /** Whether the forest is that of the present bar. */
+    private boolean planted;
 
     private int count;
     private boolean overflowed;
     private long lead;
-    /** The gains of the last walk that was split or summed. */
+    /** The gains of the last walk that was split. */
     final SwapGains gains = new SwapGains();
 
     /** Begins a decision. */
@@ -43,19 +43,18 @@ final class CandidateSearch {
         if (arrival.length < graph.peers) {
             arrival = new int[graph.peers];
             reached = new int[graph.peers + 1];
+            found = new FoundPaths(graph.peers);
         }
     }
 
     /** Begins the search for a swap of the present links. */
     void start(TargetLengths now, int slots) {
-        lengths = now;
         gains.start(graph, now, slots);
         startFrom(now.second);
     }
 
     /** Begins the search for an added link, which takes an empty slot. */
     void startAdding(TargetLengths now, int slots) {
-        lengths = now;
         gains.start(graph, now, slots);
         startFrom(now.nearest);
     }
@@ -63,19 +62,19 @@ final class CandidateSearch {
     /** Begins the search for paths shorter than the given lengths. */
     void startFrom(int[] toBeat) {
         bar = toBeat;
-        sorted = false;
+        planted = false;
         System.arraycopy(bar, 0, arrival, 0, graph.peers);
     }
 
     /**
-     * Sorts the links by their detours, which pays if many walks are to come.
+     * Makes a {@link PathForest} of the paths to beat, which pays if many walks are to come.
      *
      * @param least for each peer a length that no walk beats
      */
-    void sortLinks(int[] least) {
-        sorted = graph.additive;
-        if (sorted) {
-            detours.sort(graph, bar, least);
+    void plantForest(int[] least) {
+        planted = graph.additive;
+        if (planted) {
+            forest.start(graph, bar, least);
         }
     }
 
@@ -85,7 +84,7 @@ final class CandidateSearch {
     }
 
     /**
-     * Walks from {@code start}, the end of a link of the given length. {@link #split} or {@link #forget} must follow.
+     * Walks from {@code start}, the end of a link of the given length. A call that undoes the walk must follow.
      *
      * @return the lead over second-best paths, summed over all targets without their weights
      */
@@ -95,9 +94,7 @@ final class CandidateSearch {
         count = 1;
         makeRoom();
         reached[0] = start;
-        if (sorted) {
-            walkSorted(start);
-        } else if (graph.additive) {
+        if (graph.additive) {
             walkShortest();
         } else {
             walkWidest();
@@ -143,50 +140,6 @@ final class CandidateSearch {
         count = tail;
     }
 
-    /** The same by {@link Detours}. Links wait in the queue instead of peers, so there is no inner loop whose end is hard to predict. */
-    private void walkSorted(int start) {
-        long[] firsts = detours.first;
-        long[] links = detours.links;
-        int[] arrivals = arrival;
-        int[] bars = bar;
-        int[] peers = reached;
-        long[] queue = ahead;
-        int startLead = (int) lead - (int) (firsts[start] >> 32);
-        queue[0] = ((long) startLead << 32) | (int) firsts[start];
-        int tail = startLead > 0 ? 1 : 0;
-        int found = 1;
-        int longest = arrivals[start];
-        long sum = lead;
-        for (int head = 0; head < tail; head++) {
-            if (tail + 2 > queue.length) {
-                queue = Arrays.copyOf(queue, 2 * tail + 2);
-            }
-            int number = (int) queue[head];
-            int left = (int) (queue[head] >> 32);
-            long link = links[number];
-            int target = (int) link;
-            long onward = firsts[target];
-            int before = arrivals[target];
-            int toBeat = bars[target];
-            int after = Math.min(before, toBeat - left);
-            arrivals[target] = after;
-            peers[found] = target;
-            found += (toBeat - before - 1) >>> 31;
-            sum += before - after;
-            longest = Math.max(longest, after);
-            int beside = left - (int) (link >> 32);
-            queue[tail] = ((long) beside << 32) | (number + 1);
-            tail += -beside >>> 31;
-            int behind = left - (int) (onward >> 32);
-            queue[tail] = ((long) behind << 32) | (int) onward;
-            tail += (-behind & (after - before)) >>> 31;
-        }
-        ahead = queue;
-        overflowed |= longest > graph.longest;
-        lead = sum;
-        count = found;
-    }
-
     private void walkWidest() {
         int[] targets = graph.targets;
         int[] costs = graph.costs;
@@ -222,56 +175,42 @@ final class CandidateSearch {
         }
     }
 
-    /** Undoes the walk. */
-    void forget() {
-        for (int i = 0; i < count; i++) {
-            arrival[reached[i]] = bar[reached[i]];
-        }
-    }
-
     /** Copies the smaller of the walk's length and the bar for every peer, and undoes the walk. */
     void takeArrivals(int[] row) {
         System.arraycopy(arrival, 0, row, 0, graph.peers);
         System.arraycopy(bar, 0, arrival, 0, graph.peers);
     }
 
-    /** Sums the gains of an added link, and undoes the walk. */
-    void sumGains() {
-        gains.clear();
-        for (int i = 0; i < count; i++) {
-            int target = reached[i];
-            int near = bar[target];
-            int length = arrival[target];
-            arrival[target] = near;
-            long weight = length == near ? 0 : graph.weights[target];
-            gains.reach += near == graph.far ? weight : 0;
-            gains.sum += weight * ((near == graph.far ? graph.farSum : near) - length);
+    /** Finds the paths over {@code start}, the end of a link of the given length. Returns their lead. */
+    long find(int start, int length) {
+        // Only paths from a peer without one to beat can overflow, and such a peer has no subtree.
+        if (planted && bar[start] != graph.far) {
+            forest.walk(start, bar[start] - length, found);
+        } else {
+            found.lead = walk(start, length);
+            list();
         }
+        return found.lead;
     }
 
-    /** Splits the lead of the walk into gains and savings, and undoes the walk. */
-    void split() {
-        gains.clear();
-        int[] second = lengths.second;
-        int[] nearest = lengths.nearest;
-        int[] slotOf = lengths.slotOf;
-        int[] weights = graph.weights;
-        long[] saved = gains.savedSum;
-        long sum = 0;
+    /** Lists the paths of the walk, and undoes it. */
+    private void list() {
+        long[] paths = found.paths;
+        int[] arrivals = arrival;
+        int listed = 0;
         for (int i = 0; i < count; i++) {
             int target = reached[i];
-            int next = second[target];
-            int length = arrival[target];
-            arrival[target] = next;
-            if (next != graph.far) {
-                long weight = weights[target];
-                int gain = Math.max(0, nearest[target] - length) & (length - next) >> 31;
-                sum += weight * gain;
-                saved[slotOf[target]] += weight * (next - length - gain);
-            } else if (length != next) {
-                gains.addReached(target, length);
-            }
+            int length = arrivals[target];
+            arrivals[target] = bar[target];
+            paths[listed] = ((long) length << 32) | target;
+            listed += (length - bar[target]) >>> 31;
         }
-        gains.sum += sum;
+        found.count = listed;
+    }
+
+    /** Splits the lead of the paths found into gains and savings. An added link has only gains. */
+    void split() {
+        gains.clear();
+        gains.addShorter(found.paths, 0, found.count, bar);
     }
 }

@@ -29,6 +29,7 @@ final class LinkGrowth {
     /**
      * Finds the candidate with the greatest gain besides the present links; among equals the smallest id wins.
      *
+     * @param search begun for an added link
      * @param best receives the result, or no peer if no candidate helps
      * @param slot the empty slot for the link
      */
@@ -40,7 +41,6 @@ final class LinkGrowth {
             BestSwap best,
             int slot) {
         best.none();
-        search.startAdding(lengths, links.count);
         int first = bounded ? mostPromising(links) : 0;
         for (int i = 0; i < count && !search.overflowed(); i++) {
             int at = i == 0 ? first : i <= first ? i - 1 : i;
@@ -53,8 +53,8 @@ final class LinkGrowth {
                 boundReach[at] = 0;
                 boundSum[at] = 0;
             } else {
-                search.walk(peer, graph.direct[peer]);
-                search.sumGains();
+                search.find(peer, graph.direct[peer]);
+                search.split();
                 boundReach[at] = search.gains.reach;
                 boundSum[at] = search.gains.sum;
                 best.offer(boundReach[at], boundSum[at], peer, slot, LinkSlots.EMPTY);
@@ -63,7 +63,12 @@ final class LinkGrowth {
         bounded = true;
     }
 
-    /** The same for the first link of a newcomer, without any walk. */
+    /** Whether the next search walks from all candidates. */
+    boolean walksAll() {
+        return !bounded;
+    }
+
+    /** Finds the first link of a newcomer, without any walk. */
     void findFirst(ResidualGraph graph, PathSums others, BestSwap best, int slot) {
         best.none();
         for (int at = 0; at < count; at++) {

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Best response by local search without a matrix of path lengths. It gives the same wiring as {@link PlainSwapSearch}, some
- * hundred times as fast, with a workspace of O(n + links). The workspace is rebuilt for each decision, so it cannot be outdated.
+ * hundred times as fast, with a workspace of O(n + links) and up to 8 MB for past walks.
+ * The workspace is rebuilt for each decision, so it cannot be outdated.
  * Only restarts use a matrix (a {@link RowSearch}), up to 2,000 peers, because they begin far from the optimum and share one
  * residual graph.
  *
@@ -21,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <li>{@link TargetLengths}: the cost of losing each link.
  * <li>{@link CandidateSearch}: the gain of each candidate for each leaving link, by a walk from the candidate as long as it beats
  * the second-best link. For most candidates an upper bound shows that no swap can win, and the rest is skipped.
- * <li>The best swap is made, the labels are updated, and step 3 follows again, until no swap helps. {@link SwapBounds} spare
- * most candidates another walk.
+ * <li>The best swap is made, the labels are updated, and step 3 follows again, until no swap helps. {@link SwapBounds} and
+ * {@link PastWalks} spare nearly all candidates another walk.
  * </ol>
  *
  * For lengths beyond its 32-bit labels it uses {@link PlainSwapSearch}. One instance serves one thread at a time.
@@ -34,10 +35,8 @@ final class SwapEngine implements SwapSearch {
     /** Greatest number of peers for a matrix, which then takes 16 MB. */
     private static final int MOST_ROWS = 2000;
 
-    /** From so many candidates and links of a peer on, {@link Detours} spare more time than they take. */
-    private static final int MANY_CANDIDATES = 100;
-
-    private static final int MANY_LINKS = 7;
+    /** From so many walks on, a {@link PathForest} spares more time than it takes. */
+    private static final int MANY_WALKS = 100;
 
     private static final int[] NONE = {};
 
@@ -49,11 +48,12 @@ final class SwapEngine implements SwapSearch {
     private final CandidateSearch search = new CandidateSearch();
     private final LinkGrowth growth = new LinkGrowth();
     private final SwapBounds bounds = new SwapBounds();
+    private final PastWalks past = new PastWalks();
     private final BestSwap best = new BestSwap();
     private final HopRows rows = new HopRows();
     private final RowSearch rowSearch = new RowSearch(rows);
     private final int mostRows;
-    private final boolean alwaysSorts;
+    private final int manyWalks;
     private int[] candidates = {};
     private int candidateCount;
     /** Lead of each candidate at its last walk, minus the growth of second-best lengths until then. */
@@ -62,16 +62,16 @@ final class SwapEngine implements SwapSearch {
     private @Nullable PathSums others;
 
     SwapEngine() {
-        this(MOST_ROWS, false);
+        this(MOST_ROWS, MANY_WALKS);
     }
 
     /**
      * @param mostRows greatest number of peers for which restarts keep a matrix of path lengths
-     * @param alwaysSorts whether small problems get {@link Detours} too
+     * @param manyWalks least number of walks that get a {@link PathForest}
      */
-    SwapEngine(int mostRows, boolean alwaysSorts) {
+    SwapEngine(int mostRows, int manyWalks) {
         this.mostRows = mostRows;
-        this.alwaysSorts = alwaysSorts;
+        this.manyWalks = manyWalks;
     }
 
     @Override
@@ -126,7 +126,7 @@ final class SwapEngine implements SwapSearch {
         int free = links.free();
         if (free > 0) {
             links.allowOnly(links.slotAt((int) Long.remainderUnsigned(lot, free)));
-            bounds.start(graph, links, lengths, candidateCount);
+            startBounds();
             startSearch();
             findBest(0, graph.peers);
             if (best.entering != LinkSlots.EMPTY) {
@@ -199,6 +199,8 @@ final class SwapEngine implements SwapSearch {
             if (others != null && links.free() == 0) {
                 growth.findFirst(graph, others, best, empty);
             } else {
+                search.startAdding(lengths, links.count);
+                prepareWalks(growth.walksAll() ? candidateCount : 0);
                 growth.findBest(graph, links, lengths, search, best, empty);
             }
             int entering = best.entering == LinkSlots.EMPTY ? links.smallestToEnter() : best.entering;
@@ -214,7 +216,7 @@ final class SwapEngine implements SwapSearch {
         boolean reachesMore = false;
         int blocks = rule.blocks();
         links.allowAll();
-        bounds.start(graph, links, lengths, candidateCount);
+        startBounds();
         startSearch();
         int clean = 0;
         for (int block = 0; clean < blocks && !overflowed(); block = block + 1 == blocks ? 0 : block + 1) {
@@ -227,6 +229,7 @@ final class SwapEngine implements SwapSearch {
                     return;
                 }
                 bounds.keepLengths();
+                past.endRound();
                 exchange(best.slot, best.entering);
                 bounds.grow(best);
                 startSearch();
@@ -268,11 +271,25 @@ final class SwapEngine implements SwapSearch {
         lengths.read(graph, labels, links.count);
     }
 
+    private void startBounds() {
+        bounds.start(graph, links, lengths, candidateCount);
+        past.start(graph, lengths, links.count, candidateCount);
+    }
+
     private void startSearch() {
         search.start(lengths, links.count);
-        boolean pays = candidateCount >= MANY_CANDIDATES && links.count >= MANY_LINKS;
-        if ((pays || alwaysSorts) && !overflowed()) {
-            search.sortLinks(firstHops.least());
+        int walks = 0;
+        for (int i = 0; i < candidateCount && walks < manyWalks; i++) {
+            int peer = candidates[i];
+            int bar = lengths.second[peer];
+            walks += !past.has(i) && graph.direct[peer] < bar && bar != graph.far ? 1 : 0;
+        }
+        prepareWalks(walks);
+    }
+
+    private void prepareWalks(int walks) {
+        if (walks >= manyWalks && !overflowed()) {
+            search.plantForest(firstHops.least());
         }
     }
 
@@ -285,13 +302,14 @@ final class SwapEngine implements SwapSearch {
             if (links.linked[peer]
                     || graph.direct[peer] >= lengths.second[peer]
                     || dismissed(leads[i] + lengths.risen, leastLoss, peer)
-                    || bounds.dismisses(i, peer, best)) {
+                    || bounds.dismisses(i, peer, best)
+                    || dismissedByPastWalk(i, peer)) {
                 continue;
             }
-            long lead = search.walk(peer, graph.direct[peer]);
+            long lead = search.find(peer, graph.direct[peer]);
             leads[i] = lead - lengths.risen;
+            past.keep(i, search.found);
             if (dismissed(lead, leastLoss, peer)) {
-                search.forget();
                 bounds.rate(i, lead);
             } else {
                 search.split();
@@ -299,6 +317,14 @@ final class SwapEngine implements SwapSearch {
                 search.gains.offer(peer, links, best);
             }
         }
+    }
+
+    private boolean dismissedByPastWalk(int candidate, int peer) {
+        if (!past.has(candidate)) {
+            return false;
+        }
+        bounds.rate(candidate, past.mostGains(candidate));
+        return bounds.dismisses(candidate, peer, best);
     }
 
     private boolean dismissed(long lead, long leastLoss, int peer) {

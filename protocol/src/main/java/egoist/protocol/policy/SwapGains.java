@@ -9,6 +9,7 @@ import java.util.Arrays;
 final class SwapGains {
     private ResidualGraph graph = new ResidualGraph();
     private TargetLengths lengths = new TargetLengths();
+    private int slots;
     /** Weight of the targets that are unreachable now and become reachable. */
     long reach;
     /** Reduction of the weighted sum of lengths. */
@@ -19,7 +20,8 @@ final class SwapGains {
     long[] savedSum = {};
 
     /** Begins a search for a swap of the present links. */
-    void start(ResidualGraph residual, TargetLengths now, int slots) {
+    void start(ResidualGraph residual, TargetLengths now, int slotCount) {
+        slots = slotCount;
         graph = residual;
         lengths = now;
         if (savedReach.length < slots) {
@@ -34,6 +36,45 @@ final class SwapGains {
         sum = 0;
         Arrays.fill(savedReach, 0);
         Arrays.fill(savedSum, 0);
+    }
+
+    /** Begins with the gains of another candidate. */
+    void set(SwapGains other) {
+        reach = other.reach;
+        sum = other.sum;
+        System.arraycopy(other.savedReach, 0, savedReach, 0, slots);
+        System.arraycopy(other.savedSum, 0, savedSum, 0, slots);
+    }
+
+    /**
+     * Some paths of the candidate are shorter than they have counted so far.
+     *
+     * @param paths the length in the upper half, the target in the lower; no target twice
+     * @param counted the length that has counted for each target
+     */
+    void addShorter(long[] paths, int from, int to, int[] counted) {
+        int[] second = lengths.second;
+        int[] nearest = lengths.nearest;
+        int[] slotOf = lengths.slotOf;
+        int[] weights = graph.weights;
+        long[] saved = savedSum;
+        int far = graph.far;
+        long gained = 0;
+        for (int i = from; i < to; i++) {
+            int target = (int) paths[i];
+            int length = (int) (paths[i] >> 32);
+            int before = Math.min(second[target], counted[target]);
+            if (before == far) {
+                addReached(target, length);
+            } else {
+                long weight = weights[target];
+                int lead = Math.max(0, before - length);
+                int gain = Math.max(0, Math.min(lead, nearest[target] - length));
+                gained += weight * gain;
+                saved[slotOf[target]] += weight * (lead - gain);
+            }
+        }
+        sum += gained;
     }
 
     /** The candidate reaches a target without a second-best path, or without any. */

@@ -10,6 +10,7 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.random.SplitMix64;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;
@@ -48,7 +49,7 @@ class SwapEngineTest {
     @Test
     void engineEqualsDefinition() {
         SwapEngine engine = new SwapEngine();
-        SwapEngine sorting = new SwapEngine(0, true);
+        SwapEngine planting = new SwapEngine(0, 0);
         PlainSwapSearch definition = new PlainSwapSearch(new PrimitiveDijkstra());
         int changed = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -56,10 +57,37 @@ class SwapEngineTest {
             int[] donated = donated(seed, problem.overlay().peers());
             Wiring expected = definition.improve(problem, donated, rule(seed));
             assertEquals(expected, engine.improve(problem, donated, rule(seed)), "seed " + seed);
-            assertEquals(expected, sorting.improve(problem, donated, rule(seed)), "by detours, seed " + seed);
+            assertEquals(expected, planting.improve(problem, donated, rule(seed)), "by subtrees, seed " + seed);
             changed += expected.equals(problem.current()) ? 0 : 1;
         }
         assertTrue(changed > SEEDS / 2, "too few problems with anything to do: " + changed);
+    }
+
+    /** Forty dear links give way to cheap ones, which takes more rounds than {@link PastWalks} keeps. */
+    @Test
+    void engineEqualsDefinitionThroughManySwaps() {
+        int peers = 160;
+        int degree = 40;
+        SplitMix64 random = new SplitMix64(7);
+        Overlay overlay = new Overlay(peers, 3);
+        int[] linkCosts = new int[peers];
+        linkCosts[0] = PathAlgebra.NO_LINK;
+        for (int peer = 1; peer < peers; peer++) {
+            linkCosts[peer] = random.nextInt(100) + (peer <= degree ? 1000 : 1);
+            for (int link = 0; link < 3; link++) {
+                overlay.add(peer, (peer + 1 + 50 * link + random.nextInt(50)) % peers, random.nextInt(200));
+            }
+        }
+        int[] members = IntStream.range(0, peers).toArray();
+        Wiring dear = Wiring.of(IntStream.rangeClosed(1, degree).toArray());
+        WiringProblem problem =
+                new WiringProblem(0, degree, PathAlgebra.ADDITIVE, overlay, linkCosts, members, null, null, dear, 0);
+        for (SwapOrder order : SwapOrder.values()) {
+            SearchRule rule = new SearchRule(0, 1, order);
+            Wiring expected = new PlainSwapSearch(new PrimitiveDijkstra()).improve(problem, new int[0], rule);
+            assertTrue(Arrays.stream(expected.toArray()).filter(dear::contains).count() < 6, "too few swaps");
+            assertEquals(expected, new SwapEngine().improve(problem, new int[0], rule), order.toString());
+        }
     }
 
     @Test
@@ -107,7 +135,9 @@ class SwapEngineTest {
             Wiring found = engine.improve(problem, new int[0], eight);
             assertEquals(definition.improve(problem, new int[0], eight), found, "seed " + seed);
             assertEquals(
-                    new SwapEngine(0, false).improve(problem, new int[0], eight), found, "by walking, seed " + seed);
+                    new SwapEngine(0, Integer.MAX_VALUE).improve(problem, new int[0], eight),
+                    found,
+                    "by walking, seed " + seed);
             assertEquals(problem.current(), engine.improve(problem, new int[0], new SearchRule(0, 1, order)));
             assertEquals(problem.current(), engine.improve(problem, new int[0], new SearchRule(0.9, 8, order)));
             left += WiringCost.of(problem, found)
