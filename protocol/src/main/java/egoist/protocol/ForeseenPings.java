@@ -115,6 +115,18 @@ public final class ForeseenPings {
         return measures && has(id) ? roundTrips[id - first] : 0;
     }
 
+    /** Tells of the answers that change no cost, which must all have arrived, and forgets them. */
+    void countAnswers(LocalHealth health) {
+        if (!measures) {
+            for (int id = first; id < end && !health.allPunctual(); id++) {
+                if (has(id)) {
+                    health.punctual(id);
+                }
+            }
+            Arrays.fill(foreseen, 0);
+        }
+    }
+
     /** The ping to that id is not foreseen any more, or its round trip is in the costs. */
     public void forget(int id) {
         foreseen[word(id)] &= ~(1L << id);

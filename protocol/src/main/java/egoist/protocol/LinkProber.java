@@ -168,6 +168,7 @@ final class LinkProber {
         for (int id = foreseen.first(); foreseen.measures() && id < foreseen.end(); id++) {
             learn(id);
         }
+        foreseen.countAnswers(health);
         health.woke(now - tickDueMicros, now);
         noise.woke(now - tickDueMicros);
         if (now - tickDueMicros > config.timeoutMicros()) {
@@ -243,7 +244,7 @@ final class LinkProber {
         int first = turns.first(ticks);
         int to = turns.end(ticks);
         foreseen.begin(first, to, now);
-        if (foresees && health.allPunctual()) {
+        if (foresees) {
             counters.pingsSent += environment.foresee(foreseen);
         }
         Message probe = probe(now);
@@ -265,6 +266,7 @@ final class LinkProber {
         int roundTrip = foreseen.roundTrip(id);
         if (roundTrip > 0 && environment.nowMicros() - foreseen.sentMicros() >= roundTrip) {
             foreseen.forget(id);
+            health.punctual(id);
             store(id, metric.cost(new LinkSample(roundTrip, 0, 0, 0)), false);
         }
     }
@@ -276,20 +278,21 @@ final class LinkProber {
 
     /** Partners reach a member that this peer suspected. */
     void wasWrong(int member) {
+        countForeseenAnswers();
         health.wasWrong(member, environment.nowMicros());
-        countAnswersIfLate();
     }
 
-    /** While answers come late, it counts who answers in time, so the foreseen answers under way must arrive. */
-    private void countAnswersIfLate() {
-        if (foresees && !health.allPunctual()) {
+    /** Before a late answer is counted, those that have arrived are. If their round trips are not kept, the others become messages. */
+    private void countForeseenAnswers() {
+        if (foresees) {
             int arrived = metric.cost(new LinkSample(environment.nowMicros() - foreseen.sentMicros(), 0, 0, 0));
             for (int id = foreseen.first(); id < foreseen.end(); id++) {
                 learn(id);
-                if (foreseen.has(id) && (foreseen.measures() || Smoothing.value(costs.get(id)) >= arrived)) {
+                if (foreseen.has(id) && !foreseen.measures() && Smoothing.value(costs.get(id)) >= arrived) {
                     environment.irregular(id);
                 }
             }
+            foreseen.countAnswers(health);
         }
     }
 
@@ -365,10 +368,11 @@ final class LinkProber {
         boolean asked = watched || unanswered.get(from) || unansweredAgain.get(from);
         long now = environment.nowMicros();
         long roundTrip = now - sentMicros;
-        boolean credible = roundTrip >= 0 && membership.known(from);
-        if (credible) {
+        if (roundTrip >= 0 && membership.known(from)) {
+            if (roundTrip > config.timeoutMicros()) {
+                countForeseenAnswers();
+            }
             health.answered(from, roundTrip, now);
-            countAnswersIfLate();
         }
         if (asked && roundTrip >= 0 && roundTrip <= patienceMicros()) {
             unanswered.clear(from);

@@ -270,11 +270,11 @@ final class LinkState {
         int[] all = new int[database.size()];
         int count = 0;
         for (int origin = 0; origin < known.ids(); origin++) {
-            if (known.isLive(origin) && !membership.dead(origin)) {
+            if (known.isLive(origin)) {
                 all[count++] = origin;
             }
         }
-        return Arrays.copyOf(all, count);
+        return membership.withoutDead(all, count);
     }
 
     /** A partner refused this peer's request. The next partner with a different database is asked instead. */

@@ -56,10 +56,18 @@ final class LocalHealth {
 
     /** A member answered a probe, in time or late. */
     void answered(int from, long roundTripMicros, long nowMicros) {
-        boolean isLate = roundTripMicros > timeoutMicros;
-        count(from, isLate);
-        if (isLate) {
+        if (roundTripMicros > timeoutMicros) {
+            count(from, true);
             blameMyself(1 + roundTripMicros / timeoutMicros, nowMicros);
+        } else {
+            punctual(from);
+        }
+    }
+
+    /** A member answered in time. The order of such answers between two late ones does not matter. */
+    void punctual(int from) {
+        if (!allPunctual()) {
+            count(from, false);
         }
     }
 

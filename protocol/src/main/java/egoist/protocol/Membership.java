@@ -103,11 +103,24 @@ final class Membership {
         int[] alive = new int[known.cardinality()];
         int count = 0;
         for (int id = known.nextSetBit(0); id >= 0; id = known.nextSetBit(id + 1)) {
-            if (!dead(id)) {
-                alive[count++] = id;
+            alive[count++] = id;
+        }
+        return withoutDead(alive, count);
+    }
+
+    /** Those of the first so many ascending ids that are not dead. It overwrites the array. */
+    int[] withoutDead(int[] ids, int count) {
+        int kept = 0;
+        int nextDead = dead.nextSetBit(0);
+        for (int i = 0; i < count; i++) {
+            if (nextDead >= 0 && nextDead < ids[i]) {
+                nextDead = dead.nextSetBit(ids[i]);
+            }
+            if (ids[i] != nextDead) {
+                ids[kept++] = ids[i];
             }
         }
-        return Arrays.copyOf(alive, count);
+        return Arrays.copyOf(ids, kept);
     }
 
     /** Another peer mentioned that id. */

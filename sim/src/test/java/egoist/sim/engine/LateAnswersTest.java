@@ -1,0 +1,45 @@
+package egoist.sim.engine;
+
+import static egoist.sim.engine.Simulations.SECOND;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import egoist.protocol.PeerConfig;
+import egoist.protocol.metric.DelayMetric;
+import egoist.protocol.policy.BestResponse;
+import egoist.protocol.random.SplitMix64;
+import egoist.sim.random.SeedStreams;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Where nearly half of all answers come late, a peer's patience hangs on each punctual one, also if that is no message. */
+class LateAnswersTest {
+    private static final int PEERS = 60;
+
+    /** Two pairs in five are too far apart for the timeout. */
+    private record FarAndNear(boolean steady) implements Underlay {
+        @Override
+        public int oneWayMicros(int from, int to, long atMicros) {
+            SplitMix64 pair = new SplitMix64((long) Math.min(from, to) * PEERS + Math.max(from, to));
+            return pair.nextInt(45_000) + (pair.nextInt(5) < 2 ? 160_000 : 1_000);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2s", "true, 6s", "false, 2s", "false, 6s"})
+    void bothEnginesAreEquallyPatient(boolean steady, String period) {
+        PeerConfig config = Simulations.config(
+                new BestResponse(), new DelayMetric(), Map.of("ping", period, "ping-timeout", "300ms"));
+        SimulatorOptions options = SimulatorOptions.DEFAULT.withJoinOver(2 * SECOND);
+        assertNull(TwoEngines.difference(
+                quick -> new Simulator(
+                        config,
+                        PEERS,
+                        new FarAndNear(steady),
+                        new Plane(PEERS, 1),
+                        new SeedStreams(1),
+                        options.withQuick(quick)),
+                30 * SECOND,
+                3 * SECOND));
+    }
+}
