@@ -13,7 +13,14 @@ import org.jspecify.annotations.Nullable;
  * peers that would only store an announcement and send it on are not called: it is sent on for them, and they note it later.
  */
 final class Floods {
-    /** In a row of an announcement: the bits of peers that have to see it at once, and after them, two in a long, how early a copy arrives. */
+    /** Arrivals are kept in 16 bits, in steps of 64 us, so that more floods fit the processor's cache. Copies of one step are all queued. */
+    private static final int STEP_BITS = 6;
+
+    private static final int EARLIEST = 0xFFFF;
+    /** Arrivals so long after the start of their flood are not kept. */
+    private static final int MOST_MICROS = EARLIEST << STEP_BITS;
+
+    /** In a row of an announcement: the bits of peers that have to see it at once, and after them, four in a long, how early a copy arrives. */
     private final int words;
 
     private final boolean sentOnAtOnce;
@@ -80,7 +87,7 @@ final class Floods {
 
     /** Longs a row of {@link InFlight} has for this class. */
     static int rowLongs(int peers) {
-        return words(peers) + (peers + 1) / 2;
+        return words(peers) + (peers + 3) / 4;
     }
 
     /** Copies not queued that are dropped on arrival as repeated ones. */
@@ -173,15 +180,15 @@ final class Floods {
             return false;
         }
         Flood flood = floods[slot];
-        if (flood == null || atMicros - flood.bornMicros >= Integer.MAX_VALUE) {
+        if (flood == null) {
             return false;
         }
         if (!population.present(to)) {
             strays.add(nowMicros, atMicros);
             return true;
         }
-        int early = Integer.MAX_VALUE - (int) (atMicros - flood.bornMicros);
-        if (early <= earliest(slot, to)) {
+        int early = early((int) Math.min(MOST_MICROS, atMicros - flood.bornMicros));
+        if (early < earliest(slot, to) || inFlight.seen(slot, to)) {
             repeats.add(nowMicros, atMicros);
             return true;
         }
@@ -204,21 +211,24 @@ final class Floods {
                 && network.calm(nowMicros, atMicros);
     }
 
+    private static int early(int ageMicros) {
+        return EARLIEST - (ageMicros >> STEP_BITS);
+    }
+
     /** How early the first copy arrives there: the greater the earlier, 0 if none is known to. */
     private int earliest(int slot, int to) {
-        return (int) (inFlight.rows()[inFlight.row(slot) + words + (to >> 1)] >>> ((to & 1) << 5));
+        return (int) (inFlight.rows()[inFlight.row(slot) + words + (to >> 2)] >>> (to << 4)) & EARLIEST;
     }
 
     private void setEarliest(int slot, int to, int early) {
-        int at = inFlight.row(slot) + words + (to >> 1);
-        int shift = (to & 1) << 5;
+        int at = inFlight.row(slot) + words + (to >> 2);
+        int shift = to << 4;
         long[] rows = inFlight.rows();
-        rows[at] = (rows[at] & ~(0xFFFFFFFFL << shift)) | ((long) early << shift);
+        rows[at] = (rows[at] & ~((long) EARLIEST << shift)) | ((long) early << shift);
     }
 
     /** Whether a peer only has to note the announcement that arrives now; it will, and the announcement is to be sent on for it. */
     boolean notedLater(int slot, int to) {
-        setEarliest(slot, to, Integer.MAX_VALUE);
         Flood flood = floods[slot];
         if (flood == null || !flood.notedLater || withheld.full(to) || !population.honest(to)) {
             return false;
@@ -247,7 +257,7 @@ final class Floods {
         long last = nowMicros + fanout[Fanouts.LONGEST];
         return flood != null
                 && fanout[Fanouts.LONGEST] <= SparedCopies.MOST_MICROS
-                && last - flood.bornMicros < Integer.MAX_VALUE
+                && last - flood.bornMicros < MOST_MICROS
                 && network.calm(nowMicros, last)
                 && Fanouts.stay(fanout, last, stays);
     }
@@ -263,19 +273,19 @@ final class Floods {
         long now = queue.nowMicros();
         long[] rows = inFlight.rows();
         int row = inFlight.row(slot) + words;
-        int earlyNow = Integer.MAX_VALUE - (int) (now - Objects.requireNonNull(floods[slot]).bornMicros);
+        int age = (int) (now - Objects.requireNonNull(floods[slot]).bornMicros);
         int longest = 0;
         int sent = 0;
         int count = 0;
         for (int at = Fanouts.FIRST; at < fanout.length; at += 2) {
             int to = fanout[at];
             int delay = fanout[at + 1];
-            int earliest = (int) (rows[row + (to >> 1)] >>> (to << 5));
+            int earliest = (int) (rows[row + (to >> 2)] >>> (to << 4)) & EARLIEST;
             int gets = -(to ^ except) >> 31;
             longest = Math.max(longest, delay & gets);
             sent -= gets;
             firsts[count] = at;
-            count += ((earliest - (earlyNow - delay)) & gets) >>> 31;
+            count += ((earliest - 1 - early(age + delay)) & gets) >>> 31;
         }
         inFlight.outlast(slot, now + longest);
         repeats.addAtOnce(sent - count);
@@ -283,7 +293,7 @@ final class Floods {
             int to = fanout[firsts[i]];
             int delay = fanout[firsts[i] + 1];
             if (population.present(to)) {
-                setEarliest(slot, to, earlyNow - delay);
+                setEarliest(slot, to, early(age + delay));
                 inFlight.addCopy(slot, now + delay);
                 queue.push(now + delay, Events.arrival(slot, from, to));
             } else {
@@ -296,7 +306,7 @@ final class Floods {
     /** The peer is gone, or begins a new life. */
     void forget(int id) {
         withheld.drop(id);
-        inFlight.forget(words + (id >> 1), 0xFFFFFFFFL << ((id & 1) << 5));
+        inFlight.forget(words + (id >> 2), (long) EARLIEST << (id << 4));
         // Others may give the next life older announcements than the last one had.
         forgetThoseOver();
         cutting.forEach(flood -> alert(flood.slot, id));

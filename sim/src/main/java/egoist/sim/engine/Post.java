@@ -7,6 +7,8 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.Chirp;
 import egoist.protocol.message.Message;
+import egoist.protocol.message.Ping;
+import egoist.protocol.message.Pong;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -219,6 +221,8 @@ final class Post {
             if (floods != null && inFlight.isAnnouncement(slot) && floods.notedLater(slot, to)) {
                 note(slot, from, to);
                 sendOn(floods, slot, from, to);
+            } else if (pings != null && inFlight.kind(slot) == PING && from != ROSTER && pings.onlyAnswers(to, from)) {
+                send(to, from, new Pong(((Ping) inFlight.message(slot)).sentMicros(), 0));
             } else {
                 hand(slot, from, to);
             }

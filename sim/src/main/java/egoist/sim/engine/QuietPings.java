@@ -136,6 +136,11 @@ final class QuietPings {
         }
     }
 
+    /** Whether a peer would do nothing but answer a ping of that member which arrives now. */
+    boolean onlyAnswers(int id, int member) {
+        return regularity.is(member, id) && population.honest(id) && stays.certain(id, queue.nowMicros());
+    }
+
     /** Adds the pongs that were sent since the last call. */
     void count(Traffic traffic) {
         long sent = pings.arrived(queue.nowMicros());
