@@ -12,6 +12,8 @@ import java.util.Arrays;
 final class PastWalks {
     /** Greatest number of paths kept, which then take 8 MB. */
     private static final int MOST_PATHS = 1 << 20;
+    /** The same for each peer, so that small overlays take little memory. Walks from a good wiring find fewer. */
+    private static final int MOST_PER_PEER = 256;
     /** Walks of later rounds are not kept. */
     private static final int ROUNDS = 32;
 
@@ -83,11 +85,12 @@ final class PastWalks {
     /** Keeps the paths of a walk, if there is room. */
     void keep(int candidate, FoundPaths found) {
         int count = found.count;
-        if (round >= ROUNDS || used + count > MOST_PATHS) {
+        int most = MOST_PER_PEER * Math.min(graph.peers, MOST_PATHS / MOST_PER_PEER);
+        if (round >= ROUNDS || used + count > most) {
             return;
         }
         if (used + count > paths.length) {
-            paths = Arrays.copyOf(paths, Math.min(MOST_PATHS, 2 * (used + count)));
+            paths = Arrays.copyOf(paths, Math.min(most, 2 * (used + count)));
         }
         System.arraycopy(found.paths, 0, paths, used, count);
         walked[candidate] = round;

@@ -35,6 +35,9 @@ public record MemoryEstimate(long bytes, String biggest) {
     /** What the search and the links of the smallest game take. */
     private static final double GAME_BYTES = 1 << 20;
 
+    /** What a search keeps for each peer: best response up to twice as much, the simplest policies nothing. */
+    private static final double SEARCH_BYTES_PER_PEER = 1_000;
+
     private static final double BYTES_PER_WIRING = 200;
     /** A target and a cost in the overlay, an id and a mark in the wiring, as much again in the one before. */
     private static final double BYTES_PER_GAME_LINK = 18;
@@ -60,7 +63,7 @@ public record MemoryEstimate(long bytes, String biggest) {
 
     /** Heap of one game without its world: links, what they cost everyone after each epoch, and each change of them. */
     static long gameBytes(int peers, int links, int epochs) {
-        double wirings = peers * (BYTES_PER_WIRING + BYTES_PER_GAME_LINK * (double) links);
+        double wirings = peers * (SEARCH_BYTES_PER_PEER + BYTES_PER_WIRING + BYTES_PER_GAME_LINK * (double) links);
         double samples = (double) epochs * peers * BYTES_PER_SAMPLE;
         boolean complete = links >= peers - 1;
         return (long) (GAME_BYTES + wirings + samples + (complete ? (double) TABLE_BYTES_PER_PAIR * peers * peers : 0));
