@@ -117,11 +117,9 @@ public class EngineStepsBenchmark {
         for (int i = 0; i < links.enterableCount; i++) {
             int peer = links.enterable[i];
             if (firstHops.mayWin(peer) && graph.direct[peer] < lengths.second[peer] && !links.linked[peer]) {
-                most = Math.max(most, search.walk(peer, graph.direct[peer]));
+                most = Math.max(most, search.find(peer, graph.direct[peer]));
                 if (split) {
                     search.split();
-                } else {
-                    search.forget();
                 }
             }
         }
