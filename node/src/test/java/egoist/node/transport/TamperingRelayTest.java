@@ -102,8 +102,13 @@ class TamperingRelayTest {
         try (CircuitRig rig = new CircuitRig()) {
             rig.relayDoes((data, length, out) -> {});
             say(rig.application, 0, BLOCK);
+            // Silence counts only once the circuit's own thread reads.
+            long began = System.nanoTime();
+            while (!rig.entry.isSilent(System.nanoTime() + TimeUnit.SECONDS.toNanos(16))) {
+                assertTrue(System.nanoTime() - began < TimeUnit.SECONDS.toNanos(5), "16 s count as no silence");
+                TimeUnit.MILLISECONDS.sleep(1);
+            }
             assertFalse(rig.entry.isSilent(System.nanoTime()));
-            assertTrue(rig.entry.isSilent(System.nanoTime() + TimeUnit.SECONDS.toNanos(16)));
             rig.entry.close();
             assertThrows(
                     SocketException.class,
