@@ -3,12 +3,15 @@ package egoist.sim.engine;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.MessageCodec;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The messages under way. Each message object is stored once, in a slot, with the number of its copies in flight, so that an
- * event of delivery is only (slot, from, to) and a flood allocates nothing.
+ * event of delivery is only (slot, from, to) and a copy allocates nothing.
  *
  * <p>While copies of an announcement are under way, one bit per peer tells who has seen it in its present life: repeated
  * copies, four of five at degree 5, are dropped without calling the peer, for which they would be no news. So a slot of an
@@ -20,34 +23,27 @@ final class InFlight {
     /** Slot numbers have 22 bits. */
     private static final int MAX_SLOTS = 1 << 22;
 
-    private static final int STRIDE = 6;
+    private static final int STRIDE = 4;
     private static final int FACTS = 1;
-    private static final int ORIGIN = 2;
-    private static final int ROW = 3;
     /** Whether the slot waits to be freed. */
-    private static final int IDLE = 4;
+    private static final int IDLE = 2;
     /** Another slot of the same origin, or NONE. */
-    private static final int OTHER = 5;
+    private static final int OTHER = 3;
     /** Bytes of a copy on the wire have so many bits, the ordinal of its kind stands above them. */
     private static final int BYTE_BITS = 26;
 
     private static final int NONE = -1;
-    /** Rows there is room for at first, and those in use are moved together once so many times as many are free. */
-    private static final int FEWEST_ROWS = 64;
-
-    private static final int SPARE = 4;
+    /** So many ended floods are kept for their arrays. Simultaneous joins need many more than later traffic. */
+    private static final int SPARE = 64;
 
     private final int peers;
-    private final int wordsPerRow;
+    private final boolean quick;
 
     private @Nullable Message[] messages = new @Nullable Message[1024];
-    /**
-     * Of each slot, side by side since they are asked for together: the copies under way, what a copy is ({@link #facts}), who made
-     * the announcement, and where its row begins in {@link #seen}; the last two are NONE for every other message.
-     */
+    /** Of each slot, side by side: the copies under way, what a copy is ({@link #facts}), {@link #IDLE} and {@link #OTHER}. */
     private int[] slots = new int[1024 * STRIDE];
-    /** When the last copy arrives, of each slot. */
-    private long[] lastMicros = new long[1024];
+    /** Null for every message but an announcement. */
+    private @Nullable Flood[] floods = new @Nullable Flood[1024];
 
     /** Copies under way, all together. */
     private long copies;
@@ -56,10 +52,7 @@ final class InFlight {
     private int[] freeSlots = new int[1024];
     private int freeSlotCount;
 
-    private long[] seen;
-    private int rowsUsed;
-    private int[] freeRows = new int[64];
-    private int freeRowCount;
+    private final List<Flood> ended = new ArrayList<>();
 
     private @Nullable Message last;
     private int lastSlot;
@@ -74,20 +67,15 @@ final class InFlight {
     private int idleCount;
 
     InFlight(int peers) {
-        this(peers, 0);
+        this(peers, false);
     }
 
-    /** @param more longs beside each announcement for the use of another, 0 at first */
-    InFlight(int peers, int more) {
+    /** @param quick whether floods have room for what the quick engine knows of them */
+    InFlight(int peers, boolean quick) {
         this.peers = peers;
-        this.wordsPerRow = words(peers) + more;
-        this.seen = new long[FEWEST_ROWS * wordsPerRow];
+        this.quick = quick;
         this.slotOfOrigin = new int[peers];
         Arrays.fill(slotOfOrigin, NONE);
-    }
-
-    private static int words(int peers) {
-        return (peers + Long.SIZE - 1) / Long.SIZE;
     }
 
     /** The slot of a message that is sent now: its own, if a copy of the same object is under way, or a new one without copies. */
@@ -106,16 +94,15 @@ final class InFlight {
             }
             lastIsNew = slot == NONE;
             if (lastIsNew) {
-                slot = allocate(message, nowMicros);
-                slots[slot * STRIDE + ORIGIN] = announcement.origin();
-                slots[slot * STRIDE + ROW] = allocateRow();
+                slot = allocate(message);
+                floods[slot] = ended.isEmpty()
+                        ? new Flood(announcement, nowMicros, peers, quick)
+                        : new Flood(announcement, nowMicros, ended.remove(ended.size() - 1));
                 slots[slot * STRIDE + OTHER] = slotOfOrigin[announcement.origin()];
                 slotOfOrigin[announcement.origin()] = slot;
             }
         } else {
-            slot = allocate(message, nowMicros);
-            slots[slot * STRIDE + ORIGIN] = NONE;
-            slots[slot * STRIDE + ROW] = NONE;
+            slot = allocate(message);
         }
         last = message;
         lastSlot = slot;
@@ -124,7 +111,7 @@ final class InFlight {
     }
 
     private boolean isOver(int slot, long nowMicros) {
-        return slots[slot * STRIDE] == 0 && lastMicros[slot] < nowMicros;
+        return slots[slot * STRIDE] == 0 && Objects.requireNonNull(floods[slot]).lastMicros < nowMicros;
     }
 
     /** Whether the slot found last is a new one. */
@@ -132,19 +119,10 @@ final class InFlight {
         return lastIsNew;
     }
 
-    /** Whether the slot still holds that message. */
-    boolean holds(int slot, Message message) {
-        return messages[slot] == message;
-    }
-
-    /** What others keep beside announcements, all together; valid until the next announcement is sent. */
-    long[] rows() {
-        return seen;
-    }
-
-    /** Where in {@link #rows} what is kept beside the announcement in a slot begins. */
-    int row(int slot) {
-        return slots[slot * STRIDE + ROW] + words(peers);
+    /** The flood in a slot, or null if that holds no announcement. */
+    @Nullable
+    Flood flood(int slot) {
+        return floods[slot];
     }
 
     /** The message in a slot that has copies under way. */
@@ -157,21 +135,30 @@ final class InFlight {
     }
 
     void addCopy(int slot, long arrivalMicros) {
+        addCopy(slot);
+        outlast(slot, arrivalMicros);
+    }
+
+    /** Adds a copy whose arrival the slot outlasts already. */
+    void addCopy(int slot) {
         slots[slot * STRIDE]++;
         copies++;
-        outlast(slot, arrivalMicros);
     }
 
     /** A copy that is not queued would arrive then. */
     void outlast(int slot, long arrivalMicros) {
-        lastMicros[slot] = Math.max(lastMicros[slot], arrivalMicros);
+        Flood flood = floods[slot];
+        if (flood != null) {
+            flood.lastMicros = Math.max(flood.lastMicros, arrivalMicros);
+        }
     }
 
     /** A copy has arrived. */
     void removeCopy(int slot) {
         copies--;
-        slots[slot * STRIDE]--;
-        freeIfIdle(slot);
+        if (--slots[slot * STRIDE] == 0) {
+            freeIfIdle(slot);
+        }
     }
 
     /** Frees a slot without copies under way, that of an announcement when its time is over. */
@@ -180,7 +167,7 @@ final class InFlight {
         if (slots[at] > 0 || slots[at + IDLE] != 0) {
             return;
         }
-        if (slots[at + ROW] == NONE) {
+        if (floods[slot] == null) {
             free(slot);
             return;
         }
@@ -206,14 +193,23 @@ final class InFlight {
             idleCount--;
             slots[slot * STRIDE + IDLE] = 0;
             if (over) {
-                unchain(slot);
+                end(slot);
                 free(slot);
             }
         }
     }
 
-    private void unchain(int slot) {
-        int origin = slots[slot * STRIDE + ORIGIN];
+    private void end(int slot) {
+        Flood flood = Objects.requireNonNull(floods[slot]);
+        floods[slot] = null;
+        flood.ended = true;
+        if (ended.size() < SPARE) {
+            ended.add(flood);
+        }
+        unchain(slot, flood.origin);
+    }
+
+    private void unchain(int slot, int origin) {
         int next = slots[slot * STRIDE + OTHER];
         int at = slotOfOrigin[origin];
         if (at == slot) {
@@ -228,31 +224,24 @@ final class InFlight {
 
     /** Whether this is an announcement that {@code peer} has seen while copies of it were under way. */
     boolean seen(int slot, int peer) {
-        int row = slots[slot * STRIDE + ROW];
-        return row != NONE && (seen[row + (peer >> 6)] >>> peer & 1) != 0;
+        Flood flood = floods[slot];
+        return flood != null && flood.seen(peer);
     }
 
     /** Notes that {@code peer} sees the message in {@code slot} now, if it is an announcement. */
     void markSeen(int slot, int peer) {
-        int row = slots[slot * STRIDE + ROW];
-        if (row != NONE) {
-            seen[row + (peer >> 6)] |= 1L << peer;
+        Flood flood = floods[slot];
+        if (flood != null) {
+            flood.markSeen(peer);
         }
     }
 
     /** A peer begins a new life, in which it has seen nothing. */
     void forgetSeen(int peer) {
-        clear(peer >> 6, 1L << peer);
-    }
-
-    /** Clears these bits in what others keep beside each announcement. */
-    void forget(int word, long bits) {
-        clear(words(peers) + word, bits);
-    }
-
-    private void clear(int word, long bits) {
-        for (int row = 0; row < rowsUsed; row++) {
-            seen[row * wordsPerRow + word] &= ~bits;
+        for (int newest : slotOfOrigin) {
+            for (int slot = newest; slot != NONE; slot = slots[slot * STRIDE + OTHER]) {
+                Objects.requireNonNull(floods[slot]).forget(peer);
+            }
         }
     }
 
@@ -266,14 +255,10 @@ final class InFlight {
         return (slots[slot * STRIDE + FACTS] & ((1 << BYTE_BITS) - 1)) << 3;
     }
 
-    boolean isAnnouncement(int slot) {
-        return slots[slot * STRIDE + ORIGIN] != NONE;
-    }
-
     /** Whether {@code from} forwards another peer's announcement. */
     boolean forwards(int slot, int from) {
-        int origin = slots[slot * STRIDE + ORIGIN];
-        return origin != NONE && origin != from;
+        Flood flood = floods[slot];
+        return flood != null && flood.origin != from;
     }
 
     /** Number of copies under way. */
@@ -288,13 +273,15 @@ final class InFlight {
 
     /** Bytes of the arrays, without the messages. */
     long bytes() {
-        return messages.length * 4L
-                + slots.length * 4L
-                + 4L * (freeSlots.length + freeRows.length + slotOfOrigin.length + idle.length)
-                + 8L * (seen.length + lastMicros.length);
+        long bytes = ended.stream().mapToLong(Flood::bytes).sum();
+        for (Flood flood : floods) {
+            bytes += flood == null ? 0 : flood.bytes();
+        }
+        bytes += 4L * (messages.length + floods.length + slots.length);
+        return bytes + 4L * (freeSlots.length + slotOfOrigin.length + idle.length);
     }
 
-    private int allocate(Message message, long nowMicros) {
+    private int allocate(Message message) {
         int slot;
         if (freeSlotCount > 0) {
             slot = freeSlots[--freeSlotCount];
@@ -307,7 +294,6 @@ final class InFlight {
         messages[slot] = message;
         slots[slot * STRIDE] = 0;
         slots[slot * STRIDE + IDLE] = 0;
-        lastMicros[slot] = nowMicros;
         slots[slot * STRIDE + FACTS] = facts(message);
         return slot;
     }
@@ -328,21 +314,7 @@ final class InFlight {
         }
         messages = Arrays.copyOf(messages, length);
         slots = Arrays.copyOf(slots, length * STRIDE);
-        lastMicros = Arrays.copyOf(lastMicros, length);
-    }
-
-    private int allocateRow() {
-        int row;
-        if (freeRowCount > 0) {
-            row = freeRows[--freeRowCount];
-            Arrays.fill(seen, row, row + wordsPerRow, 0);
-        } else {
-            row = rowsUsed++ * wordsPerRow;
-            if (row + wordsPerRow > seen.length) {
-                seen = Arrays.copyOf(seen, seen.length * 2);
-            }
-        }
-        return row;
+        floods = Arrays.copyOf(floods, length);
     }
 
     private void free(int slot) {
@@ -351,32 +323,5 @@ final class InFlight {
             freeSlots = Arrays.copyOf(freeSlots, freeSlotCount * 2);
         }
         freeSlots[freeSlotCount++] = slot;
-        int row = slots[slot * STRIDE + ROW];
-        if (row != NONE) {
-            if (freeRowCount == freeRows.length) {
-                freeRows = Arrays.copyOf(freeRows, freeRowCount * 2);
-            }
-            freeRows[freeRowCount++] = row;
-            int rowsLeft = rowsUsed - freeRowCount;
-            if (freeRowCount > SPARE * Math.max(FEWEST_ROWS, rowsLeft)) {
-                moveTogether(rowsLeft);
-            }
-        }
-    }
-
-    /** Releases free rows: simultaneous joins need many more than later traffic. */
-    private void moveTogether(int rowsLeft) {
-        long[] moved = new long[2 * Math.max(FEWEST_ROWS, rowsLeft) * wordsPerRow];
-        rowsUsed = 0;
-        for (int slot = FIRST_SLOT; slot < slotsUsed; slot++) {
-            int before = slots[slot * STRIDE + ROW];
-            if (messages[slot] != null && before != NONE) {
-                int row = rowsUsed++ * wordsPerRow;
-                System.arraycopy(seen, before, moved, row, wordsPerRow);
-                slots[slot * STRIDE + ROW] = row;
-            }
-        }
-        seen = moved;
-        freeRowCount = 0;
     }
 }

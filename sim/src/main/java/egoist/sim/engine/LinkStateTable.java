@@ -158,16 +158,16 @@ final class LinkStateTable {
     }
 
     /** Adds to {@code bits} everybody who has none of the last two announcements of that origin. */
-    void addStrangers(int origin, long[] bits, int from) {
+    void addStrangers(int origin, long[] bits) {
         for (int word = 0; word < words; word++) {
-            bits[from + word] |= ~(haveLatest[origin * words + word] | haveBefore[origin * words + word]);
+            bits[word] |= ~(haveLatest[origin * words + word] | haveBefore[origin * words + word]);
         }
     }
 
     /** Adds to {@code bits} everybody who has the announcement before the latest of that origin. */
-    void addHoldersBefore(int origin, long[] bits, int from) {
+    void addHoldersBefore(int origin, long[] bits) {
         for (int word = 0; word < words; word++) {
-            bits[from + word] |= haveBefore[origin * words + word];
+            bits[word] |= haveBefore[origin * words + word];
         }
     }
 

@@ -103,7 +103,12 @@ final class Network {
 
     /** Whether no fault is in force up to that moment, from the present one on. */
     boolean calm(long nowMicros, long upToMicros) {
-        return !faulty(nowMicros) && upToMicros < nextChange;
+        return upToMicros < calmUntilMicros(nowMicros);
+    }
+
+    /** The first moment at which a fault is in force, from the present one on. */
+    long calmUntilMicros(long nowMicros) {
+        return faulty(nowMicros) ? nowMicros : nextChange;
     }
 
     private void findInForce(long atMicros) {

@@ -35,8 +35,8 @@ final class Post {
     private final @Nullable Stays stays;
 
     private final Fanouts fanouts;
-    /** Whether peers also send back what they send on. */
-    private final boolean sentBack;
+    /** A short cut for most events, or null in the plain engine and where delays vary. */
+    private final @Nullable FloodBatch batch;
     /** Messages that arrive before this moment may be counted at once. */
     private long unreadMicros;
 
@@ -56,18 +56,22 @@ final class Post {
         this.trace = trace;
         this.population = population;
         this.network = network;
-        this.fanouts = new Fanouts(population, network);
-        this.sentBack = setting.config().announcing().flooding() == PeerConfig.Flooding.OUT;
-        this.inFlight = new InFlight(population.size(), withheld == null ? 0 : Floods.rowLongs(population.size()));
+        this.fanouts =
+                new Fanouts(population, network, setting.config().announcing().flooding() == PeerConfig.Flooding.OUT);
+        this.inFlight = new InFlight(population.size(), withheld != null);
         if (withheld == null) {
             this.stays = null;
             this.floods = null;
             this.pings = null;
+            this.batch = null;
         } else {
             this.stays = new Stays(setting.peers(), setting.options().churn());
             Regularity regularity = new Regularity(setting.peers());
-            this.floods = new Floods(setting, inFlight, network, population, withheld, stays, regularity);
+            this.floods = new Floods(setting, network, population, withheld, stays, regularity);
             this.pings = new QuietPings(this, queue, population, network, stays, regularity);
+            this.batch = network.steady()
+                    ? new FloodBatch(queue, trace, population, inFlight, floods, fanouts, stays, traffic)
+                    : null;
         }
         this.bootstrap = new Bootstrap(
                 new SimEnvironment(simulator, ROSTER, null, null),
@@ -100,25 +104,48 @@ final class Post {
         unreadMicros = Math.max(unreadMicros, micros - SparedCopies.MICROS_PER_BUCKET);
     }
 
+    /** As {@link EventQueue#pop}, but arrivals that need no peer may happen on the way. */
+    boolean next(long untilMicros) {
+        while (batch != null && queue.size() > 0) {
+            long calm = Math.min(unreadMicros, network.calmUntilMicros(queue.nowMicros()));
+            long until = Math.min(untilMicros, calm);
+            if (queue.nowMicros() >= until) {
+                break;
+            }
+            if (batch.take(until, calm)) {
+                return true;
+            }
+        }
+        return queue.pop(untilMicros);
+    }
+
+    /** Events that happened on the way to the {@link #next} ones. */
+    long batchedEvents() {
+        return batch == null ? 0 : batch.events();
+    }
+
     long messages() {
         long now = queue.nowMicros();
         long spared = floods == null ? 0 : floods.repeats(now) + floods.strays(now);
-        return messages + spared + (pings == null ? 0 : pings.arrived());
+        return messages + spared + (pings == null ? 0 : pings.arrived()) + (batch == null ? 0 : batch.messages());
     }
 
     long repeats() {
-        return floods == null ? repeats : repeats + floods.repeats(queue.nowMicros());
+        return repeats
+                + (floods == null ? 0 : floods.repeats(queue.nowMicros()))
+                + (batch == null ? 0 : batch.repeats());
     }
 
     long strays() {
-        return floods == null ? strays : strays + floods.strays(queue.nowMicros());
+        return strays + (floods == null ? 0 : floods.strays(queue.nowMicros())) + (batch == null ? 0 : batch.strays());
     }
 
     /** Sends a message from a peer or the roster, as {@code from} travels, to a peer or {@link Bootstrap#ID}. */
     void send(int from, int to, Message message) {
         int slot = inFlight.slot(message, queue.nowMicros());
-        if (floods != null && inFlight.isNew() && message instanceof Announcement announcement) {
-            floods.begin(slot, announcement, queue.nowMicros());
+        Flood flood = inFlight.flood(slot);
+        if (floods != null && flood != null && inFlight.isNew()) {
+            floods.begin(flood);
         }
         send(slot, from, to);
     }
@@ -147,10 +174,11 @@ final class Post {
 
     /** Whether a copy need not be queued. */
     private boolean spares(Floods quick, int slot, int to, long nowMicros, long atMicros) {
-        if (!inFlight.isAnnouncement(slot)) {
+        Flood flood = inFlight.flood(slot);
+        if (flood == null) {
             return quick.strays(to, nowMicros, atMicros);
         }
-        boolean spares = quick.spares(slot, to, nowMicros, atMicros);
+        boolean spares = quick.spares(flood, to, nowMicros, atMicros);
         if (spares) {
             inFlight.outlast(slot, atMicros);
         }
@@ -218,9 +246,10 @@ final class Post {
             strays++;
         } else {
             inFlight.markSeen(slot, to);
-            if (floods != null && inFlight.isAnnouncement(slot) && floods.notedLater(slot, to)) {
+            Flood flood = inFlight.flood(slot);
+            if (floods != null && flood != null && floods.notedLater(flood, to)) {
                 note(slot, from, to);
-                sendOn(floods, slot, from, to);
+                sendOn(slot, from, to);
             } else if (pings != null && inFlight.kind(slot) == PING && from != ROSTER && pings.onlyAnswers(to, from)) {
                 send(to, from, new Pong(((Ping) inFlight.message(slot)).sentMicros(), 0));
             } else {
@@ -231,18 +260,13 @@ final class Post {
     }
 
     /** Sends an announcement on as the peer would that has it from another. */
-    private void sendOn(Floods quick, int slot, int from, int to) {
-        long now = queue.nowMicros();
-        int[] fanout = fanouts.of(to);
-        int except = sentBack ? ROSTER : from;
-        if (now + fanout[Fanouts.LONGEST] < unreadMicros && quick.calm(slot, now, fanout)) {
-            int sent = quick.sendOn(slot, to, fanout, except, queue);
-            traffic.addForwarded(inFlight.kind(slot), inFlight.wireBits(slot), sent);
-            return;
-        }
-        for (int at = Fanouts.FIRST; at < fanout.length; at += 2) {
-            if (fanout[at] != except) {
-                send(slot, to, fanout[at]);
+    private void sendOn(int slot, int from, int to) {
+        long[] fanout = fanouts.of(to);
+        int except = fanouts.except(from);
+        for (int at = Fanouts.FIRST; at < fanout.length; at++) {
+            int target = Fanouts.target(fanout[at]);
+            if (target != except) {
+                send(slot, to, target);
             }
         }
     }

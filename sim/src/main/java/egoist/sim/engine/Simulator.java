@@ -139,7 +139,7 @@ public final class Simulator implements AutoCloseable {
     public void run(long untilMicros) {
         if (invariants.isEmpty()) {
             countAheadUntil(untilMicros);
-            while (queue.pop(untilMicros)) {
+            while (post.next(untilMicros)) {
                 handle(queue.payload());
             }
             return;
@@ -356,7 +356,7 @@ public final class Simulator implements AutoCloseable {
 
     /** Events that happened. */
     public long events() {
-        return events;
+        return events + post.batchedEvents();
     }
 
     /** Messages that arrived, repeated copies and those to absent peers included. */

@@ -115,7 +115,7 @@ class InFlightTest {
         }
     }
 
-    /** Room for rows of announcements that are gone is given back; who saw those that are not is kept. */
+    /** Room of announcements that are gone is given back; who saw those that are not is kept. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void whoSawWhatIsKeptWhileManyComeAndGo(long seed) {
