@@ -21,7 +21,7 @@ import org.openjdk.jmh.annotations.Warmup;
  *   <li>{@code labels}: the two best paths to every peer in the residual graph
  *   <li>{@code firstHops}: the candidates that are worth a link
  *   <li>{@code repairTwice}: the labels, then two links replaced, with the residual distances repaired after each
- *   <li>{@code walkAll} and {@code splitAll}: labels, first hops and one search of all swaps
+ *   <li>{@code walkAll} and {@code splitAll}: labels, first hops, the forest of paths and one search of all swaps
  * </ul>
  *
  * A turn with two swaps takes the labels and first hops once, two repairs and three searches.
@@ -113,6 +113,7 @@ public class EngineStepsBenchmark {
         lengths.read(graph, labels, links.count);
         search.open(graph);
         search.start(lengths, links.count);
+        search.plantForest(firstHops.least());
         long most = Long.MIN_VALUE;
         for (int i = 0; i < links.enterableCount; i++) {
             int peer = links.enterable[i];
