@@ -5,7 +5,6 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.sim.engine.Simulator;
 import egoist.sim.measure.OverlayCosts;
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -95,12 +94,12 @@ public final class LiveFigures {
             long messages = simulator.messages();
             long announced = simulator.bits(Message.Kind.ANNOUNCEMENT);
             long bits = simulator.traffic().bits();
-            long cpuNanos = cpuNanos();
+            CpuStopwatch stopwatch = new CpuStopwatch();
             long wallNanos = System.nanoTime();
             run(simulator, settle + measured);
             double minutes = measured / 60.0;
             double wall = (System.nanoTime() - wallNanos) / NANOS_PER_SECOND / minutes;
-            double cpu = (cpuNanos() - cpuNanos) / NANOS_PER_SECOND / minutes;
+            double cpu = stopwatch.nanos() / NANOS_PER_SECOND / minutes;
             double perPeer = 1e3 * measured * simulator.presentPeers();
             double heap = liveBytes() - others;
             OverlayCosts costs = costs(simulator);
@@ -127,6 +126,7 @@ public final class LiveFigures {
 
     /** Simulates up to that second and prints the progress to standard error. */
     private static void run(Simulator simulator, long untilSecond) {
+        CpuStopwatch stopwatch = new CpuStopwatch();
         while (simulator.nowMicros() < untilSecond * SECOND) {
             simulator.run(Math.min(untilSecond * SECOND, simulator.nowMicros() + PROGRESS_SECONDS * SECOND));
             System.err.printf(
@@ -135,7 +135,7 @@ public final class LiveFigures {
                     simulator.peers(),
                     simulator.nowMicros() / SECOND,
                     simulator.messages() / 1e6,
-                    cpuNanos() / NANOS_PER_SECOND);
+                    stopwatch.nanos() / NANOS_PER_SECOND);
         }
     }
 
@@ -144,16 +144,6 @@ public final class LiveFigures {
         int[] present =
                 IntStream.range(0, simulator.peers()).filter(simulator::present).toArray();
         return OverlayCosts.of(simulator.overlay(), PathAlgebra.ADDITIVE, present, null, 0);
-    }
-
-    /** CPU time of this thread and of those that compute decisions, without the compiler and the collector. */
-    static long cpuNanos() {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        long sum = 0;
-        for (long id : threads.getAllThreadIds()) {
-            sum += Math.max(0, threads.getThreadCpuTime(id));
-        }
-        return sum;
     }
 
     /**

@@ -58,7 +58,7 @@ public final class SettledFigures {
     private static void measure(Simulator simulator, long seconds) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long main = threads.getCurrentThreadCpuTime();
-        long all = LiveFigures.cpuNanos();
+        CpuStopwatch all = new CpuStopwatch();
         long wall = System.nanoTime();
         long events = simulator.events();
         simulator.run((SETTLED + seconds) * MICROS_PER_SECOND);
@@ -66,7 +66,7 @@ public final class SettledFigures {
         System.out.printf(
                 Locale.ROOT,
                 "a virtual second: %.3f CPU s, %.3f of them on the main thread, %.3f s, %.0f events; state %016x%n",
-                (LiveFigures.cpuNanos() - all) / span,
+                all.nanos() / span,
                 (threads.getCurrentThreadCpuTime() - main) / span,
                 (System.nanoTime() - wall) / span,
                 (double) (simulator.events() - events) / seconds,
