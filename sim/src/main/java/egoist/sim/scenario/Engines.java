@@ -47,7 +47,7 @@ public final class Engines {
         return scenario.simulated() && !scenario.floods() && many && all
                 ? List.of(
                         "best-response weighs every peer; 'sampled-best-response' with 'sample: 300' takes about half the"
-                                + " time for about 1 % more path cost, see three-thousand.yaml")
+                                + " time for 0 to 1 % more path cost, see three-thousand.yaml")
                 : List.of();
     }
 }
