@@ -23,9 +23,9 @@ import java.util.Set;
  * @param biggest the largest part, as text
  */
 public record MemoryEstimate(long bytes, String biggest) {
-    private static final double BYTES_PER_PAIR = 11.5;
+    private static final double BYTES_PER_PAIR = 8;
     private static final double BYTES_PER_PEER = 5_000;
-    private static final double BYTES_PER_LINK = 800;
+    private static final double BYTES_PER_LINK = 400;
 
     /** Measured up to so many links a peer; further ones cost less, as the one full mesh measured (150 peers) shows. */
     private static final int SPARSE_LINKS = 20;
