@@ -31,11 +31,11 @@ class MemoryEstimateTest {
         compare(300, 5, "best-response", "mode: protocol", "engine: plain", "duration: 200s", "warmup: 60s");
     }
 
-    /** The hour of ten-thousand.yaml keeps 600 MiB at most, and of -Xmx1200m the parallel collector offers 1,068 MiB. */
+    /** The hour of ten-thousand.yaml keeps 630 MiB at most, and of -Xmx1200m the parallel collector offers 1,068 MiB. */
     @Test
     void letsTenThousandPeersRunInAHeapThatIsEnough() {
         long mebibytes = MemoryEstimate.simulationBytes(10_000, 5) >> 20;
-        assertTrue(mebibytes > 600 && mebibytes < 1068, mebibytes + " MiB");
+        assertTrue(mebibytes > 630 && mebibytes < 1068, mebibytes + " MiB");
     }
 
     @Tag("experiment")
