@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Orphans {
     private final int self;
+    private final PeerConfig config;
     private final boolean forAll;
     /** Whether this peer ever chooses links, so that orphans can wait for it. */
     private final boolean decides;
@@ -31,10 +32,10 @@ final class Orphans {
     private IdSet seenBefore = new IdSet();
 
     Orphans(PeerContext context, LinkStateDatabase database, Membership membership, LinkProber prober) {
-        PeerConfig.Rewiring config = context.config().rewiring();
         this.self = context.id();
-        this.forAll = config.orphansForAll();
-        this.decides = config.epochMicros() > 0;
+        this.config = context.config();
+        this.forAll = config.rewiring().orphansForAll();
+        this.decides = config.rewiring().epochMicros() > 0;
         this.database = database;
         this.membership = membership;
         this.prober = prober;
@@ -147,16 +148,24 @@ final class Orphans {
 
     /**
      * The neighbour whose turn it is to link back to an orphan, given the orphan's announcement. Neighbours that leave soon are
-     * skipped.
+     * skipped. Places on the ring decide, because small ids differ between live nodes.
      */
     private int turn(Announcement announcement) {
-        int first = announcement.origin() % announcement.degree();
-        for (int i = 0; i < announcement.degree(); i++) {
-            int neighbour = announcement.neighbour((first + i) % announcement.degree());
+        RingOrder ring = config.ring().ordersOrphanTurns() ? config.ring() : RingOrder.BY_ID;
+        int[] neighbours = neighbours(announcement, ring);
+        int first = Math.floorMod(ring.place(announcement.origin()), neighbours.length);
+        for (int i = 0; i < neighbours.length; i++) {
+            int neighbour = neighbours[(first + i) % neighbours.length];
             if (!database.draining(neighbour)) {
                 return neighbour;
             }
         }
-        return announcement.neighbour(first);
+        return neighbours[first];
+    }
+
+    private static int[] neighbours(Announcement announcement, RingOrder ring) {
+        int[] ascending = new int[announcement.degree()];
+        Arrays.setAll(ascending, announcement::neighbour);
+        return ring.sorted(ascending);
     }
 }

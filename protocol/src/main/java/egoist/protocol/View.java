@@ -13,7 +13,6 @@ import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,7 +77,7 @@ final class View {
                 overlay,
                 linkCosts,
                 members,
-                ring(members),
+                config.ring().sorted(members),
                 orphans.weights(overlay, members, chosen, weights),
                 candidates(members, chosen, ids, seed),
                 chosen,
@@ -142,17 +141,6 @@ final class View {
             foretold[member] = member == self ? NO_LINK : coordinate.foretold(member);
         }
         return CandidateFilter.candidates(self, foretold, filter, members, chosen.toArray(), seed);
-    }
-
-    private int[] ring(int[] members) {
-        RingOrder order = config.ring();
-        return order == RingOrder.BY_ID
-                ? members
-                : Arrays.stream(members)
-                        .boxed()
-                        .sorted(Comparator.comparingLong(order::place))
-                        .mapToInt(Integer::intValue)
-                        .toArray();
     }
 
     /** The announced links between members at the costs that count. */

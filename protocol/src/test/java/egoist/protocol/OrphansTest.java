@@ -19,10 +19,14 @@ class OrphansTest {
 
     /** Peer 0 among 1 to 4, all measured; 1, 2 and 3 link to each other in a ring. */
     private static RecordingEnvironment world(Object... more) {
+        return worldOnRing(RingOrder.BY_ID, more);
+    }
+
+    private static RecordingEnvironment worldOnRing(RingOrder ring, Object... more) {
         Object[] quiet = {"keep-alive", "0s", "boot-delay", "1h", "join-retry", "1h", "join-retry-max", "1h"};
         Object[] all = Arrays.copyOf(quiet, quiet.length + more.length);
         System.arraycopy(more, 0, all, quiet.length, more.length);
-        PeerConfig config = Configs.of(2, all);
+        PeerConfig config = Configs.of(2, all).withRing(ring);
         RecordingEnvironment world = RecordingEnvironment.of(0, config);
         world.answerPings(40_000, id -> true);
         world.peer().start();
@@ -95,6 +99,21 @@ class OrphansTest {
         world.adopt(Wiring.of(1, ORPHAN));
         world.peer().receive(1, links(ORPHAN, 2, 0, 3));
         assertNull(world.problem(), "it has its link now");
+    }
+
+    /** Each live node is 0 to itself, and numbers the others as it meets them. */
+    @ParameterizedTest
+    @ValueSource(longs = {Long.MIN_VALUE, -7, 0, 1, 2, 99})
+    void neighboursWithSmallIdsOfTheirOwnAgreeOnTheTurn(long orphansPlace) {
+        long[] places = {-50, 10, 70};
+        int deciding = 0;
+        for (int self = 0; self < places.length; self++) {
+            long[] known = {places[self], places[(self + 1) % 3], places[(self + 2) % 3], 1000, orphansPlace};
+            RecordingEnvironment world = worldOnRing(id -> known[id]);
+            world.peer().receive(1, links(ORPHAN, 1, 0, 1, 2));
+            deciding += world.problem() == null ? 0 : 1;
+        }
+        assertEquals(1, deciding, "neighbours that decide at once");
     }
 
     @ParameterizedTest

@@ -28,6 +28,12 @@ public final class JournaledPeer implements StateMachine {
      */
     static final String TIES = "ties";
 
+    /**
+     * Header line: places on the ring say whose turn it is to link to an orphan. Journals up to commit 4e7f406 lack it; their peers
+     * go by small ids.
+     */
+    static final String ORPHAN_TURNS = "orphan-turns";
+
     /** Start of a line with the position of a peer on the ring. */
     static final String PLACE = "place ";
 
@@ -79,6 +85,7 @@ public final class JournaledPeer implements StateMachine {
         OwnPolicy.write(recipe.own(), lines);
         lines.accept("metric " + recipe.metric());
         lines.accept(TIES + " own");
+        lines.accept(ORPHAN_TURNS + " ring");
         recipe.protocol().forEach((key, value) -> lines.accept("protocol." + key + " " + value));
         lines.accept("begin");
     }
@@ -158,6 +165,11 @@ public final class JournaledPeer implements StateMachine {
         public long ties(int self) {
             place(self);
             return order.ties(self);
+        }
+
+        @Override
+        public boolean ordersOrphanTurns() {
+            return order.ordersOrphanTurns();
         }
     }
 

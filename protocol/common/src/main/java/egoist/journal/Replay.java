@@ -139,6 +139,11 @@ public final class Replay {
             public long ties(int self) {
                 return byId ? WiringProblem.TIES_BY_ID : place(self);
             }
+
+            @Override
+            public boolean ordersOrphanTurns() {
+                return header.containsKey(JournaledPeer.ORPHAN_TURNS);
+            }
         };
     }
 

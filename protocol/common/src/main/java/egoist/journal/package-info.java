@@ -12,6 +12,7 @@
  * policy best-response
  * metric delay
  * ties own
+ * orphan-turns ring
  * protocol.ping 2s
  * begin
  * 1763815000000000 0.35 start

@@ -3,7 +3,6 @@ package egoist.journal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import egoist.protocol.Environment;
 import egoist.protocol.LinkBias;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.PeerStatus;
@@ -12,9 +11,7 @@ import egoist.protocol.Timer;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.Leaving;
 import egoist.protocol.message.LinkOpen;
-import egoist.protocol.message.Message;
 import egoist.protocol.message.Pong;
-import egoist.protocol.policy.WiringProblem;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -44,30 +41,6 @@ class JournalOfLeavingTest {
             Replay.Outcome again = Replay.of(lines.iterator());
             assertTrue(again.identical(), again.difference());
             assertEquals(PeerStatus.Phase.GONE, again.end().phase());
-        }
-    }
-
-    /** In which nothing happens. */
-    private static final class StillWorld implements Environment {
-        private long now;
-
-        @Override
-        public long nowMicros() {
-            return now;
-        }
-
-        @Override
-        public void send(int to, Message message) {}
-
-        @Override
-        public void wake(Timer timer, long delayMicros) {}
-
-        @Override
-        public void solve(WiringProblem problem) {}
-
-        @Override
-        public double localLoad() {
-            return 0;
         }
     }
 }

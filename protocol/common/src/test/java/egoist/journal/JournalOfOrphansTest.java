@@ -1,0 +1,59 @@
+package egoist.journal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.protocol.Bootstrap;
+import egoist.protocol.LinkBias;
+import egoist.protocol.PeerRecipe;
+import egoist.protocol.RingOrder;
+import egoist.protocol.message.Announcement;
+import egoist.protocol.message.JoinReply;
+import egoist.protocol.message.Pong;
+import egoist.protocol.overlay.Wiring;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A journal replays by the rule for orphans that its peer had, which its header tells. */
+class JournalOfOrphansTest {
+    private static final int ORPHAN = 2;
+    private static final String HEADER_LINE = JournaledPeer.ORPHAN_TURNS + " ring";
+
+    /** By small ids it is this peer's turn to link to the orphan, by places it is that of peer 1. */
+    private static List<String> journal(boolean byPlaces) {
+        RingOrder ring = new RingOrder() {
+            @Override
+            public long place(int id) {
+                return id + 1L;
+            }
+
+            @Override
+            public boolean ordersOrphanTurns() {
+                return byPlaces;
+            }
+        };
+        List<String> lines = new ArrayList<>();
+        StillWorld world = new StillWorld();
+        JournaledPeer peer =
+                new JournaledPeer(0, 5, PeerRecipe.bestResponse(1), ring, LinkBias.Source.NOBODY, world, lines::add);
+        peer.start();
+        peer.receive(Bootstrap.ID, new JoinReply(new int[] {1, ORPHAN}));
+        world.now = 40_000;
+        peer.receive(1, new Pong(0, 0));
+        peer.receive(ORPHAN, new Pong(0, 0));
+        peer.adopt(Wiring.of(1));
+        peer.receive(1, new Announcement(ORPHAN, 1, 1, false, new int[] {0, 1}, new int[] {9, 9}, new boolean[2]));
+        return lines;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyTheRuleOfItsPeerReplaysIt(boolean byPlaces) {
+        List<String> lines = journal(byPlaces);
+        assertEquals(byPlaces, Replay.of(lines.iterator()).identical(), "with the header line");
+        assertTrue(lines.remove(HEADER_LINE));
+        assertEquals(!byPlaces, Replay.of(lines.iterator()).identical(), "without it");
+    }
+}

@@ -1,0 +1,30 @@
+package egoist.journal;
+
+import egoist.protocol.Environment;
+import egoist.protocol.Timer;
+import egoist.protocol.message.Message;
+import egoist.protocol.policy.WiringProblem;
+
+/** A world in which nothing happens. */
+final class StillWorld implements Environment {
+    long now;
+
+    @Override
+    public long nowMicros() {
+        return now;
+    }
+
+    @Override
+    public void send(int to, Message message) {}
+
+    @Override
+    public void wake(Timer timer, long delayMicros) {}
+
+    @Override
+    public void solve(WiringProblem problem) {}
+
+    @Override
+    public double localLoad() {
+        return 0;
+    }
+}
