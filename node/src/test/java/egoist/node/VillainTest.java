@@ -25,8 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class VillainTest {
     private static final double TOLERANCE = 1.05;
-    /** Share of pairs that may be without a path in the mean, while links change. */
-    private static final double LOST = 0.01;
+    /**
+     * Samples for which one honest node may be without in-links: an epoch. It waits so long if it is the villain's turn to link to
+     * it, or if the villain's invented link hides that it has none.
+     */
+    private static final double ORPHANED_SAMPLES = 7;
 
     @TempDir
     private Path directory;
@@ -95,7 +98,7 @@ class VillainTest {
             assertTrue(sins > 100, row);
             assertTrue(refused.getOrDefault("announcement-signature", 0L) > 0, row);
             assertTrue(hurt.meanMicros() <= TOLERANCE * honest.meanMicros(), row + "\n" + overlay.picture());
-            assertTrue(hurt.lost() <= LOST, row + "\n" + overlay.picture());
+            assertTrue(hurt.lost() <= ORPHANED_SAMPLES / samples / (nodes - 1), row + "\n" + overlay.picture());
             return row;
         }
     }
