@@ -34,6 +34,9 @@ final class LongRun {
         this.watch = watch;
         this.file = watch.checkpoint(cell);
         this.snapshot = new Snapshot<>(setting, Observed.class);
+        if (setting.options().threads() > 1) {
+            observations.computeAside();
+        }
     }
 
     /** The simulation from the checkpoint, or a new one. */

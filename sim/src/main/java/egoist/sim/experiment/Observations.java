@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Observations implements Observer {
     private static final Message.Kind[] KINDS = Message.Kind.values();
+    /** The paths among fewer peers take a few milliseconds, which is not worth a thread. */
+    private static final int FEWEST_ASIDE = 128;
 
     private final Metric metric;
     private final int @Nullable [] @Nullable [] weights;
@@ -35,6 +38,10 @@ final class Observations implements Observer {
     private @Nullable Claims claims;
     private BitSet silent = new BitSet();
     private Observed seen;
+    /** Whether paths are computed while the simulation goes on. */
+    private boolean aside;
+    /** The last sample, until it is in {@link #seen}. */
+    private @Nullable Aside<EpochSample> pending;
 
     /**
      * @param weights for each peer its row of preference weights, or null for uniform preferences
@@ -62,12 +69,21 @@ final class Observations implements Observer {
 
     /** All that was seen so far. */
     Observed seen() {
+        if (pending != null) {
+            seen.samples.add(pending.take());
+            pending = null;
+        }
         return seen;
     }
 
     /** Continues earlier observations. */
     void goOn(Observed before) {
         seen = before;
+    }
+
+    /** Has the paths of each sample computed on a thread of their own. They depend on copies only, so the results are the same. */
+    void computeAside() {
+        aside = true;
     }
 
     /** Adds the efficiency of peers that route by their views. */
@@ -99,25 +115,18 @@ final class Observations implements Observer {
         int[] present =
                 IntStream.range(0, simulator.peers()).filter(simulator::present).toArray();
         Overlay now = simulator.overlay();
-        OverlayCosts costs = claims == null
-                ? OverlayCosts.of(now, metric.algebra(), present, weights, penalty, mostRelays)
-                : OverlayCosts.routed(
-                        peer -> RoutingViews.view(simulator.life(peer), now.peers()),
-                        now,
-                        metric.algebra(),
-                        present,
-                        silent,
-                        weights,
-                        penalty);
-        if (claims != null && nowMicros > warmupMicros) {
-            seen.misled.add(costs, present, claims);
+        // The log serves one sample at a time.
+        List<EpochSample> samples = seen().samples;
+        Supplier<OverlayCosts> costs = costs(nowMicros, simulator, now, present);
+        Supplier<List<Rewiring>> rewirings = rewirings(simulator, now, present);
+        int rewired = simulator.rewiredPeers();
+        int changed = Math.toIntExact(simulator.linksChanged());
+        Supplier<EpochSample> sample = () -> new EpochSample(nowMicros, costs.get(), rewired, changed, rewirings.get());
+        if (aside && present.length >= FEWEST_ASIDE) {
+            pending = new Aside<>("sample", sample);
+        } else {
+            samples.add(sample.get());
         }
-        seen.samples.add(new EpochSample(
-                nowMicros,
-                costs,
-                simulator.rewiredPeers(),
-                Math.toIntExact(simulator.linksChanged()),
-                rewirings(simulator, now, present)));
         if (nowMicros > warmupMicros && seen.views != null) {
             seen.views.sample(simulator, now, present, metric.algebra());
         }
@@ -127,25 +136,49 @@ final class Observations implements Observer {
         }
     }
 
-    private List<Rewiring> rewirings(Simulator simulator, Overlay now, int[] present) {
-        if (log == null) {
-            return List.of();
+    /** Costs among peers that misbehave are computed at once, because they depend on the peers' views. */
+    private Supplier<OverlayCosts> costs(long nowMicros, Simulator simulator, Overlay now, int[] present) {
+        if (claims == null) {
+            return () -> OverlayCosts.of(now, metric.algebra(), present, weights, penalty, mostRelays);
         }
+        OverlayCosts costs = OverlayCosts.routed(
+                peer -> RoutingViews.view(simulator.life(peer), now.peers()),
+                now,
+                metric.algebra(),
+                present,
+                silent,
+                weights,
+                penalty);
+        if (nowMicros > warmupMicros) {
+            seen.misled.add(costs, present, claims);
+        }
+        return () -> costs;
+    }
+
+    private Supplier<List<Rewiring>> rewirings(Simulator simulator, Overlay now, int[] present) {
+        RewiringLog kept = log;
+        if (kept == null) {
+            return List::of;
+        }
+        Wiring[] before = seen.wirings;
+        Overlay overlayBefore = seen.overlay;
         Wiring[] after = IntStream.range(0, simulator.peers())
                 .mapToObj(simulator::wiring)
                 .toArray(Wiring[]::new);
-        log.compare(seen.wirings, seen.overlay, after, now, present);
         seen.wirings = after;
         seen.overlay = now;
-        return log.drain();
+        return () -> {
+            kept.compare(before, overlayBefore, after, now, present);
+            return kept.drain();
+        };
     }
 
     List<EpochSample> all() {
-        return seen.samples;
+        return seen().samples;
     }
 
     List<EpochSample> afterWarmup() {
-        return seen.samples.stream()
+        return all().stream()
                 .filter(sample -> sample.timeMicros() > warmupMicros)
                 .toList();
     }

@@ -87,8 +87,12 @@ class CheckpointedRunTest {
     }
 
     private @Nullable Replication run(CellWatch watch, int stopAfter) {
+        return run(watch, stopAfter, 1);
+    }
+
+    private @Nullable Replication run(CellWatch watch, int stopAfter, int threads) {
         AtomicInteger asked = new AtomicInteger();
-        return new Experiment(Grid.of(scenario), List.of(cell), 1, watch)
+        return new Experiment(Grid.of(scenario), List.of(cell), threads, watch)
                 .run(cell, () -> asked.incrementAndGet() > stopAfter);
     }
 
@@ -145,6 +149,29 @@ class CheckpointedRunTest {
         }
         assertSame(expected, run(watch("me"), Integer.MAX_VALUE));
         assertEquals(3, told.size(), told.toString());
+    }
+
+    /** Among so many peers a further thread computes the paths of a sample, also while the run is stopped. */
+    @Test
+    void samplesComputedAsideAreTheSameAndNoneIsLost() throws IOException {
+        plan("""
+            mode: protocol
+            peers: 140
+            k: 3
+            policies: [best-response]
+            seeds: 1
+            duration: 20s
+            warmup: 4s
+            sample: 2s
+            join-over: 2s
+            network: {latency: euclidean}
+            protocol: {epoch: 5s}
+            """);
+        Replication expected = run(CellWatch.NONE, Integer.MAX_VALUE);
+        assertSame(expected, run(CellWatch.NONE, Integer.MAX_VALUE, 2));
+        assertNull(run(watch("me"), 10, 2));
+        assertSame(expected, run(watch("me"), Integer.MAX_VALUE, 2));
+        assertEquals(List.of("resumed at 10000000"), told);
     }
 
     @Test
