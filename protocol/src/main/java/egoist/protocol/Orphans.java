@@ -21,10 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class Orphans {
     private final int self;
     private final PeerConfig config;
-    private final boolean forAll;
-    /** Whether this peer ever chooses links, so that orphans can wait for it. */
-    private final boolean decides;
-
     private final LinkStateDatabase database;
     private final Membership membership;
     private final LinkProber prober;
@@ -34,8 +30,6 @@ final class Orphans {
     Orphans(PeerContext context, LinkStateDatabase database, Membership membership, LinkProber prober) {
         this.self = context.id();
         this.config = context.config();
-        this.forAll = config.rewiring().orphansForAll();
-        this.decides = config.rewiring().epochMicros() > 0;
         this.database = database;
         this.membership = membership;
         this.prober = prober;
@@ -65,7 +59,7 @@ final class Orphans {
      * @param weights as in a problem, null for one each
      */
     int @Nullable [] weights(Overlay view, int[] members, Wiring chosen, int @Nullable [] weights) {
-        if (forAll) {
+        if (config.rewiring().orphansForAll()) {
             return weights;
         }
         BitSet orphans = among(view, members, chosen);
@@ -114,7 +108,7 @@ final class Orphans {
      */
     boolean leftWaiting(Announcement before, @Nullable Announcement next, Wiring chosen) {
         Announcement after = next == null || next.draining() ? null : next;
-        if (forAll || !decides || (after != null && after.hasLinksOf(before))) {
+        if (!takesTurns() || (after != null && after.hasLinksOf(before))) {
             return false;
         }
         for (int i = 0; i < before.degree(); i++) {
@@ -131,7 +125,7 @@ final class Orphans {
      */
     boolean waits(int id, Wiring chosen) {
         Announcement announcement = database.live(id);
-        if (forAll || !decides || announcement == null || announcement.draining() || !announcement.linksTo(self)) {
+        if (!takesTurns() || announcement == null || announcement.draining() || !announcement.linksTo(self)) {
             return false;
         }
         if (turn(announcement) != self || prober.cost(id) < 0 || chosen.contains(id)) {
@@ -144,6 +138,11 @@ final class Orphans {
             }
         }
         return true;
+    }
+
+    /** Whether orphans can wait for this peer: they are left to their neighbours, and it ever chooses links. */
+    private boolean takesTurns() {
+        return !config.rewiring().orphansForAll() && config.rewiring().epochMicros() > 0;
     }
 
     /**
