@@ -115,7 +115,7 @@ final class Observations implements Observer {
         int[] present =
                 IntStream.range(0, simulator.peers()).filter(simulator::present).toArray();
         Overlay now = simulator.overlay();
-        // The log serves one sample at a time.
+        // This waits for the last sample, which may still use the log.
         List<EpochSample> samples = seen().samples;
         Supplier<OverlayCosts> costs = costs(nowMicros, simulator, now, present);
         Supplier<List<Rewiring>> rewirings = rewirings(simulator, now, present);
