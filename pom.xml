@@ -39,7 +39,10 @@
     <spark.version>4.2.0</spark.version>
     <test.argLine>-Xmx2g</test.argLine>
     <test.groups/>
-    <test.excluded>experiment</test.excluded>
+    <!-- Tags that the default run excludes. The profile of a tag sets its property to "none", so that profiles can be combined. -->
+    <test.exclude.experiment>experiment</test.exclude.experiment>
+    <test.exclude.live>live</test.exclude.live>
+    <test.exclude.public-data>public-data</test.exclude.public-data>
     <test.forks>2</test.forks>
   </properties>
 
@@ -278,9 +281,57 @@
       <id>experiments</id>
       <properties>
         <test.groups>experiment</test.groups>
-        <test.excluded/>
+        <test.exclude.experiment>none</test.exclude.experiment>
         <test.forks>1</test.forks>
       </properties>
+    </profile>
+    <profile><!-- ./mvnw verify -Plive: the tests tagged "live", which use real time and processes and need an idle machine -->
+      <id>live</id>
+      <properties>
+        <test.groups>live</test.groups>
+        <test.exclude.live>none</test.exclude.live>
+        <test.forks>1</test.forks>
+      </properties>
+    </profile>
+    <profile><!-- ./mvnw verify -Ppublic-data -Degoist.public-data=/absolute/folder: the tests that need third-party data -->
+      <id>public-data</id>
+      <properties>
+        <test.groups>public-data</test.groups>
+        <test.exclude.public-data>none</test.exclude.public-data>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>public-data</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <failFast>true</failFast>
+                  <rules>
+                    <requireProperty>
+                      <property>egoist.public-data</property>
+                      <message>Name the folder of third-party data with -Degoist.public-data=FOLDER; see .github/CONTRIBUTING.md.</message>
+                      <regex>(/|[A-Za-z]:).*</regex>
+                      <regexMessage>egoist.public-data must be an absolute path, because each module runs its tests in its own folder.</regexMessage>
+                    </requireProperty>
+                    <requireFilesExist>
+                      <files>
+                        <file>${egoist.public-data}/data</file>
+                      </files>
+                      <message>egoist.public-data must name a folder with the layout described in .github/CONTRIBUTING.md.</message>
+                    </requireFilesExist>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile><!-- jars hold the modes of files, which must not depend on the umask of who cloned and built them -->
       <id>modes</id>
@@ -418,7 +469,7 @@
             <argLine>${test.argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.groups}</groups>
-            <excludedGroups>${test.excluded}</excludedGroups>
+            <excludedGroups>${test.exclude.experiment},${test.exclude.live},${test.exclude.public-data}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>

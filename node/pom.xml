@@ -13,7 +13,6 @@
 
   <properties>
     <module.name>egoist.node</module.name>
-    <excluded.tests>live</excluded.tests>
   </properties>
 
   <dependencies>
@@ -76,13 +75,6 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <excludedGroups>${excluded.tests}</excludedGroups>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
@@ -130,14 +122,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile><!-- ./mvnw -Plive -pl sim,node -am verify: some 20 minutes of real overlays, measured, hurt and fuzzed -->
-      <id>live</id>
-      <properties>
-        <excluded.tests>none</excluded.tests>
-        <test.forks>1</test.forks>
-      </properties>
-    </profile>
-  </profiles>
 </project>
