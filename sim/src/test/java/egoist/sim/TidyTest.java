@@ -20,9 +20,10 @@ import org.junit.jupiter.api.Test;
 /** Reads the repository and keeps it tidy: what a reviewer would otherwise have to say every time. */
 class TidyTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final int LONGEST_FILE_LINES = 420;
+    private static final int MAX_CODE_LINES = 420;
     private static final int LONGEST_LINE_CHARACTERS = 170;
     private static final Pattern UNFINISHED = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X|HA" + "CK)\\b");
+    private static final Pattern COMMENT = Pattern.compile("(?ms)^[ ]*(//[^\\n]*|/\\*.*?\\*/)");
     private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:|#)([^)#]+)[^)]*\\)");
     private static final Pattern BANNED_NAME =
             Pattern.compile("(Manager|Helper|Utils?|Impl|Abstract[A-Z]\\w*)\\.java$|/Abstract\\w+\\.java$");
@@ -33,7 +34,9 @@ class TidyTest {
             Path sources = ROOT.resolve(module).resolve("src");
             if (Files.isDirectory(sources)) {
                 try (Stream<Path> walk = Files.walk(sources)) {
-                    walk.filter(path -> path.toString().endsWith(".java")).forEach(files::add);
+                    walk.filter(path -> path.toString().endsWith(".java"))
+                            .filter(path -> !path.startsWith(sources.resolve("test/resources")))
+                            .forEach(files::add);
                 }
             }
         }
@@ -63,12 +66,26 @@ class TidyTest {
     void filesAreShort() throws IOException {
         List<String> tooLong = new ArrayList<>();
         for (Path file : javaFiles()) {
-            int lines = Files.readAllLines(file, StandardCharsets.UTF_8).size();
-            if (lines > LONGEST_FILE_LINES) {
-                tooLong.add(ROOT.relativize(file) + ": " + lines + " lines");
+            long lines = codeLines(Files.readString(file));
+            if (lines > MAX_CODE_LINES) {
+                tooLong.add(ROOT.relativize(file) + ": " + lines + " lines of code");
             }
         }
         assertEquals(List.of(), tooLong);
+    }
+
+    /** Counts the lines that are neither blank nor a comment, so that the limit does not discourage documentation. */
+    private static long codeLines(String source) {
+        return COMMENT.matcher(source)
+                .replaceAll("")
+                .lines()
+                .filter(line -> !line.isBlank())
+                .count();
+    }
+
+    @Test
+    void commentsAndBlankLinesAreNotCode() {
+        assertEquals(2, codeLines("/**\n * Text.\n */\nint a = 2 // why\n\n    // why\n    * 3;\n/* why */\n"));
     }
 
     @Test
