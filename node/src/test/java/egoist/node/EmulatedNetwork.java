@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 
 /**
  * A network of namespaces of this machine with a delay and a loss for each ordered pair, so that the kernel's own TCP meets them:
- * {@code ../shared/tools/netlat.c} carries the packets, and a pair of virtual interfaces for each namespace the pages of its node. Needs
+ * {@code native/netlat.c} carries the packets, and a pair of virtual interfaces for each namespace the pages of its node. Needs
  * root, {@code ip}, a C compiler and TUN devices. The namespaces have fixed names, so there is one such network at a time.
  */
 final class EmulatedNetwork implements AutoCloseable {
-    private static final Path SOURCE = Path.of("../../shared/tools/netlat.c");
+    private static final Path SOURCE = Path.of("src/test/resources/native/netlat.c");
     private static final Path NAMESPACES = Path.of("/run/netns");
     private static final int PAGES = 61224;
     private static final double CUT = -1;

@@ -34,7 +34,7 @@ class LeftAloneTest {
     private static final int DEGREE = 3;
     private static final int MINUTES = Integer.getInteger("egoist.minutes", 60);
     private static final long SEED = Long.getLong("egoist.seed", 1);
-    private static final Path CLOCKS = Path.of("../../shared/faults/node/clocks.c");
+    private static final Path CLOCKS = Path.of("src/test/resources/native/clocks.c");
     private static final double MILLI = 1000;
     private static final String DATA_BYTES = "2m";
     private static final Duration AGAIN = Duration.ofSeconds(59);

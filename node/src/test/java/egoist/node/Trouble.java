@@ -224,7 +224,7 @@ enum Trouble {
             return all.get(number);
         }
 
-        /** The clocks that {@code ../shared/faults/node/clocks.c} shows one process. */
+        /** The clocks that {@code native/clocks.c} shows one process. */
         static Path clocksOf(Path folder, int number) {
             return folder.resolve("clocks-" + number);
         }

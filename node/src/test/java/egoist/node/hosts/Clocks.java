@@ -9,9 +9,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The clocks of one process, which a test can set; see {@code ../shared/faults/node/clocks.c}. */
+/** The clocks of one process, which a test can set; see {@code native/clocks.c}. */
 final class Clocks {
-    private static final Path SOURCE = Path.of("../../shared/faults/node/clocks.c");
+    private static final Path SOURCE = Path.of("src/test/resources/native/clocks.c");
     private static final int BYTES = 4096;
 
     private final Path file;

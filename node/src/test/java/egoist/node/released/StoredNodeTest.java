@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Data directories, keys and configurations that nodes of a released version left go on working. The samples lie beside the project. */
 class StoredNodeTest {
-    private static final Path SAMPLE = Path.of("../../shared/released/915b121/node");
+    private static final Path SAMPLE = Path.of("src/test/resources/released/915b121/node");
     private static final String ID = "855f1ed3d600c132abdd92049ced5cec";
     private static final URI DATABASE = URI.create("http://127.0.90.11:7310/v1/lsdb");
     private static final int SECONDS = 60;

@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Results, parts, checkpoints and journals that released versions left go on working. The samples lie beside the project. */
 class StoredResultsTest {
     private static final String COMMIT = "915b12169b98";
-    private static final Path SAMPLES = Path.of("../../shared/released/915b121");
+    private static final Path SAMPLES = Path.of("src/test/resources/released/915b121");
 
     /** Runs nothing: for what is said before the first cell. */
     private static final Engine IDLE = new Engine() {
@@ -190,7 +190,7 @@ class StoredResultsTest {
     @ParameterizedTest
     @ValueSource(strings = {"n1", "n2", "n3"})
     void journalsOfNodesReplay(String node) {
-        String journal = SAMPLES.resolve("node/data-" + node + "/journal").toString();
+        String journal = "../node/src/test/resources/released/915b121/node/data-" + node + "/journal";
         assertTrue(done("replay", journal).out.contains("identical"));
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Stored cells of every version open whole. */
 class CellCodecTest {
-    private static final Path RELEASED = Path.of("../../shared/released/915b121");
+    private static final Path RELEASED = Path.of("src/test/resources/released/915b121");
     private static final Cell ANY = new Cell(0, 10, "delay", 2, 0, "any", 0);
 
     private static List<Path> released() throws IOException {

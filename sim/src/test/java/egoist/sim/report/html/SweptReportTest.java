@@ -176,7 +176,7 @@ class SweptReportTest {
 
     @Test
     void resultsOfAnOlderVersionHaveAllOfIt() {
-        Path stored = Path.of("../../shared/released/915b121/results-game");
+        Path stored = Path.of("src/test/resources/released/915b121/results-game");
         assumeTrue(Files.isDirectory(stored), "no stored results");
         JsonNode old = data(stored);
         old.path("summary").forEach(row -> assertTrue(row.path("efficiencyHalf").isNumber(), row.toString()));
