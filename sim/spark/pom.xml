@@ -65,7 +65,7 @@
             <configuration>
               <includeScope>compile</includeScope>
               <excludeGroupIds>egoist</excludeGroupIds>
-              <outputDirectory>${project.build.directory}/spark/jars</outputDirectory>
+              <outputDirectory>${project.basedir}/target/spark/jars</outputDirectory>
             </configuration>
           </execution>
         </executions>
