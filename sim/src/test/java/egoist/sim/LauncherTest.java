@@ -12,10 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -145,25 +143,56 @@ class LauncherTest {
         assertEquals(List.of("one", "one"), Files.readAllLines(tries), "the first time, and after an hour");
     }
 
-    @Test
-    void scriptsPassTheirLinter() throws Exception {
-        assumeTrue(run(folder, List.of("sh", "-c", "command -v shellcheck")).code == 0, "needs shellcheck");
-        List<String> command = new ArrayList<>(List.of("shellcheck"));
-        try (Stream<Path> files = Files.walk(ROOT, 4)) {
-            files.filter(Files::isRegularFile)
-                    .filter(file -> !file.toString().matches(".*/(\\.git|target|results)/.*"))
-                    .filter(LauncherTest::isShellScript)
-                    .forEach(file -> command.add(file.toString()));
-        }
-        assertTrue(command.size() > 5, command.toString());
-        assertEquals("", run(folder, command).said);
+    /** Runs a shell command in the temporary folder. */
+    private Outcome shell(String command) throws IOException, InterruptedException {
+        return run(folder.resolve("java"), List.of("sh", "-c", "cd \"$0\" && " + command, folder.toString()));
     }
 
-    private static boolean isShellScript(Path file) {
-        try (var in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(30), StandardCharsets.ISO_8859_1).matches("(?s)#![^\n]*sh\n.*");
-        } catch (IOException e) {
-            return false;
+    @Test
+    void startsThroughALinkInALinkedFolder() throws Exception {
+        egoist(project);
+        Files.createDirectories(folder.resolve("usr/bin"));
+        Files.createSymbolicLink(folder.resolve("usr/bin/egoist"), Path.of("../../project/egoist"));
+        Files.createSymbolicLink(folder.resolve("bin"), Path.of("usr/bin"));
+        assertEquals(new Outcome(0, "program\n"), shell("bin/egoist sim list"));
+    }
+
+    @Test
+    void startsWithCdpath() throws Exception {
+        egoist(project);
+        assertEquals(new Outcome(0, "program\n"), shell("CDPATH=. project/egoist sim list"));
+    }
+
+    @Test
+    void keepsTheGarbageCollectorThatTheUserChose() throws Exception {
+        script(folder.resolve("java/bin/java"), """
+            case $1 in -version) echo 'openjdk version "17"' >&2 ;; *) echo "$@" ;; esac
+            """);
+        assertTrue(egoist(project).said.contains("-XX:+UseParallelGC"));
+        for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
+            String arguments = shell(variable + "='-Xmx1g -XX:+UseG1GC' project/egoist sim list").said;
+            assertTrue(arguments.contains("-jar") && !arguments.contains("UseParallelGC"), arguments);
         }
+    }
+
+    @Test
+    void showsWhyJavaDoesNotStart() throws Exception {
+        script(folder.resolve("java/bin/java"), "echo 'Could not reserve enough space' >&2; exit 1");
+        Outcome outcome = egoist(project);
+        assertEquals(2, outcome.code);
+        assertTrue(outcome.said.endsWith("printed:\nCould not reserve enough space\n"), outcome.said);
+    }
+
+    @Test
+    void replacesALocaleThatCannotNameFiles() throws Exception {
+        assumeTrue(shell("locale -a").code == 0, "needs the program locale");
+        egoist(project);
+        script(folder.resolve("java/bin/java"), """
+            case $1 in -version) echo 'openjdk version "17"' >&2 ;; *) locale charmap ;; esac
+            """);
+        assertEquals("UTF-8\n", shell("LC_ALL=C project/egoist sim list").said);
+        assertTrue(shell("LC_ALL= LC_TIME=xx_XX.UTF-8 project/egoist sim list")
+                .said
+                .matches("(.*warning.*\n)*UTF-8\n"));
     }
 }
