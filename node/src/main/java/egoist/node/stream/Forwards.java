@@ -67,7 +67,7 @@ final class Forwards {
 
         private void close() {
             acceptor.end();
-            inside.forEach(Departures::abort);
+            inside.forEach(OutboundStreams::abort);
             try {
                 server.close();
             } catch (IOException e) {

@@ -9,10 +9,10 @@ import java.net.Socket;
 final class Proxy {
     private static final int GREETING_MILLIS = 10_000;
 
-    private final Departures departures;
-    private final StreamBook book;
+    private final OutboundStreams departures;
+    private final StreamRegistry book;
 
-    Proxy(Departures departures, StreamBook book) {
+    Proxy(OutboundStreams departures, StreamRegistry book) {
         this.departures = departures;
         this.book = book;
     }
@@ -30,7 +30,7 @@ final class Proxy {
         }
     }
 
-    private record Answer(Socket socket) implements Departures.Answer {
+    private record Answer(Socket socket) implements OutboundStreams.Answer {
         @Override
         public void reached() throws IOException {
             SocksRequest.write(SocksRequest.Reply.REACHED, socket.getOutputStream());

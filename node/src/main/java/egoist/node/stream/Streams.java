@@ -31,34 +31,34 @@ public final class Streams implements AutoCloseable {
     private static final long LATE_NANOS = 2_000_000_000L;
 
     private final StreamGround ground;
-    private final StreamBook book;
-    private final Circuits circuits;
+    private final StreamRegistry book;
+    private final CircuitPool circuits;
     private final MemberNames names;
-    private final Arrivals arrivals;
-    private final WayKeeper ways;
-    private final Departures departures;
+    private final InboundCircuits arrivals;
+    private final RouteSelector ways;
+    private final OutboundStreams departures;
     private final Proxy proxy;
     private final Relay relay;
-    private final StreamPicture picture;
+    private final StreamSnapshots picture;
     private final Forwards forwards;
     private NodeThreads.@Nullable Standing housekeeper;
     private long lookedNanos;
 
     public Streams(StreamGround ground) {
         this.ground = ground;
-        this.book = new StreamBook(ground);
-        this.circuits = new Circuits(ground);
+        this.book = new StreamRegistry(ground);
+        this.circuits = new CircuitPool(ground);
         this.names = new MemberNames(
                 ground.members(),
                 ground.legs()::certifiedName,
                 new NameMemory(ground.settings().dataDirectory().resolve(NAMES)));
-        this.arrivals = new Arrivals(ground, book, names);
-        this.ways = new WayKeeper(ground, circuits, this::changed);
+        this.arrivals = new InboundCircuits(ground, book, names);
+        this.ways = new RouteSelector(ground, circuits, this::changed);
         circuits.watch(ways);
-        this.departures = new Departures(ground, book, names, circuits, ways);
+        this.departures = new OutboundStreams(ground, book, names, circuits, ways);
         this.proxy = new Proxy(departures, book);
         this.relay = new Relay(ground.legs(), ground.threads(), new Permission(), book::number);
-        this.picture = new StreamPicture(ground, book, circuits, ways, relay);
+        this.picture = new StreamSnapshots(ground, book, circuits, ways, relay);
         this.forwards = new Forwards(ground.threads());
     }
 

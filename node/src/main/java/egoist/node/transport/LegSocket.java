@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class LegSocket extends Socket {
     private final Socket plain;
     private final InputStream in;
-    private final Gathering out;
+    private final BatchingOutputStream out;
 
     /** What an answer means that does not begin like TLS. */
     interface Refusals {
@@ -27,7 +27,7 @@ final class LegSocket extends Socket {
         this.plain = plain;
         InputStream raw = plain.getInputStream();
         this.in = new ReadAhead(refusals == null ? raw : new Looking(raw, refusals));
-        this.out = new Gathering(out);
+        this.out = new BatchingOutputStream(out);
     }
 
     private static final class Looking extends FilterInputStream {
@@ -69,7 +69,7 @@ final class LegSocket extends Socket {
     }
 
     @Override
-    public Gathering getOutputStream() {
+    public BatchingOutputStream getOutputStream() {
         return out;
     }
 

@@ -51,7 +51,7 @@ class LegBuffersTest {
     void heldBackRecordsLeaveTogetherAndOthersAtOnce() throws IOException {
         List<Integer> writes = new ArrayList<>();
         ByteArrayOutputStream heard = new ByteArrayOutputStream();
-        Gathering out = new Gathering(new OutputStream() {
+        BatchingOutputStream out = new BatchingOutputStream(new OutputStream() {
             @Override
             public void write(int one) {
                 throw new AssertionError("a byte alone");

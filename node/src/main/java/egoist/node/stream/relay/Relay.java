@@ -35,8 +35,8 @@ public final class Relay {
     private final Legs legs;
     private final NodeThreads threads;
     private final Permission permission;
-    private final RelayPlaces<GlobalId> places = new RelayPlaces<>();
-    private final FairTurns<GlobalId> turns = new FairTurns<>(1, 1, System.nanoTime());
+    private final RelayPermits<GlobalId> places = new RelayPermits<>();
+    private final FairRateLimiter<GlobalId> turns = new FairRateLimiter<>(1, 1, System.nanoTime());
     private final Set<Joint> joints = ConcurrentHashMap.newKeySet();
     private final LongSupplier numbers;
     private final LongAdder there = new LongAdder();
@@ -183,7 +183,7 @@ public final class Relay {
 
     private void awaitTurn(GlobalId entry, int length) throws InterruptedException {
         synchronized (turns) {
-            FairTurns.Piece piece = turns.bring(entry, length);
+            FairRateLimiter.Piece piece = turns.bring(entry, length);
             long wait = turns.serve(System.nanoTime());
             while (!piece.isServed()) {
                 TimeUnit.NANOSECONDS.timedWait(turns, Math.max(wait, KILO * KILO));

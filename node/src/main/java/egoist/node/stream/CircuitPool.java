@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The circuits that start at this node. They are created on demand and kept for later streams. */
-final class Circuits implements Circuit.Owner {
+final class CircuitPool implements Circuit.Owner {
     private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(5);
     /** Greatest number over relays. Each costs its relay two threads. */
     private static final long KEPT_RELAYED_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -28,7 +28,7 @@ final class Circuits implements Circuit.Owner {
     private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(25);
 
     private final StreamGround ground;
-    private final CircuitProof proof;
+    private final CircuitHandshake proof;
     private final Set<Circuit> all = ConcurrentHashMap.newKeySet();
     private final Map<Route, Deque<Circuit>> free = new HashMap<>();
     private final Set<Route> beingMade = ConcurrentHashMap.newKeySet();
@@ -60,9 +60,9 @@ final class Circuits implements Circuit.Owner {
         void failed(IOException why);
     }
 
-    Circuits(StreamGround ground) {
+    CircuitPool(StreamGround ground) {
         this.ground = ground;
-        this.proof = new CircuitProof(ground);
+        this.proof = new CircuitHandshake(ground);
     }
 
     /** Provides a free circuit at once, or creates one on another thread. */

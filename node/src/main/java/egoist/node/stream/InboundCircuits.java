@@ -20,13 +20,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The circuits that end at this node, and the services that they lead to. */
-final class Arrivals implements Circuit.Owner {
+final class InboundCircuits implements Circuit.Owner {
     private static final int CONNECT_MILLIS = 5000;
 
     private final StreamGround ground;
-    private final StreamBook book;
+    private final StreamRegistry book;
     private final MemberNames names;
-    private final CircuitProof proof;
+    private final CircuitHandshake proof;
     /** An entry may send the same request by two ways. */
     private final SeenNumbers seen = new SeenNumbers(Duration.ofMinutes(1), System::nanoTime);
 
@@ -35,11 +35,11 @@ final class Arrivals implements Circuit.Owner {
 
     private record Served(int service, Splice splice) {}
 
-    Arrivals(StreamGround ground, StreamBook book, MemberNames names) {
+    InboundCircuits(StreamGround ground, StreamRegistry book, MemberNames names) {
         this.ground = ground;
         this.book = book;
         this.names = names;
-        this.proof = new CircuitProof(ground);
+        this.proof = new CircuitHandshake(ground);
     }
 
     /** Serves a circuit whose exit is this node, until it ends. */
@@ -79,7 +79,7 @@ final class Arrivals implements Circuit.Owner {
         if (book.isLeaving()) {
             return new Refusal(Refusal.Reason.LEAVING, "");
         }
-        StreamBook.Line line = book.begin(StreamBook.Role.EXIT, entry, service, "", circuit.way());
+        StreamRegistry.Line line = book.begin(StreamRegistry.Role.EXIT, entry, service, "", circuit.way());
         if (line == null) {
             return new Refusal(Refusal.Reason.BUSY, "");
         }
@@ -116,7 +116,7 @@ final class Arrivals implements Circuit.Owner {
         return book.rules().exposed(service, entry.toString(), name -> names.isCalled(entry, name));
     }
 
-    private void serve(Circuit circuit, Splice splice, StreamBook.Line line) {
+    private void serve(Circuit circuit, Splice splice, StreamRegistry.Line line) {
         try {
             splice.pump(circuit, splice, false);
         } finally {

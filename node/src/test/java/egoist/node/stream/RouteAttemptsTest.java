@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class TriesTest {
+class RouteAttemptsTest {
     private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
     private static final Way RELAYED = new Way(new GlobalId(1, 2));
 
     /** When which path is tried within that time, if all of them are silent. */
-    private static List<String> silent(Tries tries, int seconds) {
+    private static List<String> silent(RouteAttempts tries, int seconds) {
         List<String> tried = new ArrayList<>();
         for (long millis = 0; millis <= 1000L * seconds; millis += 50) {
             Way way = tries.next(millis * MILLI, millis == 0);
@@ -29,22 +29,24 @@ class TriesTest {
 
     @Test
     void aSilentPathIsTriedAgainWithGrowingPauses() {
-        Tries tries = new Tries(List.of(new Tries.Try(Way.DIRECT, 300 * MILLI)), 0);
+        RouteAttempts tries = new RouteAttempts(List.of(new RouteAttempts.Try(Way.DIRECT, 300 * MILLI)), 0);
         assertEquals(
                 List.of("0 direct", "1000 direct", "2000 direct", "4000 direct", "8000 direct"), silent(tries, 15));
     }
 
     @Test
     void othersAreTriedFirst() {
-        Tries tries =
-                new Tries(List.of(new Tries.Try(RELAYED, 300 * MILLI), new Tries.Try(Way.DIRECT, 500 * MILLI)), 0);
+        RouteAttempts tries = new RouteAttempts(
+                List.of(new RouteAttempts.Try(RELAYED, 300 * MILLI), new RouteAttempts.Try(Way.DIRECT, 500 * MILLI)),
+                0);
         assertEquals(List.of("0 relayed", "300 direct", "1300 relayed", "2300 direct"), silent(tries, 3));
     }
 
     @Test
     void afterAFailureTheNextIsTriedAtOnce() {
-        Tries tries =
-                new Tries(List.of(new Tries.Try(RELAYED, 300 * MILLI), new Tries.Try(Way.DIRECT, 300 * MILLI)), 0);
+        RouteAttempts tries = new RouteAttempts(
+                List.of(new RouteAttempts.Try(RELAYED, 300 * MILLI), new RouteAttempts.Try(Way.DIRECT, 300 * MILLI)),
+                0);
         assertEquals(RELAYED, tries.next(0, true));
         tries.exclude(RELAYED);
         assertEquals(Way.DIRECT, tries.next(1, true));

@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Carries the data of local applications to services of members. */
-final class Departures {
+final class OutboundStreams {
     private final StreamGround ground;
-    private final StreamBook book;
-    private final Circuits circuits;
-    private final WayKeeper ways;
+    private final StreamRegistry book;
+    private final CircuitPool circuits;
+    private final RouteSelector ways;
     private final MemberNames names;
     private final SecureRandom numbers = new SecureRandom();
 
@@ -28,7 +28,8 @@ final class Departures {
         void failed(StreamFailure why) throws IOException;
     }
 
-    Departures(StreamGround ground, StreamBook book, MemberNames names, Circuits circuits, WayKeeper ways) {
+    OutboundStreams(
+            StreamGround ground, StreamRegistry book, MemberNames names, CircuitPool circuits, RouteSelector ways) {
         this.ground = ground;
         this.book = book;
         this.circuits = circuits;
@@ -51,7 +52,7 @@ final class Departures {
         } catch (StreamFailure e) {
             book.failed(exit, from, to.toString(), e.reason().label(), String.valueOf(e.getMessage()));
             tell(answer, e);
-        } catch (Departure.Gone e) {
+        } catch (StreamOpener.Gone e) {
             // There is no application to inform.
         } catch (IOException e) {
             String text = String.valueOf(e.getMessage());
@@ -98,19 +99,19 @@ final class Departures {
                     StreamFailure.Reason.CARRIES_NONE,
                     label + " carries no streams: it exposes nothing, or runs a version that cannot");
         }
-        StreamBook.Line line = book.begin(StreamBook.Role.ENTRY, exit, to.service(), from, Way.DIRECT);
+        StreamRegistry.Line line = book.begin(StreamRegistry.Role.ENTRY, exit, to.service(), from, Way.DIRECT);
         if (line == null) {
             throw new StreamFailure(StreamFailure.Reason.BUSY, "this node has reached its limit of streams");
         }
         try {
-            List<Tries.Try> order = ways.ways(exit);
-            Departure departure = new Departure(
+            List<RouteAttempts.Try> order = ways.ways(exit);
+            StreamOpener departure = new StreamOpener(
                     circuits,
                     socket,
                     exit,
                     to.service(),
                     numbers.nextLong(),
-                    new Tries(order, System.nanoTime()),
+                    new RouteAttempts(order, System.nanoTime()),
                     answer == null ? () -> {} : answer::reached);
             Circuit circuit = depart(departure, label, to, answer == null);
             if (!order.get(0).way().equals(circuit.way())) {
@@ -130,13 +131,13 @@ final class Departures {
         }
     }
 
-    private Circuit depart(Departure departure, String label, Target to, boolean early)
+    private Circuit depart(StreamOpener departure, String label, Target to, boolean early)
             throws IOException, InterruptedException {
         try {
             return departure.depart(early);
-        } catch (Departure.Refused e) {
+        } catch (StreamOpener.Refused e) {
             throw StreamFailure.of(e.refusal(), label, to.service(), ground.selfName());
-        } catch (Departure.Gone e) {
+        } catch (StreamOpener.Gone e) {
             throw e;
         } catch (IOException e) {
             throw new StreamFailure(StreamFailure.Reason.UNREACHABLE, label + ": " + e.getMessage());

@@ -15,14 +15,14 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** Draws what a node carries, for those who look at it. */
-final class StreamPicture {
+final class StreamSnapshots {
     private final String self;
-    private final StreamBook book;
-    private final Circuits circuits;
-    private final WayKeeper ways;
+    private final StreamRegistry book;
+    private final CircuitPool circuits;
+    private final RouteSelector ways;
     private final Relay relay;
 
-    StreamPicture(StreamGround ground, StreamBook book, Circuits circuits, WayKeeper ways, Relay relay) {
+    StreamSnapshots(StreamGround ground, StreamRegistry book, CircuitPool circuits, RouteSelector ways, Relay relay) {
         this.self = ground.self().toString();
         this.book = book;
         this.circuits = circuits;
@@ -34,7 +34,7 @@ final class StreamPicture {
         List<Carried.Stream> streams = new ArrayList<>();
         Map<String, Long> sent = new HashMap<>(book.sentBytes());
         Map<String, Long> received = new HashMap<>(book.receivedBytes());
-        for (StreamBook.Line line : book.open()) {
+        for (StreamRegistry.Line line : book.open()) {
             Carried.Stream stream = stream(line);
             streams.add(stream);
             sent.merge(stream.role(), stream.sentBytes(), Long::sum);
@@ -43,7 +43,7 @@ final class StreamPicture {
         for (Relay.Joint joint : relay.joints()) {
             streams.add(new Carried.Stream(
                     joint.number(),
-                    StreamBook.Role.RELAY.label(),
+                    StreamRegistry.Role.RELAY.label(),
                     joint.entry().toString(),
                     joint.exit().toString(),
                     0,
@@ -52,8 +52,8 @@ final class StreamPicture {
                     joint.there().sum(),
                     joint.back().sum()));
         }
-        sent.put(StreamBook.Role.RELAY.label(), relay.bytesThere());
-        received.put(StreamBook.Role.RELAY.label(), relay.bytesBack());
+        sent.put(StreamRegistry.Role.RELAY.label(), relay.bytesThere());
+        received.put(StreamRegistry.Role.RELAY.label(), relay.bytesBack());
         int busy = (int) circuits.all().stream().filter(Circuit::isBusy).count();
         Carried.Sums sums = new Carried.Sums(
                 book.opened(),
@@ -68,8 +68,8 @@ final class StreamPicture {
         return new Carried(streams, failures, inUse, sums);
     }
 
-    private Carried.Stream stream(StreamBook.Line line) {
-        boolean entry = line.role() == StreamBook.Role.ENTRY;
+    private Carried.Stream stream(StreamRegistry.Line line) {
+        boolean entry = line.role() == StreamRegistry.Role.ENTRY;
         GlobalId by = line.way().relay();
         return new Carried.Stream(
                 line.number(),

@@ -5,7 +5,7 @@ import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Output that can hold back what TLS writes record by record, so that several leave together. */
-final class Gathering extends OutputStream {
+final class BatchingOutputStream extends OutputStream {
     /** Four records. */
     private static final int ROOM = 66_000;
 
@@ -16,7 +16,7 @@ final class Gathering extends OutputStream {
     private int length;
     private boolean gathering;
 
-    Gathering(OutputStream out) {
+    BatchingOutputStream(OutputStream out) {
         this.out = out;
     }
 

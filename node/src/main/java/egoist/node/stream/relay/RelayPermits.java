@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param <K> an entry
  */
-final class RelayPlaces<K> {
+final class RelayPermits<K> {
     private static final int SHARE = 4;
 
     private final Map<K, Integer> taken = new HashMap<>();

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps, for each exit in use, a circuit by the way that streams take, one by the direct way and one by the relay that may be better. */
-final class WayKeeper implements Circuits.Watcher {
+final class RouteSelector implements CircuitPool.Watcher {
     private static final long IN_USE_NANOS = TimeUnit.MINUTES.toNanos(5);
     /** The first pause after an answer. The next ones are twice as long each, because a question may take a new connection. */
     private static final long ASK_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -36,7 +36,7 @@ final class WayKeeper implements Circuits.Watcher {
     private static final int BLIND = 2;
 
     private final StreamGround ground;
-    private final Circuits circuits;
+    private final CircuitPool circuits;
     private final Changes changes;
     private final RelayPauses pauses = new RelayPauses();
     private final Map<GlobalId, Exit> exits = new ConcurrentHashMap<>();
@@ -59,14 +59,14 @@ final class WayKeeper implements Circuits.Watcher {
         private long askPauseNanos = ASK_NANOS;
     }
 
-    WayKeeper(StreamGround ground, Circuits circuits, Changes changes) {
+    RouteSelector(StreamGround ground, CircuitPool circuits, Changes changes) {
         this.ground = ground;
         this.circuits = circuits;
         this.changes = changes;
     }
 
     /** The ways a new stream tries, the best first. */
-    List<Tries.Try> ways(GlobalId id) {
+    List<RouteAttempts.Try> ways(GlobalId id) {
         Exit exit = exits.computeIfAbsent(id, one -> new Exit());
         long now = System.nanoTime();
         exit.usedNanos = now;
@@ -80,7 +80,7 @@ final class WayKeeper implements Circuits.Watcher {
         return order.stream()
                 .filter(way -> way.relay() == null || mayBeAsked(way.relay(), now))
                 .limit(MOST_WAYS)
-                .map(way -> new Tries.Try(way, patience(id, way, exit.choice.roundTripNanos(way))))
+                .map(way -> new RouteAttempts.Try(way, patience(id, way, exit.choice.roundTripNanos(way))))
                 .toList();
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * all, each is tried again with growing pauses, because on a busy machine a first handshake may fail or take too long. Plain logic
  * without clocks.
  */
-final class Tries {
+final class RouteAttempts {
     /** Shortest time before a way is tried again. */
     private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -28,7 +28,7 @@ final class Tries {
     record Try(Way way, long patienceNanos) {}
 
     /** @param ways the best first */
-    Tries(List<Try> ways, long nowNanos) {
+    RouteAttempts(List<Try> ways, long nowNanos) {
         this.fresh = new ArrayDeque<>(ways);
         this.nextNanos = nowNanos;
     }

@@ -12,7 +12,7 @@ import java.util.Map;
  *
  * @param <K> by whom pieces are brought
  */
-final class FairTurns<K> {
+final class FairRateLimiter<K> {
     private static final double NANOS = 1e9;
 
     private final Map<K, Deque<Piece>> waiting = new LinkedHashMap<>();
@@ -36,7 +36,7 @@ final class FairTurns<K> {
     }
 
     /** @param burst bytes that pass at once after a rest */
-    FairTurns(double bytesPerSecond, double burst, long nowNanos) {
+    FairRateLimiter(double bytesPerSecond, double burst, long nowNanos) {
         this.lastNanos = nowNanos;
         rate(bytesPerSecond, burst);
         this.tokens = burst;

@@ -22,21 +22,21 @@ import org.jspecify.annotations.Nullable;
  * trip. If one way does not answer in time, the next is tried at the same time with the same stream number, so that the
  * service sees one stream.
  */
-final class Departure {
+final class StreamOpener {
     private static final long WHOLE_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final int POLL_MILLIS = 50;
     private static final int FIRST_BYTES = 16_000;
     /** All stored circuits may have broken when the exit restarted. */
     private static final int MOST_AGAIN = 4;
 
-    private final Circuits circuits;
+    private final CircuitPool circuits;
     private final Socket socket;
     private final Splice splice;
     private final Reached reached;
     private final GlobalId exit;
     private final int service;
     private final long number;
-    private final Tries tries;
+    private final RouteAttempts tries;
     private final List<Attempt> waiting = new ArrayList<>();
     private byte @Nullable [] first;
     private boolean ended;
@@ -51,7 +51,14 @@ final class Departure {
         void tell() throws IOException;
     }
 
-    Departure(Circuits circuits, Socket socket, GlobalId exit, int service, long number, Tries tries, Reached reached)
+    StreamOpener(
+            CircuitPool circuits,
+            Socket socket,
+            GlobalId exit,
+            int service,
+            long number,
+            RouteAttempts tries,
+            Reached reached)
             throws IOException {
         this.reached = reached;
         this.circuits = circuits;
@@ -109,23 +116,23 @@ final class Departure {
         }
 
         private boolean win() {
-            synchronized (Departure.this) {
+            synchronized (StreamOpener.this) {
                 boolean first = won == null;
                 won = first ? this : won;
-                Departure.this.notifyAll();
+                StreamOpener.this.notifyAll();
                 return first;
             }
         }
 
         private boolean hasWon() {
-            synchronized (Departure.this) {
+            synchronized (StreamOpener.this) {
                 return won == this;
             }
         }
 
         @Override
         public void refused(Refusal why) {
-            synchronized (Departure.this) {
+            synchronized (StreamOpener.this) {
                 boolean known = refusal != null && why.reason() == Refusal.Reason.REPEATED;
                 refusal = known ? refusal : why;
             }
@@ -250,7 +257,7 @@ final class Departure {
         synchronized (this) {
             waiting.add(attempt);
         }
-        circuits.wish(exit, way, new Circuits.Wish() {
+        circuits.wish(exit, way, new CircuitPool.Wish() {
             @Override
             public void granted(Circuit circuit) {
                 begin(attempt, circuit);
@@ -258,7 +265,7 @@ final class Departure {
 
             @Override
             public void failed(IOException why) {
-                Departure.this.failed(attempt, why, false);
+                StreamOpener.this.failed(attempt, why, false);
             }
         });
     }

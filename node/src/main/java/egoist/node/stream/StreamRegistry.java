@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The record of streams: the present rules, a line for each open stream, the latest failures, and totals. Any thread may read
  * it.
  */
-final class StreamBook {
+final class StreamRegistry {
     private static final int MOST_FAILURES = 200;
 
     private final StreamGround ground;
@@ -37,7 +37,7 @@ final class StreamBook {
     private volatile StreamRules rules = StreamRules.NONE;
     private volatile boolean leaving;
 
-    StreamBook(StreamGround ground) {
+    StreamRegistry(StreamGround ground) {
         this.ground = ground;
     }
 

@@ -13,14 +13,14 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /** Proves the node keys of entry and exit to each other over a leg, by TLS 1.3. A relay between them sees only ciphertext. */
-final class CircuitProof {
+final class CircuitHandshake {
     private static final String[] PROTOCOLS = {"TLSv1.3"};
     private static final String APPLICATION = "egoist-stream/1";
 
     private final Credentials credentials;
     private final String overlay;
 
-    CircuitProof(StreamGround ground) {
+    CircuitHandshake(StreamGround ground) {
         this.credentials = ground.settings().credentials();
         this.overlay = ground.settings().overlay();
     }

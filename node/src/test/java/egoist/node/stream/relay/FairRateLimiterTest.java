@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class FairTurnsTest {
+class FairRateLimiterTest {
     private static final int PIECE = 1000;
 
     @Test
     void whoBringsMuchWaitsNoLessThanWhoBringsLittle() {
-        FairTurns<String> turns = new FairTurns<>(PIECE, PIECE, 0);
-        List<FairTurns.Piece> greedy = new ArrayList<>();
+        FairRateLimiter<String> turns = new FairRateLimiter<>(PIECE, PIECE, 0);
+        List<FairRateLimiter.Piece> greedy = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             greedy.add(turns.bring("greedy", PIECE));
         }
-        FairTurns.Piece modest = turns.bring("modest", PIECE);
+        FairRateLimiter.Piece modest = turns.bring("modest", PIECE);
         turns.serve(0);
         assertTrue(greedy.get(0).isServed());
         assertFalse(modest.isServed());
@@ -32,22 +32,22 @@ class FairTurnsTest {
 
     @Test
     void noMorePassesThanTheRate() {
-        FairTurns<String> turns = new FairTurns<>(PIECE, 2 * PIECE, 0);
-        List<FairTurns.Piece> all = new ArrayList<>();
+        FairRateLimiter<String> turns = new FairRateLimiter<>(PIECE, 2 * PIECE, 0);
+        List<FairRateLimiter.Piece> all = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             all.add(turns.bring("one", PIECE));
         }
         for (int second = 0; second <= 20; second++) {
             turns.serve(TimeUnit.SECONDS.toNanos(second));
         }
-        assertEquals(22, all.stream().filter(FairTurns.Piece::isServed).count());
+        assertEquals(22, all.stream().filter(FairRateLimiter.Piece::isServed).count());
         turns.serve(TimeUnit.HOURS.toNanos(1));
-        assertEquals(0, new FairTurns<String>(1, 1, 0).serve(1), "nobody waits");
+        assertEquals(0, new FairRateLimiter<String>(1, 1, 0).serve(1), "nobody waits");
     }
 
     @Test
     void oneEntryHasAQuarterOfAllPlaces() {
-        RelayPlaces<String> places = new RelayPlaces<>();
+        RelayPermits<String> places = new RelayPermits<>();
         assertTrue(places.take("a", 8));
         assertTrue(places.take("a", 8));
         assertFalse(places.take("a", 8));
