@@ -102,6 +102,110 @@
   </build>
 
   <profiles>
+    <profile><!-- ./mvnw -Pcompatibility -DskipTests verify: all public types of each release still compile and link. This module is built last. -->
+      <id>compatibility</id>
+      <properties>
+        <released>${project.build.directory}/released</released>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>build-915b121</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${root}/.ci/build-release</executable>
+                  <arguments>
+                    <argument>915b121</argument>
+                    <argument>${released}/915b121</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>build-3876b80</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${root}/.ci/build-release</executable>
+                  <arguments>
+                    <argument>3876b80</argument>
+                    <argument>${released}/3876b80</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <version>0.27.0</version>
+            <configuration>
+              <!-- All jars at once, because classes have moved between modules. -->
+              <newVersions>
+                <newVersion><file><path>${root}/protocol/target/egoist-protocol-${project.version}.jar</path></file></newVersion>
+                <newVersion><file><path>${root}/protocol/common/target/egoist-common-${project.version}.jar</path></file></newVersion>
+                <newVersion><file><path>${root}/sim/target/egoist-sim-${project.version}.jar</path></file></newVersion>
+                <newVersion><file><path>${root}/sim/spark/target/egoist-spark-${project.version}.jar</path></file></newVersion>
+                <newVersion><file><path>${root}/node/target/egoist-node-${project.version}.jar</path></file></newVersion>
+                <newVersion><file><path>${root}/benchmarks/target/egoist-benchmarks-${project.version}.jar</path></file></newVersion>
+              </newVersions>
+              <parameter>
+                <skipPomModules>false</skipPomModules>
+                <onlyModified>true</onlyModified>
+                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+                <ignoreMissingClasses>true</ignoreMissingClasses><!-- those of libraries -->
+                <excludes>
+                  <exclude>egoist.*.jmh_generated</exclude>
+                  <exclude>egoist.*.wire.*OrBuilder</exclude><!-- protoc adds a method for each new field; only its own classes implement them -->
+                </excludes>
+              </parameter>
+            </configuration>
+            <executions>
+              <execution>
+                <id>915b121</id>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersions>
+                    <oldVersion><file><path>${released}/915b121/protocol/target/egoist-protocol-0.1.0.jar</path></file></oldVersion>
+                    <oldVersion><file><path>${released}/915b121/sim/target/egoist-sim-0.1.0.jar</path></file></oldVersion>
+                    <oldVersion><file><path>${released}/915b121/sim/spark/target/egoist-spark-0.1.0.jar</path></file></oldVersion>
+                    <oldVersion><file><path>${released}/915b121/node/target/egoist-node-0.1.0.jar</path></file></oldVersion>
+                    <oldVersion><file><path>${released}/915b121/benchmarks/target/egoist-benchmarks-0.1.0.jar</path></file></oldVersion>
+                  </oldVersions>
+                </configuration>
+              </execution>
+              <execution>
+                <id>3876b80</id>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersions>
+                    <oldVersion><file><path>${released}/3876b80/protocol/target/egoist-protocol-0.1.0.jar</path></file></oldVersion>
+                    <oldVersion><file><path>${released}/3876b80/protocol/common/target/egoist-common-0.1.0.jar</path></file></oldVersion>
+                    <oldVersion><file><path>${released}/3876b80/sim/target/egoist-sim-0.1.0.jar</path></file></oldVersion>
+                    <oldVersion><file><path>${released}/3876b80/sim/spark/target/egoist-spark-0.1.0.jar</path></file></oldVersion>
+                    <oldVersion><file><path>${released}/3876b80/node/target/egoist-node-0.1.0.jar</path></file></oldVersion>
+                    <oldVersion><file><path>${released}/3876b80/benchmarks/target/egoist-benchmarks-0.1.0.jar</path></file></oldVersion>
+                  </oldVersions>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile><!-- builds and tests the example of the manual with the artifacts as they were installed -->
       <id>library</id>
       <build>
