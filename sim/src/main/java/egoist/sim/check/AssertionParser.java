@@ -3,6 +3,7 @@ package egoist.sim.check;
 import egoist.sim.check.Assertion.Finding;
 import egoist.sim.check.Assertion.Setting;
 import egoist.sim.check.Assertion.Term;
+import egoist.sim.result.ResultColumn;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ final class AssertionParser {
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9_]+(-[A-Za-z0-9_]+)*");
 
     private static final Pattern WORD = Pattern.compile("[A-Za-z]+");
+    private static final Pattern FIGURE = Pattern.compile("[A-Za-z]+([-_][A-Za-z]+)*");
     private static final Pattern COMPARISON = Pattern.compile("<=|>=|<|>");
     private static final Pattern CONDITION = Pattern.compile("<=|>=|!=|<|>|=");
 
@@ -80,7 +82,12 @@ final class AssertionParser {
             return findings -> value;
         }
         int start = at;
-        String name = take(WORD, "a number, a '(' or figure.policy");
+        String word = take(FIGURE, "a number, a '(' or figure.policy");
+        String name = ResultColumn.ALL.stream()
+                .filter(column -> column.isCalled(word))
+                .map(ResultColumn::name)
+                .findFirst()
+                .orElse(word);
         if (!Assertion.FIGURES.contains(name)) {
             at = start;
             throw wrong("one of the figures " + String.join(", ", Assertion.FIGURES));

@@ -189,7 +189,7 @@ final class CompareCommand implements Callable<Integer> {
         @Override
         public ResultColumn convert(String name) {
             return all.stream()
-                    .filter(figure -> figure.name().equalsIgnoreCase(name))
+                    .filter(figure -> figure.isCalled(name))
                     .findFirst()
                     .orElseThrow(() -> new TypeConversionException("there is no figure " + name));
         }

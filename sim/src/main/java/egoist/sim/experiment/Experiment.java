@@ -256,7 +256,9 @@ public final class Experiment implements CellRun {
                         "efficiency-per-ms",
                         RunSamples.mean(measured, sample -> sample.costs().efficiencyMean())),
                 new Measured("routed-efficiency-per-ms", views.efficiency()),
-                new Measured("unreachable-share", RunSamples.mean(measured, Experiment::unreachableShare)),
+                new Measured(
+                        "unreachable-share",
+                        RunSamples.mean(measured, sample -> sample.costs().unreachableShare())),
                 new Measured("undelivered-share", views.undelivered()));
     }
 
@@ -268,11 +270,6 @@ public final class Experiment implements CellRun {
             measured.add(new Measured("forwarded-bits-per-s", share.kind(), share.forwarded()));
         }
         return measured;
-    }
-
-    private static double unreachableShare(EpochSample sample) {
-        int present = sample.costs().perMember().length;
-        return present < 2 ? Double.NaN : (double) sample.costs().unreachablePairs() / present / (present - 1);
     }
 
     /**

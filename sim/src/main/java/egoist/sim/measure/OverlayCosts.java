@@ -4,6 +4,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.ShortestPaths;
 import egoist.protocol.policy.WiringPolicy;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,39 @@ import org.jspecify.annotations.Nullable;
  * @param perMember C_i of each member, in the order of the members; NaN for one without present targets
  * @param efficiencyMean mean over ordered pairs of 1/d in 1/ms (section 4.4 of C08), 0 for unreachable pairs; NaN for widths and where there are no pairs
  * @param unreachablePairs ordered pairs of members without a path
+ * @param pathMean mean over the pairs that have a path, weighted as in {@code mean}; NaN if none has one
+ * @param penaltyMean the part of {@code mean} that is penalty
+ * @param penalty M, in the unit of {@code mean}; 0 where wider is better
+ * @param directedLinks links of the members; one that is used both ways counts twice
  */
-public record OverlayCosts(double mean, double[] perMember, double efficiencyMean, long unreachablePairs) {
+public record OverlayCosts(
+        double mean,
+        double[] perMember,
+        double efficiencyMean,
+        long unreachablePairs,
+        double pathMean,
+        double penaltyMean,
+        double penalty,
+        double directedLinks) {
+
+    /** Costs whose split into paths and penalty is known only if every pair has a path. */
+    public OverlayCosts(double mean, double[] perMember, double efficiencyMean, long unreachablePairs) {
+        this(
+                mean,
+                perMember,
+                efficiencyMean,
+                unreachablePairs,
+                unreachablePairs == 0 ? mean : Double.NaN,
+                unreachablePairs == 0 ? 0 : Double.NaN,
+                Double.NaN,
+                Double.NaN);
+    }
+
+    /** The share of ordered pairs without a path, 0 to 1; NaN if there are no pairs. */
+    public double unreachableShare() {
+        int present = perMember.length;
+        return present < 2 ? Double.NaN : (double) unreachablePairs / present / (present - 1);
+    }
 
     /**
      * Measures the overlay.
@@ -60,7 +92,7 @@ public record OverlayCosts(double mean, double[] perMember, double efficiencyMea
                 tally.add(i, weights == null ? null : weights[members[i]], j -> distances[members[j]]);
             }
         }
-        return tally.result();
+        return tally.result(overlay);
     }
 
     /**
@@ -113,7 +145,7 @@ public record OverlayCosts(double mean, double[] perMember, double efficiencyMea
             paths.from(views.apply(members[i]), truth, algebra, members[i], silent, costs);
             tally.add(i, weights == null ? null : weights[members[i]], j -> costs[members[j]]);
         }
-        return tally.result();
+        return tally.result(truth);
     }
 
     private static void copyLinks(Overlay from, Overlay to, int peer) {
@@ -162,6 +194,11 @@ public record OverlayCosts(double mean, double[] perMember, double efficiencyMea
         private final double[] perMember;
         private double efficiency;
         private long unreachable;
+        /** Sums over the sources, whose weights add up to 1 each: of path costs, and of weights with and without a path. */
+        private double pathCosts;
+
+        private double reachedWeight;
+        private double missedWeight;
 
         Tally(int[] members, PathAlgebra algebra, long penalty) {
             this.members = members;
@@ -174,6 +211,8 @@ public record OverlayCosts(double mean, double[] perMember, double efficiencyMea
             double sum = 0;
             double weightSum = 0;
             double inverse = 0;
+            double paths = 0;
+            double missed = 0;
             for (int j = 0; j < members.length; j++) {
                 if (j == source) {
                     continue;
@@ -183,17 +222,24 @@ public record OverlayCosts(double mean, double[] perMember, double efficiencyMea
                 weightSum += weight;
                 if (cost == algebra.unreachable()) {
                     unreachable++;
+                    missed += weight;
                     sum += algebra == PathAlgebra.ADDITIVE ? weight * penalty : 0;
                 } else {
                     sum += weight * cost;
+                    paths += weight * cost;
                     inverse += 1000.0 / Math.max(1, cost);
                 }
             }
             perMember[source] = weightSum == 0 ? Double.NaN : sum / weightSum;
             efficiency += inverse / (members.length - 1);
+            if (weightSum > 0) {
+                pathCosts += paths / weightSum;
+                reachedWeight += (weightSum - missed) / weightSum;
+                missedWeight += missed / weightSum;
+            }
         }
 
-        OverlayCosts result() {
+        OverlayCosts result(Overlay overlay) {
             double sum = 0;
             int count = 0;
             for (double cost : perMember) {
@@ -204,7 +250,16 @@ public record OverlayCosts(double mean, double[] perMember, double efficiencyMea
             }
             boolean pairs = members.length > 1;
             double efficiencyMean = pairs && algebra == PathAlgebra.ADDITIVE ? efficiency / members.length : Double.NaN;
-            return new OverlayCosts(sum / count, perMember, efficiencyMean, unreachable);
+            long charged = algebra == PathAlgebra.ADDITIVE ? penalty : 0;
+            return new OverlayCosts(
+                    sum / count,
+                    perMember,
+                    efficiencyMean,
+                    unreachable,
+                    pathCosts / reachedWeight,
+                    charged * missedWeight / count,
+                    (double) charged,
+                    Arrays.stream(members).mapToDouble(overlay::degree).sum());
         }
     }
 }

@@ -42,7 +42,9 @@ public record CellRows(Map<String, List<List<String>>> rows) {
                         "rewired_peers",
                         "links_changed",
                         "efficiency_mean",
-                        "unreachable_pairs"));
+                        "unreachable_pairs",
+                        "path_cost_mean",
+                        "unreachable_share"));
         columns.put("paths.csv", PathFile.COLUMNS);
         columns.put(REWIRINGS, RewiringFile.COLUMNS);
         columns.put(
@@ -78,7 +80,7 @@ public record CellRows(Map<String, List<List<String>>> rows) {
                 .forEach((column, value) -> row.add(
                         switch (column.form()) {
                             case NUMBER -> Numbers.text(value);
-                            case WHOLE -> Long.toString(value.longValue());
+                            case WHOLE -> value.isNaN() ? "" : Long.toString(value.longValue());
                             case FLAG -> Boolean.toString(value == 1);
                         }));
         return withHash(row, String.format(Locale.ROOT, "%016x", replication.traceHash()));
@@ -121,7 +123,9 @@ public record CellRows(Map<String, List<List<String>>> rows) {
                     Integer.toString(sample.rewiredPeers()),
                     Integer.toString(sample.linksChanged()),
                     Numbers.text(sample.costs().efficiencyMean()),
-                    Long.toString(sample.costs().unreachablePairs())));
+                    Long.toString(sample.costs().unreachablePairs()),
+                    Numbers.text(sample.costs().pathMean() / 1000),
+                    Numbers.text(sample.costs().unreachableShare())));
         }
         return rows;
     }

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 
 /**
  * The CSV files of a run, quoted as in RFC 4180, with a header and lines that end in LF, all in the order of the experiment's cells whatever order they finished in.
@@ -237,20 +238,8 @@ public final class ResultFiles implements AutoCloseable {
 
     /** Writes the summary as CSV, header first. */
     static void writeSummary(CsvWriter out, List<String> axes, List<Summary.Row> rows) {
-        List<ResultColumn> figures = Summary.columns(rows);
-        List<ResultColumn> means =
-                figures.stream().filter(ResultColumn::isCompared).toList();
-        record(
-                out,
-                joined(
-                        joined(SUMMARY_COLUMNS, COST_COLUMNS, List.of()),
-                        joined(
-                                figures.stream()
-                                        .map(ResultColumn::summaryColumn)
-                                        .toList(),
-                                means.stream().map(ResultColumn::intervalColumn).toList(),
-                                List.of()),
-                        axes));
+        Map<String, ToDoubleFunction<Summary.Row>> figures = summaryFigures(Summary.columns(rows));
+        record(out, joined(joined(SUMMARY_COLUMNS, COST_COLUMNS, List.of()), List.copyOf(figures.keySet()), axes));
         for (Summary.Row row : rows) {
             List<String> fields = new ArrayList<>(List.of(
                     row.policy(),
@@ -262,11 +251,24 @@ public final class ResultFiles implements AutoCloseable {
                     Numbers.text(row.cost().halfWidth()),
                     Numbers.text(row.ratio().mean()),
                     Numbers.text(row.ratio().halfWidth())));
-            figures.forEach(figure -> fields.add(Numbers.text(row.value(figure))));
-            means.forEach(figure -> fields.add(Numbers.text(row.figure(figure).halfWidth())));
+            figures.values().forEach(figure -> fields.add(Numbers.text(figure.applyAsDouble(row))));
             axes.forEach(axis -> fields.add(row.point().values().getOrDefault(axis, "")));
             record(out, fields);
         }
+    }
+
+    /** The first figures have all means before all intervals. Later ones follow in pairs, so that no column moves. */
+    private static Map<String, ToDoubleFunction<Summary.Row>> summaryFigures(List<ResultColumn> figures) {
+        int grouped = figures.indexOf(ResultColumn.UNCONVERGED) + 1;
+        Map<String, ToDoubleFunction<Summary.Row>> columns = new LinkedHashMap<>();
+        figures.subList(0, grouped).forEach(figure -> columns.put(figure.summaryColumn(), row -> row.value(figure)));
+        for (ResultColumn figure : figures) {
+            columns.putIfAbsent(figure.summaryColumn(), row -> row.value(figure));
+            if (figure.isCompared()) {
+                columns.put(figure.intervalColumn(), row -> row.figure(figure).halfWidth());
+            }
+        }
+        return columns;
     }
 
     /** Closes the files; again does nothing. */

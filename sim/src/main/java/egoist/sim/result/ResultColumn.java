@@ -57,7 +57,7 @@ public record ResultColumn(
             "cost",
             "cost_mean",
             "metric",
-            "mean over peers of the individual cost",
+            "mean over peers of the individual cost, including the penalty for pairs without a path",
             false,
             Form.NUMBER,
             OverSeeds.INTERVAL,
@@ -109,11 +109,11 @@ public record ResultColumn(
             "bits",
             "control_bits_per_s",
             "bit/s",
-            "protocol messages sent, per present peer (mode protocol)",
+            "messages sent per present peer, with any policy running inside Egoist's protocol (mode protocol)",
             false,
             Form.NUMBER,
             OverSeeds.MEAN,
-            "control bit/s per peer",
+            "control bit/s per peer in Egoist's protocol",
             "",
             0,
             RunSamples::bitsPerSecond);
@@ -130,6 +130,76 @@ public record ResultColumn(
             "",
             0,
             RunSamples::atRest);
+
+    /** The cost without the penalty. It equals {@link #COST} if every pair has a path. */
+    public static final ResultColumn PATH_COST = new ResultColumn(
+            "path-cost",
+            "path_cost_mean",
+            "metric",
+            "mean over the pairs that have a path, in the same samples as the cost",
+            false,
+            Form.NUMBER,
+            OverSeeds.MEAN,
+            "cost of existing paths",
+            "",
+            2,
+            RunSamples::pathCost);
+
+    /** Disconnection, from 0 to 1. */
+    public static final ResultColumn UNREACHABLE_SHARE = new ResultColumn(
+            "unreachable-share",
+            "unreachable_share",
+            "",
+            "share of ordered pairs without a path, in the same samples as the cost",
+            false,
+            Form.NUMBER,
+            OverSeeds.MEAN,
+            "share of pairs without a path",
+            "",
+            4,
+            RunSamples::unreachableShare);
+
+    /** Above 0 whenever the penalty contributes to {@link #COST}. */
+    public static final ResultColumn PENALTY_SHARE = new ResultColumn(
+            "penalty-share",
+            "penalty_share",
+            "",
+            "share of the cost that is the penalty for pairs without a path",
+            false,
+            Form.NUMBER,
+            OverSeeds.MEAN,
+            "",
+            "",
+            2,
+            RunSamples::penaltyShare);
+
+    /** The penalty depends on the network, so it differs between seeds. */
+    public static final ResultColumn PENALTY = new ResultColumn(
+            "pair-penalty",
+            "pair_penalty",
+            "metric",
+            "cost of one pair without a path",
+            false,
+            Form.NUMBER,
+            OverSeeds.NOTHING,
+            "",
+            "",
+            0,
+            RunSamples::penalty);
+
+    /** The budget that a policy really uses. */
+    public static final ResultColumn DIRECTED_LINKS = new ResultColumn(
+            "directed-links",
+            "directed_links",
+            "",
+            "links of all peers, in the same samples as the cost; a link used both ways counts twice",
+            false,
+            Form.NUMBER,
+            OverSeeds.MEAN,
+            "directed links",
+            "",
+            0,
+            RunSamples::directedLinks);
 
     /** Every figure, in the order of the files. */
     public static final List<ResultColumn> ALL = List.of(
@@ -162,7 +232,12 @@ public record ResultColumn(
                     "",
                     0,
                     run -> run.all().size()),
-            UNCONVERGED);
+            UNCONVERGED,
+            PATH_COST,
+            UNREACHABLE_SHARE,
+            PENALTY_SHARE,
+            PENALTY,
+            DIRECTED_LINKS);
 
     /** The values of a run by figure. */
     public static Map<ResultColumn, Double> of(RunSamples run, List<ResultColumn> columns) {
@@ -176,6 +251,12 @@ public record ResultColumn(
         return overSeeds == OverSeeds.INTERVAL || overSeeds == OverSeeds.MEAN;
     }
 
+    /** Whether a user's word means this figure: its name or its column, with dashes or underscores. */
+    public boolean isCalled(String word) {
+        String dashed = word.replace('_', '-');
+        return name.equalsIgnoreCase(dashed) || column.replace('_', '-').equalsIgnoreCase(dashed);
+    }
+
     /** Its column in {@code summary.csv}. */
     public String summaryColumn() {
         return overSeeds == OverSeeds.ZEROS ? name : column;
@@ -183,7 +264,7 @@ public record ResultColumn(
 
     /** The column of half its 95 % confidence interval in {@code summary.csv}. */
     public String intervalColumn() {
-        return name + "_ci95";
+        return name.replace('-', '_') + "_ci95";
     }
 
     /** As on the command line. */

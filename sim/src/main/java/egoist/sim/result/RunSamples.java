@@ -34,6 +34,27 @@ public record RunSamples(
         return mean(priced, sample -> sample.costs().mean()) / 1000;
     }
 
+    double pathCost() {
+        return mean(priced, sample -> sample.costs().pathMean()) / 1000;
+    }
+
+    double unreachableShare() {
+        return mean(priced, sample -> sample.costs().unreachableShare());
+    }
+
+    double penaltyShare() {
+        double penalties = mean(priced, sample -> sample.costs().penaltyMean());
+        return penalties == 0 ? 0 : penalties / 1000 / cost();
+    }
+
+    double penalty() {
+        return mean(priced, sample -> sample.costs().penalty()) / 1000;
+    }
+
+    double directedLinks() {
+        return mean(priced, sample -> sample.costs().directedLinks());
+    }
+
     double efficiency() {
         return mean(priced, sample -> sample.costs().efficiencyMean());
     }

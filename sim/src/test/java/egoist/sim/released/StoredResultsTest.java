@@ -149,7 +149,9 @@ class StoredResultsTest {
         for (Path part : List.of(first, second)) {
             runs.addAll(Files.readAllLines(part.resolve("runs.csv")));
         }
-        runs.removeAll(Files.readAllLines(whole.resolve("runs.csv")));
+        // Newer columns follow the released ones.
+        List<String> merged = Files.readAllLines(whole.resolve("runs.csv"));
+        runs.removeIf(run -> merged.stream().anyMatch(line -> line.startsWith(run + ",")));
         assertEquals(List.of(), runs);
     }
 

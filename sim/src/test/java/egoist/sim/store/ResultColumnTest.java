@@ -80,7 +80,7 @@ class ResultColumnTest {
             }
             files.writeSummary(Summary.of(runs, "near"));
         }
-        assertTrue(Files.readString(folder.resolve("runs.csv")).contains(",trace_hash,worst_cost\n"));
+        assertTrue(Files.readString(folder.resolve("runs.csv")).contains(",worst_cost\n"));
         String summary = Files.readString(folder.resolve("summary.csv"));
         assertTrue(summary.contains(",worst_cost,") && summary.contains(",worst_ci95\n"), summary);
         ResultFolder read = new ResultFolder(folder, columns);

@@ -235,7 +235,8 @@ public record Comparison(
 
     /** For the cost it is the metric that decides. */
     private static boolean moreIsBetter(ResultColumn quantity, Treatment treatment) {
-        return quantity.equals(ResultColumn.COST) ? treatment.widerIsBetter() : quantity.moreIsBetter();
+        boolean cost = quantity.equals(ResultColumn.COST) || quantity.equals(ResultColumn.PATH_COST);
+        return cost ? treatment.widerIsBetter() : quantity.moreIsBetter();
     }
 
     private static Row row(Sides sides, ResultColumn quantity, double p, double level, double tolerance) {

@@ -144,7 +144,9 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
                         row.number("rewired_peers"),
                         row.number("links_changed"),
                         row.number("efficiency_mean"),
-                        row.number("unreachable_pairs")));
+                        row.number("unreachable_pairs"),
+                        row.numberIfAny("path_cost_mean"),
+                        row.numberIfAny("unreachable_share")));
     }
 
     /** How path costs are distributed. */

@@ -27,7 +27,34 @@ public final class ResultRows {
             double rewiredPeers,
             double linksChanged,
             double efficiency,
-            double unreachablePairs) {}
+            double unreachablePairs,
+            double pathCost,
+            double unreachableShare) {
+        /** A row in which the cost of existing paths is known only if every pair has one. */
+        public Sample(
+                Treatment treatment,
+                int seed,
+                int epoch,
+                double timeSeconds,
+                double cost,
+                double rewiredPeers,
+                double linksChanged,
+                double efficiency,
+                double unreachablePairs) {
+            this(
+                    treatment,
+                    seed,
+                    epoch,
+                    timeSeconds,
+                    cost,
+                    rewiredPeers,
+                    linksChanged,
+                    efficiency,
+                    unreachablePairs,
+                    unreachablePairs == 0 ? cost : Double.NaN,
+                    unreachablePairs == 0 ? 0 : Double.NaN);
+        }
+    }
 
     /** One row of {@code paths.csv}: this share of the pairs has a path of at most this cost; NaN where they have none. */
     public record PathLevel(Treatment treatment, int seed, double level, double cost) {}
