@@ -194,8 +194,8 @@ final class ArrayForm implements Form {
         for (int row = 0; row < size; row++) {
             for (int column = 0; column < size; column++) {
                 double number = columnsFirst ? numbers[column][row] : numbers[row][column];
-                int value = row == column || Double.isInfinite(number) ? Scale.MISSING : scale.value(number);
-                if (value == Scale.EXCESS) {
+                int value = Double.isInfinite(number) ? Scale.MISSING : scale.value(number);
+                if (value == Scale.EXCESS && row != column) {
                     throw DataException.in(
                             file.path(),
                             "row " + (row + 1) + ", column " + (column + 1) + ": " + number

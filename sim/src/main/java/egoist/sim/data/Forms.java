@@ -62,7 +62,8 @@ public final class Forms {
                 ? new Measurements(
                         named.nodes(),
                         named.values(),
-                        named.understood().noted("names are no UTF-8 and taken for Windows-1252"))
+                        named.understood().noted("names are no UTF-8 and taken for Windows-1252"),
+                        named.diagonal())
                 : named;
     }
 }

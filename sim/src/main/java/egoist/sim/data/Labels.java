@@ -46,7 +46,8 @@ final class Labels {
             Node label = labels.get(row);
             nodes.add(label.name().isEmpty() ? read.nodes().get(row) : label);
         }
-        return new Measurements(nodes, read.values(), read.understood().named("file " + source.getFileName()));
+        return new Measurements(
+                nodes, read.values(), read.understood().named("file " + source.getFileName()), read.diagonal());
     }
 
     /**

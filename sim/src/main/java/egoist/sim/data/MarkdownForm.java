@@ -124,8 +124,8 @@ final class MarkdownForm implements Form {
             for (int column = 1; column < part.receivers().size(); column++) {
                 int to = pairs.node(part.receivers().get(column));
                 String cell = column < line.size() ? line.get(column) : "";
-                int value = from == to || part.isZero(column) ? Scale.MISSING : scale.value(cell);
-                if (value < Scale.MISSING) {
+                int value = part.isZero(column) ? Scale.MISSING : scale.value(cell);
+                if (value < Scale.MISSING && from != to) {
                     throw DataException.in(
                             file.path(),
                             "'" + FieldLines.shown(cell) + "' from '" + line.get(0) + "' to '"

@@ -9,8 +9,9 @@ import java.util.List;
  * @param nodes one for each row
  * @param values from row to column, one-way microseconds or kbit/s, 1 to {@link Quantity#most}; {@link
  *     PathAlgebra#NO_LINK} for what was not measured and on the diagonal
+ * @param diagonal for each row the value from its node to itself, such as the delay within a region; 0 where there is none
  */
-public record Measurements(List<Node> nodes, int[][] values, Understood understood) {
+public record Measurements(List<Node> nodes, int[][] values, Understood understood, int[] diagonal) {
     /** Most nodes of one network: 100 MB as integers. */
     public static final int MAX_NODES = 5_000;
 
@@ -19,6 +20,11 @@ public record Measurements(List<Node> nodes, int[][] values, Understood understo
         if (nodes.size() != values.length) {
             throw new IllegalArgumentException(nodes.size() + " nodes for " + values.length + " rows");
         }
+    }
+
+    /** A network without values on its diagonal. */
+    public Measurements(List<Node> nodes, int[][] values, Understood understood) {
+        this(nodes, values, understood, new int[values.length]);
     }
 
     public int size() {

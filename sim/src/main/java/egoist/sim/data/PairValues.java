@@ -69,13 +69,12 @@ public final class PairValues {
     }
 
     /**
-     * One measurement. What a node measured to itself is not kept, nor is what is not a number or negative, which says that a
-     * measurement failed.
+     * One measurement. NaN and negative values mean that a measurement failed, and are dropped.
      *
      * @param value one-way microseconds or kbit/s; see {@link Wanted#factor}
      */
     public void add(int from, int to, double value) {
-        if (from == to || !(value >= 0)) {
+        if (!(value >= 0) || (from == to && value > wanted.quantity().most())) {
             return;
         }
         if (value > wanted.quantity().most()) {
@@ -167,7 +166,7 @@ public final class PairValues {
         }
         SquareLayout layout = new SquareLayout(List.of(), names, Collections.singletonList(values), notes);
         Measurements checked = new Plausibility(file, scale, values).measurements(form, layout, warnings);
-        return new Measurements(nodes, checked.values(), checked.understood());
+        return new Measurements(nodes, checked.values(), checked.understood(), checked.diagonal());
     }
 
     private boolean fill(int[][] values) {
@@ -179,7 +178,7 @@ public final class PairValues {
             while (next < count && found[next] >>> VALUE_BITS == pair) {
                 next++;
             }
-            repeated |= next - first > 1;
+            repeated |= next - first > 1 && pair >>> NODE_BITS != (pair & ((1 << NODE_BITS) - 1));
             values[(int) (pair >>> NODE_BITS)][(int) (pair & ((1 << NODE_BITS) - 1))] = typical(first, next);
             first = next;
         }

@@ -1,6 +1,7 @@
 package egoist.sim.data;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
@@ -19,6 +20,7 @@ final class Plausibility {
     private final DataFile file;
     private final Scale scale;
     private final int[][] values;
+    private final int[] diagonal;
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private Census census;
@@ -28,6 +30,11 @@ final class Plausibility {
         this.file = file;
         this.scale = scale;
         this.values = values;
+        this.diagonal = new int[values.length];
+        for (int row = 0; row < values.length; row++) {
+            diagonal[row] = Math.max(0, values[row][row]);
+            values[row][row] = Scale.MISSING;
+        }
         this.census = new Census(values);
     }
 
@@ -65,7 +72,9 @@ final class Plausibility {
         }
         Understood understood = new Understood(
                 form, values.length, layout.source(), scale.text(), spread, census.missingShare(), notes, odd);
-        return new Measurements(nodes(layout), values, understood);
+        // A diagonal value above all others is a placeholder such as 9999.
+        Arrays.setAll(diagonal, row -> diagonal[row] > census.largest ? 0 : diagonal[row]);
+        return new Measurements(nodes(layout), values, understood, diagonal);
     }
 
     private List<Node> nodes(SquareLayout layout) {

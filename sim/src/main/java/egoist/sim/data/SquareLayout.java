@@ -221,7 +221,6 @@ record SquareLayout(List<String> names, String source, List<int[][]> matrices, L
                 int[] given = table.rows.get(first + row);
                 matrix[row] =
                         given.length == size && order.length == 0 ? given : picked(given, cut.before, size, order);
-                matrix[row][row] = Scale.MISSING;
                 table.rows.set(first + row, NOTHING);
             }
             matrices.add(matrix);

@@ -79,6 +79,11 @@ final class Matrix {
         return rows[from][to];
     }
 
+    /** The value from a row's node to itself, such as the delay within a region; 0 if the file has none. */
+    int diagonal(int row) {
+        return read == null ? 0 : read.diagonal()[row];
+    }
+
     /** The live row, read only. */
     int[] row(int from) {
         return rows[from];

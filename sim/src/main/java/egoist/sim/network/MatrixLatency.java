@@ -46,7 +46,7 @@ final class MatrixLatency implements LatencyModel {
                     "random",
                     List.of("random", "first", "virtual"),
                     "which rows peers sit on: random ones (another draw per seed), the first ones in order,"
-                            + " or several virtual peers per row, each with an access delay"),
+                            + " or several virtual peers per row, each with an access delay; the diagonal is the delay within a row"),
             COVERAGE,
             APART,
             Parameter.duration(

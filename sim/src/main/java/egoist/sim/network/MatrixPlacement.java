@@ -82,7 +82,7 @@ final class MatrixPlacement implements Placement {
             return core;
         }
         if (rows[from] == rows[to]) {
-            core = 0;
+            core = series.matrices().get(0).diagonal(rows[from]); // virtual peers use a single matrix
         }
         return core == PathAlgebra.NO_LINK
                 ? PathAlgebra.NO_LINK
