@@ -34,9 +34,12 @@ public final class Preferences {
                         p -> new ZipfPreference(p.number("alpha"), p.integer("shuffle")))
                 .add(
                         "file",
-                        "a table: a row of numbers for each peer, or one row for all",
-                        List.of(Parameter.file(
-                                "file", null, "comma separated numbers; row i, column j: the weight of j for i")),
+                        "a table: a row of weights for each peer, or one row or column for all",
+                        List.of(
+                                Parameter.file(
+                                        "file",
+                                        null,
+                                        "row i, column j: the weight of j for i; on a measured network by the names or the order of its nodes")),
                         p -> {
                             String file = p.file("file");
                             if (file == null) {

@@ -2,12 +2,15 @@ package egoist.protocol.policy;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Preferences from a table: row i holds the weights of peer i for each peer j. */
 public final class TablePreference implements Preference {
     private static final double SCALE = TOTAL / 2.0;
 
     private final double[][] rows;
+    /** For each peer its row and column in the table. */
+    private final int[] entries;
 
     /**
      * Reads numbers separated by commas, semicolons, tabs or spaces: one line for each peer with one number for each target, or a
@@ -39,6 +42,21 @@ public final class TablePreference implements Preference {
                     + " numbers; allowed are one row for all peers, or a row for each");
         }
         this.rows = Arrays.copyOf(read, count);
+        this.entries = IntStream.range(0, rows[0].length).toArray();
+    }
+
+    private TablePreference(double[][] rows, int[] entries) {
+        this.rows = rows;
+        this.entries = entries;
+    }
+
+    /**
+     * Returns the same table with peers assigned to other rows and columns; several peers may share one.
+     *
+     * @param entryOfPeer for each peer id the index of its row and column
+     */
+    public TablePreference assigned(int[] entryOfPeer) {
+        return new TablePreference(rows, entryOfPeer.clone());
     }
 
     private static double[] row(String place, String text) {
@@ -50,8 +68,8 @@ public final class TablePreference implements Preference {
             } catch (NumberFormatException e) {
                 throw new IllegalArgumentException(place + ": '" + cells[i] + "' is no number", e);
             }
-            if (!(row[i] >= 0 && row[i] <= 1e12)) {
-                throw new IllegalArgumentException(place + ": '" + cells[i] + "' is outside 0 to 1e12");
+            if (!(row[i] >= 0 && row[i] <= 1e100)) {
+                throw new IllegalArgumentException(place + ": '" + cells[i] + "' is outside 0 to 1e100");
             }
         }
         return row;
@@ -62,26 +80,26 @@ public final class TablePreference implements Preference {
      */
     @Override
     public int[] weights(int self, int[] members, int ids) {
-        double[] row = rows.length == 1 ? rows[0] : rows[checked(self)];
+        double[] row = rows.length == 1 ? rows[0] : rows[entry(self)];
         double sum = 0;
         for (int member : members) {
-            sum += member == self ? 0 : row[checked(member)];
+            sum += member == self ? 0 : row[entry(member)];
         }
         int[] weights = new int[ids];
         for (int member : members) {
             if (member != self) {
-                double share = sum > 0 ? row[member] / sum : 0;
+                double share = sum > 0 ? row[entry(member)] / sum : 0;
                 weights[member] = (int) Math.max(1, StrictMath.floor(share * SCALE));
             }
         }
         return weights;
     }
 
-    private int checked(int peer) {
-        int known = rows[0].length;
+    private int entry(int peer) {
+        int known = entries.length;
         if (peer >= known) {
             throw new IllegalArgumentException("preferences for " + known + " peers, but there is a peer " + peer);
         }
-        return peer;
+        return entries[peer];
     }
 }

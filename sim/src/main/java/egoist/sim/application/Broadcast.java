@@ -33,18 +33,19 @@ final class Broadcast implements Application {
 
     @Override
     public List<Measured> measure(Surroundings setting) {
-        int peers = setting.peers();
-        if (peers < 2 || peers > MOST_PEERS) {
+        int[] present = setting.present();
+        int peers = present.length;
+        if (peers < 2 || setting.peers() > MOST_PEERS) {
             return List.of();
         }
         Overlay links = setting.inBandwidth();
-        double[][] finished = Swarm.finishedSeconds(links, chunks, fileKbit);
+        double[][] finished = Swarm.finishedSeconds(links, chunks, fileKbit, setting.silent());
         double pairs = 0;
         double files = 0;
         double worst = 0;
-        for (int file = 0; file < peers; file++) {
+        for (int file : present) {
             double last = 0;
-            for (int peer = 0; peer < peers; peer++) {
+            for (int peer : present) {
                 pairs += finished[peer][file];
                 last = Math.max(last, finished[peer][file]);
             }
@@ -55,8 +56,8 @@ final class Broadcast implements Application {
                 finish("pairs", pairs / peers / (peers - 1)),
                 finish("files", files / peers),
                 finish("worst", worst),
-                flow("least", links, true),
-                flow("mean", links, false));
+                flow("least", setting, links, true),
+                flow("mean", setting, links, false));
     }
 
     private static Measured finish(String at, double seconds) {
@@ -64,17 +65,16 @@ final class Broadcast implements Application {
     }
 
     /** Mean over sources of the least, or the mean, of the maximum flows to all others, in Mbit/s. */
-    private static Measured flow(String at, Overlay links, boolean least) {
-        PushRelabelMFImpl<Integer, Integer> flow =
-                new PushRelabelMFImpl<>(new OverlayGraphView(links, ShortestPaths.NOBODY));
+    private static Measured flow(String at, Surroundings setting, Overlay links, boolean least) {
         double sum = 0;
-        for (int source = 0; source < links.peers(); source++) {
-            int from = source;
-            var flows = IntStream.range(0, links.peers())
+        for (int from : setting.present()) {
+            var flow =
+                    new PushRelabelMFImpl<>(new OverlayGraphView(setting.carrying(links, from), ShortestPaths.NOBODY));
+            var flows = IntStream.of(setting.present())
                     .filter(target -> target != from)
                     .mapToDouble(target -> flow.getMaximumFlowValue(from, target));
             sum += (least ? flows.min() : flows.average()).orElse(0);
         }
-        return new Measured("broadcast-flow-mbps", at, sum / links.peers() / 1000);
+        return new Measured("broadcast-flow-mbps", at, sum / setting.present().length / 1000);
     }
 }

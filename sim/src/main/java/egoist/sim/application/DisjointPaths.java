@@ -15,14 +15,13 @@ final class DisjointPaths implements Application {
     @Override
     public List<Measured> measure(Surroundings setting) {
         int peers = setting.peers();
-        OverlayGraphView edges = new OverlayGraphView(ones(setting.overlay()), ShortestPaths.NOBODY);
-        OverlayGraphView nodes = new OverlayGraphView(split(setting.overlay()), ShortestPaths.NOBODY);
-        EdmondsKarpMFImpl<Integer, Integer> edgeFlow = new EdmondsKarpMFImpl<>(edges);
-        EdmondsKarpMFImpl<Integer, Integer> nodeFlow = new EdmondsKarpMFImpl<>(nodes);
         double edgeDisjoint = 0;
         double nodeDisjoint = 0;
         int pairs = 0;
-        for (Pairs.Source source : Pairs.of(peers)) {
+        for (Pairs.Source source : Pairs.among(setting.present())) {
+            Overlay links = setting.carrying(setting.overlay(), source.from());
+            var edgeFlow = new EdmondsKarpMFImpl<>(new OverlayGraphView(ones(links), ShortestPaths.NOBODY));
+            var nodeFlow = new EdmondsKarpMFImpl<>(new OverlayGraphView(split(links), ShortestPaths.NOBODY));
             for (int target : source.to()) {
                 edgeDisjoint += edgeFlow.getMaximumFlowValue(source.from(), target);
                 nodeDisjoint += nodeFlow.getMaximumFlowValue(peers + source.from(), target);

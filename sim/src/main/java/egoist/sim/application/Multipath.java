@@ -25,13 +25,14 @@ final class Multipath implements Application {
         double bounding = 0;
         double directly = 0;
         int pairs = 0;
-        for (Pairs.Source target : Pairs.of(setting.peers())) {
+        for (Pairs.Source target : Pairs.among(setting.present())) {
             Overlay redirecting = withDirectPathsTo(links, target.from(), setting);
-            OverlayGraphView graph = new OverlayGraphView(redirecting, ShortestPaths.NOBODY);
             for (int source : target.to()) {
                 int direct = setting.bandwidths().cost(source, target.from(), setting.atMicros());
                 if (direct > 0) {
                     double together = sessions(links, source, target.from(), setting);
+                    OverlayGraphView graph =
+                            new OverlayGraphView(setting.carrying(redirecting, source), ShortestPaths.NOBODY);
                     double bound = flow(graph, links, source, target.from(), direct);
                     gains += together / direct;
                     bounds += bound / direct;
@@ -59,7 +60,7 @@ final class Multipath implements Application {
             int relay = links.targets()[link];
             int onward = relay == target
                     ? PathAlgebra.MAX_WIDTH
-                    : setting.bandwidths().cost(relay, target, setting.atMicros());
+                    : setting.silent().get(relay) ? 0 : setting.bandwidths().cost(relay, target, setting.atMicros());
             sum += Math.max(0, Math.min(links.costs()[link], onward));
         }
         return sum;

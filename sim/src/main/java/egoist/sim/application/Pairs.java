@@ -3,6 +3,7 @@ package egoist.sim.application;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Ordered pairs of peers to measure between: all of a small overlay, evenly spaced ones of a large. */
 final class Pairs {
@@ -15,6 +16,12 @@ final class Pairs {
 
     /** About as many sources as targets each, at most {@value #MOST} pairs in all unless every peer's share is one. */
     static List<Source> of(int peers) {
+        return among(IntStream.range(0, peers).toArray());
+    }
+
+    /** The same among the peers with these ids, ascending. */
+    static List<Source> among(int[] ids) {
+        int peers = ids.length;
         int side = Math.min(peers, (int) Math.sqrt(MOST) + 1);
         List<Source> sources = new ArrayList<>();
         for (int i = 0; i < side; i++) {
@@ -24,10 +31,10 @@ final class Pairs {
             for (int j = 0; j < side; j++) {
                 int to = (int) (((long) j * peers / side + (from % Math.max(1, peers / side))) % peers);
                 if (to != from) {
-                    targets[count++] = to;
+                    targets[count++] = ids[to];
                 }
             }
-            sources.add(new Source(from, Arrays.copyOf(targets, count)));
+            sources.add(new Source(ids[from], Arrays.copyOf(targets, count)));
         }
         return sources;
     }

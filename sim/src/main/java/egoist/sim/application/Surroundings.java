@@ -5,6 +5,7 @@ import egoist.protocol.overlay.Overlay;
 import egoist.sim.engine.Carriage;
 import egoist.sim.network.LinkCosts;
 import egoist.sim.network.Place;
+import java.util.BitSet;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param seed of what applications draw, the same for all policies
  * @param places where each peer sits
  * @param carriage takes single messages while the peers live on; null where links stand still
+ * @param silent peers that send their own data but relay nothing; not modified
  */
 public record Surroundings(
         Overlay overlay,
@@ -31,7 +33,21 @@ public record Surroundings(
         int[] present,
         long seed,
         IntFunction<Place> places,
-        @Nullable Carriage carriage) {
+        @Nullable Carriage carriage,
+        BitSet silent) {
+    /** Surroundings in which every peer relays. */
+    public Surroundings(
+            Overlay overlay,
+            LinkCosts delays,
+            LinkCosts bandwidths,
+            int @Nullable [] @Nullable [] weights,
+            long atMicros,
+            int[] present,
+            long seed,
+            IntFunction<Place> places,
+            @Nullable Carriage carriage) {
+        this(overlay, delays, bandwidths, weights, atMicros, present, seed, places, carriage, new BitSet());
+    }
 
     /** Links that stand still, between peers that are all there. */
     public Surroundings(
@@ -49,17 +65,33 @@ public record Surroundings(
 
     /** The same where applications draw by a seed. */
     public Surroundings drawing(long from) {
-        return new Surroundings(overlay, delays, bandwidths, weights, atMicros, present, from, places, carriage);
+        return new Surroundings(
+                overlay, delays, bandwidths, weights, atMicros, present, from, places, carriage, silent);
     }
 
     /** The same where it is known where peers sit. */
     public Surroundings sitting(IntFunction<Place> where) {
-        return new Surroundings(overlay, delays, bandwidths, weights, atMicros, present, seed, where, carriage);
+        return new Surroundings(overlay, delays, bandwidths, weights, atMicros, present, seed, where, carriage, silent);
     }
 
     /** The same overlay while its peers live on. */
     public Surroundings alive(int[] there, Carriage takes) {
-        return new Surroundings(overlay, delays, bandwidths, weights, atMicros, there, seed, places, takes);
+        return new Surroundings(overlay, delays, bandwidths, weights, atMicros, there, seed, places, takes, silent);
+    }
+
+    /** Returns the same surroundings in which these peers relay nothing. */
+    public Surroundings withSilent(BitSet peers) {
+        return new Surroundings(overlay, delays, bandwidths, weights, atMicros, present, seed, places, carriage, peers);
+    }
+
+    /** Returns the links that carry the data of a source: all but those that leave other silent peers. */
+    Overlay carrying(Overlay links, int source) {
+        if (silent.isEmpty()) {
+            return links;
+        }
+        Overlay carrying = links.copy();
+        silent.stream().filter(peer -> peer != source).forEach(carrying::clear);
+        return carrying;
     }
 
     public int peers() {

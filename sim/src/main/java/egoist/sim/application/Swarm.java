@@ -19,13 +19,16 @@ final class Swarm {
     private static final long LOT = 2008;
 
     private final Overlay links;
+    private final BitSet silent;
     private final double chunkKbit;
     /** The owner of each chunk's file, in the random order of chunks. */
     private final int[] files;
     /** For each chunk the peers that hold it or are being sent it. */
     private final int[] copies;
 
+    /** For each peer the chunks that it offers to its neighbours. */
     private final BitSet[] held;
+
     private final BitSet[] lacked;
     private final int[][] missing;
     private final double[][] finishedSeconds;
@@ -41,9 +44,10 @@ final class Swarm {
         }
     }
 
-    private Swarm(Overlay links, int chunks, double fileKbit) {
+    private Swarm(Overlay links, int chunks, double fileKbit, BitSet silent) {
         int peers = links.peers();
         this.links = links;
+        this.silent = silent;
         this.chunkKbit = fileKbit / chunks;
         this.files = shuffled(peers, chunks);
         this.copies = new int[files.length];
@@ -73,7 +77,12 @@ final class Swarm {
      * @param fileKbit size of a file
      */
     static double[][] finishedSeconds(Overlay links, int chunks, double fileKbit) {
-        Swarm swarm = new Swarm(links, chunks, fileKbit);
+        return finishedSeconds(links, chunks, fileKbit, new BitSet());
+    }
+
+    /** The same where silent peers send only the chunks of their own file. */
+    static double[][] finishedSeconds(Overlay links, int chunks, double fileKbit, BitSet silent) {
+        Swarm swarm = new Swarm(links, chunks, fileKbit, silent);
         swarm.run();
         return swarm.finishedSeconds;
     }
@@ -100,7 +109,7 @@ final class Swarm {
         for (Arrival next = arrivals.poll(); next != null; next = arrivals.poll()) {
             int to = links.targets()[next.link];
             int file = files[next.chunk];
-            held[to].set(next.chunk);
+            held[to].set(next.chunk, !silent.get(to));
             if (--missing[to][file] == 0) {
                 finishedSeconds[to][file] = next.seconds;
             }

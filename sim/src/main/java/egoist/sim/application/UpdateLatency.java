@@ -29,8 +29,13 @@ final class UpdateLatency implements Application {
         double all = 0;
         double playable = 0;
         int[][] weights = setting.weights();
-        for (Pairs.Source source : Pairs.of(setting.peers())) {
-            dijkstra.from(links, PathAlgebra.ADDITIVE, source.from(), ShortestPaths.NOBODY, delays);
+        for (Pairs.Source source : Pairs.among(setting.present())) {
+            dijkstra.from(
+                    setting.carrying(links, source.from()),
+                    PathAlgebra.ADDITIVE,
+                    source.from(),
+                    ShortestPaths.NOBODY,
+                    delays);
             int[] row = weights == null ? null : weights[source.from()];
             for (int target : source.to()) {
                 Update update = new Update(delays[target], row == null ? 1 : row[target]);

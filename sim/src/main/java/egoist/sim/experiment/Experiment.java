@@ -105,7 +105,8 @@ public final class Experiment implements CellRun {
 
     /** How much the others of its world care for each peer, the mean of their p_ij; empty where all are cared for alike. */
     public double[] popularity(Cell cell) {
-        int[][] weights = Worlds.weights(grid.scenario(cell).preference(), cell.peers());
+        int[][] weights =
+                Worlds.weights(WorldWirings.preference(grid.scenario(cell), () -> worlds.of(cell).world), cell.peers());
         if (weights == null) {
             return new double[0];
         }
@@ -126,7 +127,8 @@ public final class Experiment implements CellRun {
             return null;
         }
         long endMicros = run.samples().size() * scenario.game().epochMicros();
-        return run.with(tried(scenario, surroundings(scenario, cell, run, endMicros)));
+        return run.with(RingLinks.measured(scenario, cell, RingLinks.count(cell.peers(), peer -> run.wirings()[peer])))
+                .with(tried(scenario, surroundings(scenario, cell, run, endMicros)));
     }
 
     private Surroundings surroundings(Scenario scenario, Cell cell, Replication run, long atMicros) {
@@ -138,7 +140,9 @@ public final class Experiment implements CellRun {
                         Worlds.weights(scenario.preference(), cell.peers()),
                         atMicros)
                 .drawing(shared.seeds.seed("applications", 0))
-                .sitting(shared.world::place);
+                .sitting(shared.world::place)
+                .withSilent(Claims.of(scenario.misbehaviour(), cell.peers(), shared.seeds)
+                        .silent());
     }
 
     /** What applications get out of the final wiring. */
@@ -217,6 +221,11 @@ public final class Experiment implements CellRun {
                                     : observations.seen().misled.against(honest.seen().misled))
                     .with(measured(shape))
                     .with(PaperOverhead.of(cell.peers(), degree, config))
+                    .with(RingLinks.measured(
+                            scenario,
+                            cell,
+                            (double) observations.seen().donatedLinks
+                                    / observations.afterWarmup().size()))
                     .routed(relays);
             Surroundings end = surroundings(scenario, cell, observed, timing.durationMicros())
                     .alive(present, new LiveOverlay(simulator));

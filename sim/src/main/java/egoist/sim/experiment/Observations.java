@@ -133,6 +133,8 @@ final class Observations implements Observer {
         if (nowMicros <= warmupMicros) {
             seen.warmup = simulator.traffic().copy();
             seen.warmupMessages = simulator.messages();
+        } else {
+            seen.donatedLinks += RingLinks.count(simulator.peers(), simulator::wiring);
         }
     }
 

@@ -16,6 +16,8 @@ final class Observed {
     Traffic warmup = new Traffic();
     /** Messages that had arrived by the end of the warm-up. */
     long warmupMessages;
+    /** Donated links, summed over the samples after the warm-up. */
+    long donatedLinks;
     /** Links and their overlay at the last sample. */
     Wiring[] wirings;
 

@@ -1,19 +1,36 @@
 package egoist.sim.experiment;
 
+import egoist.protocol.policy.Preference;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.network.World;
+import egoist.sim.network.internal.NodePreference;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.wiring.FixedWirings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Gives policies that have their links from a file those of the world of a cell. */
+/** Applies links and preferences from files to the world of a cell. */
 final class WorldWirings {
     private WorldWirings() {}
 
     static Scenario in(Scenario scenario, Cell cell, Supplier<World> where) {
+        return withLinks(scenario.with(scenario.policies(), preference(scenario, where)), cell, where);
+    }
+
+    /** Returns the scenario's preferences for the nodes that the peers of a world sit on. */
+    static Preference preference(Scenario scenario, Supplier<World> where) {
+        if (!(scenario.preference() instanceof NodePreference table)) {
+            return scenario.preference();
+        }
+        World world = where.get();
+        int[] rows = world.rows();
+        return Objects.requireNonNullElse(table.placed(rows.length, peer -> rows[peer], world::place), table);
+    }
+
+    private static Scenario withLinks(Scenario scenario, Cell cell, Supplier<World> where) {
         Scenario.Chosen<WiringPolicy> choice = scenario.policies().get(cell.policy());
         if (!(choice.made() instanceof FixedWirings wirings)) {
             return scenario;

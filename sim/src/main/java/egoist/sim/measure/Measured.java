@@ -12,6 +12,9 @@ public record Measured(String name, String at, double value) {
     /** Samples that have no cost, as fewer than two peers were present, and are left out of means. */
     public static final String LEFT_OUT = "samples-left-out";
 
+    /** Links of a user's own policy that the ring set: at the end of a game, or the mean over a simulation's measured samples. */
+    public static final String RING_LINKS = "ring-links";
+
     /** A measure with one value. */
     public Measured(String name, double value) {
         this(name, "", value);

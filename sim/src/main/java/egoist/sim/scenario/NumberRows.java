@@ -5,63 +5,113 @@ import egoist.sim.data.FileSummary;
 import egoist.sim.data.Spread;
 import egoist.sim.data.Table;
 import egoist.sim.data.Understood;
+import egoist.sim.network.internal.NodePreference;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * Rows of numbers for models of the protocol module, which reads no files itself: whatever separates them in the file, and without
- * the names it may have above and before them.
+ * A file of preferences in the plain form that the protocol module takes, which reads no files itself. A single column becomes a
+ * single row, and named columns are put in the order of the named rows.
+ *
+ * @param rows the weights; a cell without a number is 0
+ * @param names one for each column; empty if the file has none
  */
-final class NumberRows {
-    private static final long MOST_NUMBERS = 40_000_000;
+record NumberRows(Path file, List<double[]> rows, List<String> names) {
+    private static final long MAX_NUMBERS = 40_000_000;
 
-    private NumberRows() {}
-
-    /**
-     * The rows of a file, numbers separated by commas. Lines that hold none are empty, so that the place of a row in the list is its
-     * place in the file; a cell that says that there is no number is 0.
-     *
-     * @throws egoist.sim.data.DataException naming the file and what is wrong, if it is missing, no table, or too large
-     */
+    /** Returns the rows of a file as numbers separated by commas. */
     static List<String> of(String file) {
-        List<String> lines = new ArrayList<>();
+        return read(Path.of(file)).rows.stream()
+                .map(row -> Arrays.stream(row).mapToObj(Double::toString).collect(Collectors.joining(",")))
+                .toList();
+    }
+
+    /** @throws egoist.sim.data.DataException if the file is missing, too large, or not a table of weights */
+    static NumberRows read(Path file) {
+        List<double[]> rows = new ArrayList<>();
+        List<String> header = List.of();
+        List<String> rowNames = new ArrayList<>();
         long numbers = 0;
-        try (Table table = new Table(DataFile.of(Path.of(file)))) {
+        try (Table table = new Table(DataFile.of(file))) {
             for (Table.Row row = table.next(); row != null; row = table.next()) {
-                while (lines.size() < row.line() - 1) {
-                    lines.add("");
-                }
                 numbers += row.size();
-                if (numbers > MOST_NUMBERS) {
-                    throw table.wrong("holds more than " + MOST_NUMBERS + " numbers");
+                if (numbers > MAX_NUMBERS) {
+                    throw table.wrong("holds more than " + MAX_NUMBERS + " numbers");
                 }
-                lines.add(row.isHeader() && lines.stream().allMatch(String::isEmpty) ? "" : numbers(row));
+                if (rows.isEmpty() && row.isHeader()) {
+                    header = row.cells();
+                    continue;
+                }
+                boolean named = !row.text(0).isEmpty() && !row.amount(0).isNumber() && row.size() > 1;
+                double[] weights = weights(row, named ? 1 : 0);
+                if (!rows.isEmpty() && weights.length != rows.get(0).length) {
+                    throw row.wrong(weights.length + " numbers, but the first row has " + rows.get(0).length);
+                }
+                rows.add(weights);
+                if (named) {
+                    rowNames.add(row.text(0));
+                }
             }
+            NumberRows read = arranged(file, rows, header, rowNames.size() == rows.size() ? rowNames : List.of());
+            Set<String> seen = new HashSet<>();
+            for (String name : read.names) {
+                if (!seen.add(NodePreference.key(name))) {
+                    throw table.wrong("names '" + name + "' twice");
+                }
+            }
+            return read;
         }
-        return lines;
     }
 
-    /** What was understood of such a file of preferences. */
-    static FileSummary summary(Path file) {
-        List<String> rows =
-                of(file.toString()).stream().filter(row -> !row.isEmpty()).toList();
-        double[] weights = rows.stream()
-                .flatMap(row -> Arrays.stream(row.split(",")))
-                .mapToDouble(Double::parseDouble)
-                .toArray();
-        return new FileSummary(
-                file, Understood.ofNodes("preferences", rows.size(), "", "weights", Spread.of(weights, ""), List.of()));
-    }
-
-    private static String numbers(Table.Row row) {
-        boolean named = !row.text(0).isEmpty() && !row.amount(0).isNumber() && row.size() > 1;
-        List<String> numbers = new ArrayList<>();
-        for (int cell = named ? 1 : 0; cell < row.size(); cell++) {
+    private static double[] weights(Table.Row row, int first) {
+        double[] weights = new double[row.size() - first];
+        for (int cell = first; cell < row.size(); cell++) {
             double number = row.number(cell);
-            numbers.add(Double.toString(Double.isNaN(number) ? 0 : number));
+            if (number < 0) {
+                throw row.wrong(cell, "the weight '" + row.text(cell) + "' is negative");
+            }
+            weights[cell - first] = Double.isNaN(number) ? 0 : number;
         }
-        return String.join(",", numbers);
+        return weights;
+    }
+
+    private static NumberRows arranged(Path file, List<double[]> rows, List<String> header, List<String> rowNames) {
+        int width = rows.isEmpty() ? 0 : rows.get(0).length;
+        if (width == 1 && rows.size() > 1) {
+            return new NumberRows(
+                    file, List.of(rows.stream().mapToDouble(row -> row[0]).toArray()), rowNames);
+        }
+        List<String> columns = header.size() < width ? List.of() : header.subList(header.size() - width, header.size());
+        if (rowNames.size() != width) {
+            return new NumberRows(file, rows, columns);
+        }
+        int[] order = columns.containsAll(rowNames)
+                ? rowNames.stream().mapToInt(columns::indexOf).toArray()
+                : IntStream.range(0, width).toArray();
+        List<double[]> ordered = rows.stream()
+                .map(row ->
+                        IntStream.of(order).mapToDouble(column -> row[column]).toArray())
+                .toList();
+        return new NumberRows(file, ordered, rowNames);
+    }
+
+    /** Returns the number of columns. */
+    int entries() {
+        return rows.isEmpty() ? 0 : rows.get(0).length;
+    }
+
+    /** Describes how the file was read. */
+    FileSummary summary() {
+        Spread spread = Spread.of(rows.stream().flatMapToDouble(Arrays::stream).toArray(), "");
+        return new FileSummary(
+                file,
+                Understood.ofNodes(
+                        "preferences", entries(), names.isEmpty() ? "" : "table", "weights", spread, List.of()));
     }
 }

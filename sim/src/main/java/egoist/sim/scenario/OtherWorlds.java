@@ -1,17 +1,43 @@
 package egoist.sim.scenario;
 
 import egoist.sim.network.Placement;
+import egoist.sim.network.internal.NodePreference;
 import egoist.sim.random.SeedStreams;
 import egoist.sim.wiring.FixedWirings;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Links that were made for one world are as good as random ones in the worlds of other seeds. */
+/** Warns of links and weights that refer to peer ids while each seed places the peers anew. */
 public final class OtherWorlds {
     private OtherWorlds() {}
 
-    /** A sentence for each policy whose links from a file meet other peers with each seed. */
+    /** Returns a sentence for each such file. */
     public static List<String> notes(Scenario scenario) {
+        return Stream.concat(links(scenario).stream(), weights(scenario).stream())
+                .toList();
+    }
+
+    private static List<String> weights(Scenario scenario) {
+        if (!(scenario.preference() instanceof NodePreference table)) {
+            return List.of();
+        }
+        int peers = scenario.peers().get(0);
+        Placement placement = placement(scenario, 0);
+        boolean inOrder = IntStream.range(0, peers).allMatch(peer -> placement.row(peer) == peer);
+        return inOrder || table.placed(peers, placement::row, placement::place) != null
+                ? List.of()
+                : List.of("the weights in " + table.file() + " belong to peer ids, and each seed places the peers anew;"
+                        + " to give them to nodes, name the nodes in the file, list all " + table.nodes()
+                        + ", or set 'network.latency.choose: first'");
+    }
+
+    private static Placement placement(Scenario scenario, int seed) {
+        SeedStreams seeds = new SeedStreams(scenario.seed()).replication(seed);
+        return scenario.network().latency().place(scenario.peers().get(0), seeds);
+    }
+
+    private static List<String> links(Scenario scenario) {
         return scenario.policies().stream()
                 .filter(policy -> policy.made() instanceof FixedWirings fixed && fixed.sameNumbersForAllSeeds())
                 .filter(policy -> scenario.seeds() > 1 && !delays(scenario, 0).equals(delays(scenario, 1)))
@@ -24,8 +50,7 @@ public final class OtherWorlds {
     /** The delays from the first peer stand for the world. */
     private static List<Integer> delays(Scenario scenario, int seed) {
         int peers = scenario.peers().get(0);
-        Placement placement =
-                scenario.network().latency().place(peers, new SeedStreams(scenario.seed()).replication(seed));
+        Placement placement = placement(scenario, seed);
         return IntStream.range(0, peers)
                 .mapToObj(to -> placement.oneWayMicros(0, to, 0))
                 .toList();

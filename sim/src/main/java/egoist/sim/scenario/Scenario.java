@@ -121,6 +121,11 @@ public record Scenario(
 
     /** The same with other objects for its policies. */
     public Scenario with(List<Chosen<WiringPolicy>> others) {
+        return with(others, preference);
+    }
+
+    /** The same with other objects for its policies and preferences. */
+    public Scenario with(List<Chosen<WiringPolicy>> others, Preference weights) {
         return new Scenario(
                 name,
                 description,
@@ -131,7 +136,7 @@ public record Scenario(
                 degrees,
                 metrics,
                 others,
-                preference,
+                weights,
                 penalty,
                 seeds,
                 seed,

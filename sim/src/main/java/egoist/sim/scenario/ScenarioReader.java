@@ -12,6 +12,7 @@ import egoist.config.Source;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.Preference;
+import egoist.protocol.policy.TablePreference;
 import egoist.sim.check.Assertion;
 import egoist.sim.churn.ChurnModel;
 import egoist.sim.data.FileSummary;
@@ -22,6 +23,7 @@ import egoist.sim.network.JitterModel;
 import egoist.sim.network.LatencyModel;
 import egoist.sim.network.LoadModel;
 import egoist.sim.network.Network;
+import egoist.sim.network.internal.NodePreference;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.sweep.Condition;
 import egoist.sim.sweep.Point;
@@ -178,7 +180,7 @@ public final class ScenarioReader {
                 section.sweep("k"),
                 chosen(section, "metric", registries.metrics()),
                 chosen(section, "policies", registries.policies()),
-                section.made("preferences", registries.preferences(), Preference.class),
+                preference(section, network),
                 Math.round(top.number("penalty") * 1000),
                 top.integer("seeds"),
                 top.integer("seed"),
@@ -204,6 +206,19 @@ public final class ScenarioReader {
                 section.settings());
     }
 
+    private Preference preference(Section section, Network network) {
+        Preference preference = section.made("preferences", registries.preferences(), Preference.class);
+        List<FileSummary> measured = network.latency().data();
+        if (!measured.isEmpty()
+                && preference instanceof TablePreference table
+                && section.selection("preferences").values().get("file") instanceof Path file) {
+            NumberRows read = NumberRows.read(file);
+            int nodes = measured.get(0).understood().nodes();
+            return new NodePreference(String.valueOf(file.getFileName()), table, read.names(), read.entries(), nodes);
+        }
+        return preference;
+    }
+
     /** The data files and the programs that make the world; those of policies and metrics concern their cells alone. */
     private static List<Path> files(Section section) {
         List<Path> files = new ArrayList<>(section.filesWithout("policies"));
@@ -219,7 +234,7 @@ public final class ScenarioReader {
         List<FileSummary> data = new ArrayList<>(network.data());
         data.addAll(section.made("churn", registries.churns(), ChurnModel.class).data());
         if (section.selection("preferences").values().get("file") instanceof Path file) {
-            data.add(NumberRows.summary(file));
+            data.add(NumberRows.read(file).summary());
         }
         return data;
     }

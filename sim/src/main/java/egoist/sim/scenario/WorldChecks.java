@@ -12,12 +12,14 @@ import egoist.sim.churn.ChurnModel;
 import egoist.sim.network.Network;
 import egoist.sim.network.Place;
 import egoist.sim.network.Placement;
+import egoist.sim.network.internal.NodePreference;
 import egoist.sim.random.SeedStreams;
 import egoist.sim.sweep.Condition;
 import egoist.sim.wiring.FixedWirings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -61,8 +63,12 @@ final class WorldChecks {
                 network.bandwidth().start(placement, replication);
             });
         }
-        Preference preference = section.made("preferences", registries.preferences(), Preference.class);
         check(section, "preferences", problems, (peers, replication) -> {
+            Preference preference = scenario.preference();
+            if (preference instanceof NodePreference table) {
+                Placement placement = network.latency().place(peers + newcomers, replication);
+                preference = Objects.requireNonNullElse(table.placed(peers, placement::row, placement::place), table);
+            }
             int[] members = IntStream.range(0, peers).toArray();
             preference.weights(peers - 1, members, peers);
         });

@@ -140,7 +140,9 @@ public final class EveryCopy {
         if (message.arrival[to] == Spread.NEVER) {
             message.arrival[to] = now;
             message.sender[to] = from;
-            push(now + relaying.validationMicros(), Kind.READY, message, 0, to);
+            if (relaying.sends(to, message.source)) {
+                push(now + relaying.validationMicros(), Kind.READY, message, 0, to);
+            }
         } else if (message.arrival[to] == now) {
             message.sender[to] = Math.min(message.sender[to], from);
         }

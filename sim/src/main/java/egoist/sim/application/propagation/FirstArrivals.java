@@ -109,7 +109,9 @@ public final class FirstArrivals {
             }
             case HAS -> {
                 spread.arrivalMicros()[peer] = event.atMicros;
-                passOn(peer, sender, event.atMicros);
+                if (relaying.sends(peer, spread.source())) {
+                    passOn(peer, sender, event.atMicros);
+                }
             }
         }
     }

@@ -55,7 +55,11 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
                     "weights of peers: how often each starts a message, and what share it counts for"),
             Parameter.integer("sources", 100, 1, 1_000, "messages; if there are no more peers, one from each"));
 
+    /** The measure with the mean time until each of many shares is reached; its {@code at} is the share in per cent. */
+    public static final String CURVE = "propagation-time-ms";
+
     private static final int[] SHARES = {50, 90, 95, 99};
+    private static final int[] CURVE_SHARES = {5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 100};
     /** Mean of exponential weights; none is 16 times as large. */
     private static final int USUAL_WEIGHT = 1 << 16;
 
@@ -86,10 +90,11 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
         boolean all = present.length <= sources;
         int[] from = all ? present : draw(present, weights, setting.seed());
         int[] often = all ? weights : new int[0];
-        Relaying own = relaying.at(uplinks.copyMicros(kbytes, setting.peers(), setting.places()));
+        Relaying own = relaying.at(uplinks.copyMicros(kbytes, setting.peers(), setting.places()))
+                .withSilent(setting.silent());
         List<Measured> measured = new ArrayList<>(figures(spreads(setting, own, from), present, weights, often));
         if (relaying.copyMicros() > 0) {
-            figures(spreads(setting, relaying.withoutSize(), from), present, weights, often).stream()
+            figures(spreads(setting, own.withoutSize(), from), present, weights, often).stream()
                     .filter(each ->
                             each.name().startsWith("propagation-p") && each.at().isEmpty())
                     .map(each -> new Measured(each.name(), "without-size", each.value()))
@@ -142,6 +147,7 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
         WeightedTimes[] bySource = new WeightedTimes[SHARES.length];
         Arrays.setAll(bySource, i -> new WeightedTimes());
         double[] means = new double[SHARES.length];
+        double[] curve = new double[CURVE_SHARES.length];
         WeightedTimes deliveries = new WeightedTimes();
         double copies = 0;
         double reached = 0;
@@ -161,6 +167,9 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
                 bySource[i].add(micros, count);
                 means[i] += count * millis(micros);
             }
+            for (int i = 0; i < curve.length; i++) {
+                curve[i] += count * millis(arrivals.of(CURVE_SHARES[i]));
+            }
             copies += (double) count * spread.copies() / present.length;
             reached += count * arrivals.share();
             messages += count;
@@ -177,6 +186,9 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
         }
         measured.add(new Measured("propagation-copies", copies / messages));
         measured.add(new Measured("propagation-reached", reached / messages));
+        for (int i = 0; i < curve.length; i++) {
+            measured.add(new Measured(CURVE, Integer.toString(CURVE_SHARES[i]), curve[i] / messages));
+        }
         return measured;
     }
 

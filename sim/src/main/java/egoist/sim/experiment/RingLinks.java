@@ -1,0 +1,32 @@
+package egoist.sim.experiment;
+
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.measure.Measured;
+import egoist.sim.scenario.Scenario;
+import java.util.List;
+import java.util.function.IntFunction;
+
+/** Counts the links that the ring sets for a user's own policy, whose author may not expect a ring. */
+final class RingLinks {
+    private RingLinks() {}
+
+    static int count(int peers, IntFunction<Wiring> wirings) {
+        int count = 0;
+        for (int peer = 0; peer < peers; peer++) {
+            Wiring wiring = wirings.apply(peer);
+            for (int link = 0; link < wiring.size(); link++) {
+                count += wiring.donated(link) ? 1 : 0;
+            }
+        }
+        return count;
+    }
+
+    /** Returns the count as a measure, or nothing for a built-in policy or one without the ring. */
+    static List<Measured> measured(Scenario scenario, Cell cell, double count) {
+        Scenario.Chosen<WiringPolicy> policy = scenario.policies().get(cell.policy());
+        return policy.selection().program() != null && policy.made().connectivity() == WiringPolicy.Connectivity.RING
+                ? List.of(new Measured(Measured.RING_LINKS, "all", count))
+                : List.of();
+    }
+}
