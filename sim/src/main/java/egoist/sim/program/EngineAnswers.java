@@ -2,6 +2,7 @@ package egoist.sim.program;
 
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.policy.BestResponse;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import tools.jackson.databind.JsonNode;
@@ -14,12 +15,12 @@ final class EngineAnswers {
 
     private EngineAnswers() {}
 
-    static byte[] of(JsonNode asked, WiringProblem problem) {
+    static byte[] of(JsonNode asked, WiringProblem problem, WiringPolicy.LinkUse use) {
         String what = asked.path("ask").asString("");
         LineBuffer line = new LineBuffer();
         try {
             switch (what) {
-                case "best-response" -> line.put("{\"answer\":").put(bestResponse(asked, problem));
+                case "best-response" -> line.put("{\"answer\":").put(bestResponse(asked, problem, use));
                 case "distances" -> distances(peers(asked.path("hops"), problem), problem, line.put("{\"answer\":"));
                 default ->
                     throw new IllegalArgumentException(
@@ -31,7 +32,7 @@ final class EngineAnswers {
         return line.put("}\n").bytes();
     }
 
-    private static int[] bestResponse(JsonNode asked, WiringProblem problem) {
+    private static int[] bestResponse(JsonNode asked, WiringProblem problem, WiringPolicy.LinkUse use) {
         WiringProblem narrower = problem;
         if (asked.path("among").isArray()) {
             int[] among = Arrays.stream(peers(asked.path("among"), problem))
@@ -46,7 +47,8 @@ final class EngineAnswers {
         if (degree < 1) {
             throw new IllegalArgumentException("best_response is for 1 link or more, not for " + degree);
         }
-        return BEST.choose(narrower.withDegree(degree)).toArray();
+        BestResponse engine = use == WiringPolicy.LinkUse.BOTH_WAYS ? BEST.bothWays() : BEST;
+        return engine.choose(narrower.withDegree(degree)).toArray();
     }
 
     private static int[] peers(JsonNode list, WiringProblem problem) {

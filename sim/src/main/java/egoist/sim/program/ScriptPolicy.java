@@ -14,11 +14,13 @@ import tools.jackson.databind.JsonNode;
 
 /** A policy whose decisions a script makes. Made for one cell: the script begins anew with it, in each of its processes. */
 final class ScriptPolicy implements WiringPolicy, AutoCloseable {
-    private static final int LARGEST_MEMORY = 1 << 16;
+    /** Characters of a memory as it is sent. */
+    private static final int LARGEST_MEMORY = 1 << 19;
 
     private final ScriptPool pool;
     private final String given;
     private final boolean ring;
+    private final LinkUse use;
     private final int ticks;
     private final Deque<ScriptProcess> processes = new ConcurrentLinkedDeque<>();
 
@@ -33,12 +35,14 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
     /**
      * @param given its parameters as JSON
      * @param ring whether Egoist has to keep its overlays connected
+     * @param use the direction in which its links carry traffic
      * @param ticks after how many a decision is late, see {@link ScriptPool#TICK_MILLIS}
      */
-    ScriptPolicy(ScriptPool pool, String given, boolean ring, int ticks) {
+    ScriptPolicy(ScriptPool pool, String given, boolean ring, LinkUse use, int ticks) {
         this.pool = pool;
         this.given = given;
         this.ring = ring;
+        this.use = use;
         this.ticks = ticks;
     }
 
@@ -69,7 +73,7 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
         String memory = problem.memory() instanceof Kept kept ? kept.json() : null;
         JsonNode answer = process.ask(process.line.of(++process.turn, problem, memory), ticks, where);
         while (answer.has("ask")) {
-            answer = process.ask(EngineAnswers.of(answer, problem), ticks, where);
+            answer = process.ask(EngineAnswers.of(answer, problem, use), ticks, where);
         }
         int[] links = links(answer.path("links"));
         String fault =
@@ -115,6 +119,11 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
     @Override
     public Connectivity connectivity() {
         return ring ? Connectivity.RING : Connectivity.SELFISH;
+    }
+
+    @Override
+    public LinkUse linkUse() {
+        return use;
     }
 
     @Override

@@ -6,6 +6,7 @@ import egoist.program.Sha256;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
+import egoist.protocol.policy.WiringPolicy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,13 @@ final class ScriptProgram {
     static final int VERSION = 1;
 
     private static final String DRIVER = "driver.py";
+    /**
+     * Runs the driver, which is the next argument in Base64. Neither contains quotes, which Windows would drop. The working
+     * directory is taken off the module path first, because it holds the user's files.
+     */
+    private static final String BOOTSTRAP =
+            "import sys;sys.path[:]=filter(None,sys.path);import binascii;exec(binascii.a2b_base64(sys.argv.pop(1)))";
+
     private static final JsonMapper JSON = new JsonMapper();
 
     private final String file;
@@ -77,8 +86,18 @@ final class ScriptProgram {
         return given == null || given.isBlank() ? "python3" : given;
     }
 
+    /** Makes a relative path absolute, because a script runs in its own folder. Links stay: a virtual environment needs them. */
+    private static String located(String interpreter) {
+        Path path = Path.of(interpreter);
+        return path.getParent() == null ? interpreter : path.toAbsolutePath().toString();
+    }
+
     private List<String> command(String interpreter) {
-        return isPython() ? List.of(interpreter, "-B", "-c", driver(), path.toString()) : List.of(path.toString());
+        if (!isPython()) {
+            return List.of(path.toString());
+        }
+        String driver = Base64.getEncoder().encodeToString(driver().getBytes(StandardCharsets.UTF_8));
+        return List.of(located(interpreter), "-B", "-c", BOOTSTRAP, driver, path.toString());
     }
 
     private static String driver() {
@@ -126,13 +145,16 @@ final class ScriptProgram {
         List<Parameter> parameters = new ArrayList<>();
         hello.path("parameters").forEach(each -> parameters.add(parameter(each)));
         boolean ring = hello.path("ring").asBoolean(true);
+        WiringPolicy.LinkUse use = hello.path("both-ways").asBoolean(false)
+                ? WiringPolicy.LinkUse.BOTH_WAYS
+                : WiringPolicy.LinkUse.ONE_WAY;
         String about = hello.path("about").asString("");
         return new Program(
                 new Registry.Entry<>(
                         entry,
                         about.isEmpty() ? "a policy in " + file : about,
                         parameters,
-                        given -> new ScriptPolicy(pool, json(parameters, given), ring, ticks)),
+                        given -> new ScriptPolicy(pool, json(parameters, given), ring, use, ticks)),
                 files,
                 identity,
                 isPython()

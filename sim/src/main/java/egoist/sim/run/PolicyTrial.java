@@ -5,6 +5,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.KClosest;
+import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
@@ -45,10 +46,10 @@ public final class PolicyTrial {
         try {
             Wiring[] answers = new Wiring[PROBLEMS];
             for (int i = 0; i < PROBLEMS; i++) {
-                answers[i] = first.choose(problem(first, i));
+                answers[i] = secondAnswer(first, problem(first, i));
             }
             for (int i = PROBLEMS - 1; i >= 0; i--) {
-                Wiring again = second.choose(problem(second, i));
+                Wiring again = secondAnswer(second, problem(second, i));
                 if (!again.equals(answers[i])) {
                     throw new InvalidProgramException("the policy gave " + Arrays.toString(answers[i].toArray())
                             + ", and in another order of the same problems " + Arrays.toString(again.toArray())
@@ -59,6 +60,27 @@ public final class PolicyTrial {
             close(first);
             close(second);
         }
+    }
+
+    /** Returns the answer to a problem that is asked again with the memory of its first decision. */
+    private static Wiring secondAnswer(WiringPolicy policy, WiringProblem problem) {
+        Wiring first = policy.choose(problem);
+        Memory memory = policy.remember(problem, first);
+        if (memory.equals(Memory.NONE)) {
+            return first;
+        }
+        return policy.choose(new WiringProblem(
+                problem.self(),
+                problem.degree(),
+                problem.algebra(),
+                problem.overlay(),
+                problem.linkCosts(),
+                problem.members(),
+                null,
+                null,
+                first,
+                problem.seed() + 1,
+                memory));
     }
 
     /** Decisions in a second of one core's time, for 5 links each, in an overlay that this policy wires. */

@@ -5,11 +5,14 @@ Each line of standard input is a question in JSON, each line of standard output 
 
 from __future__ import annotations
 
+import base64
 import hashlib
 import inspect
+import io
 import json
 import operator
 import os
+import pickle
 import random
 import signal
 import sys
@@ -36,7 +39,7 @@ sys.stdout = sys.stderr
 path = os.path.abspath(sys.argv[1])
 folder = os.path.dirname(path)
 sys.argv = [path]
-sys.path[0] = folder
+sys.path.insert(0, folder)  # only now, so that a random.py beside the script cannot replace a module imported above
 known_modules = set(sys.modules)
 
 
@@ -174,6 +177,56 @@ def is_beside(module: types.ModuleType) -> bool:
     return file.startswith(folder + os.sep) and "site-packages" not in file and file != path
 
 
+class MemoryWriter(pickle.Pickler):
+    """Writes a memory. Egoist stores it between decisions, because a peer's next one may run in another process."""
+
+    def reducer_override(self, value: Any) -> Any:
+        """Stores the read-only views of a problem, such as problem.costs, as dictionaries."""
+        return (dict, (dict(value),)) if isinstance(value, types.MappingProxyType) else NotImplemented
+
+
+class MemoryReader(pickle.Unpickler):
+    """Reads a memory. It creates data only, because a memory may come from a checkpoint file."""
+
+    ALLOWED = frozenset(
+        [f"builtins.{name}" for name in ("bool", "bytearray", "complex", "dict", "float", "frozenset", "int", "list")]
+        + [f"builtins.{name}" for name in ("range", "set", "slice", "str", "tuple")]
+        + [f"collections.{name}" for name in ("Counter", "OrderedDict", "defaultdict", "deque")]
+        + [f"numpy.{name}" for name in ("_frombuffer", "_reconstruct", "dtype", "ndarray", "scalar")]
+        + ["array._array_reconstructor", "array.array", "decimal.Decimal", "fractions.Fraction", "random.Random"]
+        + ["types.SimpleNamespace"]
+    )
+
+    def find_class(self, module: str, name: str) -> Any:
+        if f"{module.partition('.')[0]}.{name}" in self.ALLOWED:
+            return super().find_class(module, name)
+        if module == "policy" or (module in sys.modules and is_beside(sys.modules[module])):
+            found = super().find_class(module, name)
+            if isinstance(found, type) and found.__module__ == module:
+                return found
+        raise pickle.UnpicklingError(f"it holds {module}.{name}")
+
+
+def unpacked(text: str | None) -> Any:
+    """The memory that packed() was given."""
+    return None if text is None else MemoryReader(io.BytesIO(base64.b64decode(text))).load()
+
+
+def packed(memory: Any) -> str:
+    """A memory as text. It is read back at once, so that the decision that returned an unsupported value fails."""
+    buffer = io.BytesIO()
+    try:
+        MemoryWriter(buffer, protocol=4).dump(memory)
+        text = base64.b64encode(buffer.getvalue()).decode()
+        unpacked(text)
+    except (pickle.PickleError, AttributeError, TypeError, RecursionError) as error:
+        raise TypeError(
+            f"the memory cannot be kept: {error}; it may hold numbers, strings, lists, tuples, sets, dictionaries,"
+            " the containers of collections, NumPy arrays, and objects of the script's own top-level classes"
+        ) from None
+    return text
+
+
 class Reads:
     """The user's files that the script reads. Finished cells are of no use once one of them changes."""
 
@@ -265,6 +318,7 @@ def describe(module: types.ModuleType) -> dict[str, Any]:
         "egoist": WIRE,
         "about": text.strip().split("\n")[0].rstrip("."),
         "ring": bool(getattr(module, "ring", True)),
+        "both-ways": bool(getattr(module, "both_ways", False)),
         "by": "python " + sys.version.split()[0],
         "executable": sys.executable,
         "beside": dict(sorted(beside.items())),
@@ -300,13 +354,15 @@ class Cell:
             current=tuple(asked["current"]),
             costs=types.MappingProxyType(costs),
             links=types.MappingProxyType(self.links),
-            memory=asked.get("memory"),
+            memory=unpacked(asked.get("memory")),
             _costs=costs,
             _turn=asked["turn"],
             _ties=asked.get("ties", me),
             _alike=asked.get("alike", False),
         )
         random.seed(problem.seed)
+        if "numpy.random" in sys.modules:
+            sys.modules["numpy.random"].seed(problem.seed & 0xFFFFFFFF)
         reads.during = "choose"
         try:
             chosen = self.module.choose(problem, **self.given)
@@ -314,8 +370,10 @@ class Cell:
             reads.during = ""
             self.links[me] = own
         answer: dict[str, Any] = {"turn": asked["turn"]}
-        if isinstance(chosen, tuple) and len(chosen) == 2 and not hasattr(chosen[0], "__index__"):
-            chosen, answer["memory"] = chosen
+        if isinstance(chosen, tuple) and len(chosen) == 2 and (chosen[0] is None or isinstance(chosen[0], Iterable)):
+            chosen, memory = chosen
+            if memory is not None:
+                answer["memory"] = packed(memory)
         if chosen is None:
             raise TypeError("choose returned nothing; it must return the peers to link to")
         answer["links"] = [operator.index(peer) for peer in chosen]
