@@ -37,7 +37,7 @@ final class CellArguments {
             paramLabel = "SHARE",
             converter = ShareConverter.class,
             description =
-                    "add seeds until every mean cost has a 95 %% interval of at most plus-minus this share, like 2%%")
+                    "add seeds until every mean cost has a 95 %% interval of at most plus-minus this share, like 2%%; from at least 5 seeds")
     private @Nullable Double untilCi;
 
     @Option(

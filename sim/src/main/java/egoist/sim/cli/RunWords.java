@@ -59,13 +59,14 @@ final class RunWords {
         say("egoist " + Version.text() + " (commit " + Version.commit() + "), scenario " + scenario.name() + ", seed "
                 + scenario.seed() + ", " + cells + " cells " + place);
         data(sweep).forEach(this::say);
-        notes(scenario).forEach(this::say);
+        notes(sweep).forEach(this::say);
     }
 
     /** What in a scenario has no effect, or another one than one may think. */
-    static List<String> notes(Scenario scenario) {
+    static List<String> notes(Sweep sweep) {
+        Scenario scenario = sweep.base();
         return Stream.of(
-                        Unused.notes(scenario),
+                        Unused.notes(sweep),
                         Repeats.notes(scenario),
                         Engines.notes(scenario),
                         OtherWorlds.notes(scenario))

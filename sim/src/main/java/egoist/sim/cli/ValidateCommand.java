@@ -65,7 +65,7 @@ final class ValidateCommand implements Callable<Integer> {
                 .println("ok: " + read.base().name() + ", " + cells.size() + " cells, "
                         + DryRun.time(time, Runtime.getRuntime().availableProcessors()));
         RunWords.data(read).forEach(line -> spec.commandLine().getOut().println(line));
-        RunWords.notes(read.base()).forEach(line -> spec.commandLine().getOut().println(line));
+        RunWords.notes(read).forEach(line -> spec.commandLine().getOut().println(line));
         own.notes().forEach(line -> spec.commandLine().getOut().println("note: " + line));
         return ExitCodes.OK;
     }

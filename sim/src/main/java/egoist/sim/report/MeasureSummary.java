@@ -23,6 +23,7 @@ public final class MeasureSummary {
      * @param value of the seeds in which the measure applied
      * @param ratio {@link Interval#NONE} where there is no reference, or where its value is 0
      * @param point its values on the axes of the sweep
+     * @param seeds number of seeds that were run, with or without a value
      */
     public record Row(
             String policy,
@@ -33,7 +34,22 @@ public final class MeasureSummary {
             String at,
             Interval value,
             Interval ratio,
-            Point point) {}
+            Point point,
+            int seeds) {
+        /** A row in which every seed has a value. */
+        public Row(
+                String policy,
+                int degree,
+                int peers,
+                String metric,
+                String measure,
+                String at,
+                Interval value,
+                Interval ratio,
+                Point point) {
+            this(policy, degree, peers, metric, measure, at, value, ratio, point, value.count());
+        }
+    }
 
     private record Setting(Point point, String metric, int peers, int degree) {}
 
@@ -76,6 +92,7 @@ public final class MeasureSummary {
                 key.at,
                 Interval.of(applied),
                 Interval.of(ratios),
-                key.setting.point);
+                key.setting.point,
+                bySeed.size());
     }
 }

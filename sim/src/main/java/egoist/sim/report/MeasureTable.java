@@ -50,7 +50,11 @@ public final class MeasureTable {
             row.measure(),
             Integer.toString(row.peers()),
             Integer.toString(row.degree()),
-            row.policy() + (row.point().values().isEmpty() ? "" : " (" + row.point() + ")"),
+            row.policy()
+                    + (row.point().values().isEmpty() ? "" : " (" + row.point() + ")")
+                    + (row.value().count() < row.seeds()
+                            ? " (" + row.value().count() + " of " + row.seeds() + " seeds)"
+                            : ""),
             Numbers.fixed(row.value().mean(), decimals),
             Numbers.fixed(row.value().halfWidth(), decimals),
             Numbers.fixed(row.ratio().mean(), 3),

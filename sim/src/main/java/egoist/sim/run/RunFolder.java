@@ -250,7 +250,9 @@ public final class RunFolder implements AutoCloseable {
     public void finish(String reference, List<Summary.Row> rows, double seconds, boolean interrupted)
             throws IOException {
         files.writeSummary(rows);
-        files.writeMeasures(MeasureSummary.of(finished, reference));
+        List<MeasureSummary.Row> measures = measures(reference);
+        files.writeMeasures(measures);
+        manifest.note(MeasureNotes.of(measures));
         files.close();
         manifest.write(
                 interrupted ? "interrupted" : failures.isEmpty() ? "complete" : "partial", finished.size(), seconds);

@@ -250,7 +250,10 @@ final class ScenarioChecks {
                     "peers",
                     "the latency model has room for " + latency.maxPeers() + " peers, not for " + peers
                             + (newcomers > 0 ? ", newcomers among them" : "")
-                            + (latency.leftOut().isEmpty() ? "" : "; left out: " + latency.leftOut())));
+                            + (latency.leftOut().isEmpty() ? "" : "; left out: " + latency.leftOut()),
+                    scenario.section("network").selection("latency").name().equals("matrix")
+                            ? new String[] {"'choose: virtual' places several peers on each node"}
+                            : new String[0]));
         }
     }
 

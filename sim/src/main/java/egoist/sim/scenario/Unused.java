@@ -2,66 +2,95 @@ package egoist.sim.scenario;
 
 import egoist.config.Setting;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.Set;
 
-/** Given settings without effect, because they belong to the other mode. */
+/** Reports settings that were given but have no effect. They are not errors, because one scenario may be run in several ways. */
 public final class Unused {
-    /** What mode game has no use for, outside the protocol's block, with the defaults: those 'init' writes into every scenario. */
-    private static final Map<String, String> PROTOCOL_ONLY = Map.of(
-            "duration",
-            "1h",
-            "warmup",
-            "10m",
-            "sample",
-            "60s",
-            "join-over",
-            "1s",
-            "decision",
-            "100ms",
-            "network.loss",
-            "0.0");
+    /** Defaults that 'init' writes into every scenario, so that the user did not choose them. */
+    private static final Map<String, String> TEMPLATE = Map.ofEntries(
+            Map.entry("duration", "1h"),
+            Map.entry("warmup", "10m"),
+            Map.entry("sample", "60s"),
+            Map.entry("join-over", "1s"),
+            Map.entry("decision", "100ms"),
+            Map.entry("engine", "quick"),
+            Map.entry("penalty", "0.0"),
+            Map.entry("preferences.model", "uniform"),
+            Map.entry("faults[0].fault", "none"),
+            Map.entry("network.latency.model", "geographic"),
+            Map.entry("network.jitter.model", "none"),
+            Map.entry("network.load.model", "synthetic"),
+            Map.entry("network.bandwidth.model", "synthetic"),
+            Map.entry("network.loss", "0.0"));
 
-    /** Settings without effect on the flood workload, beside those it refuses. */
-    private static final Pattern OTHER_THAN_FLOODS =
-            Pattern.compile("(network|protocol|preferences|join-over|decision)([.\\[].*)?");
+    private record Sentence(String subject, String advice) {}
+
+    private record Finding(Sentence sentence, Setting setting, boolean whole) {}
 
     private Unused() {}
 
-    /** A sentence on them, or none; they are no mistake, since one scenario may be run in both modes. */
+    /** Returns one sentence for each reason why settings have no effect. */
     public static List<String> notes(Scenario scenario) {
-        boolean game = !scenario.simulated();
-        boolean floods = scenario.floods();
-        String given = scenario.settings().stream()
-                .filter(setting -> !setting.origin().isDefault())
-                .filter(setting -> game ? isProtocols(setting) : isGames(setting) || (floods && isOverlays(setting)))
-                .map(setting -> setting.path() + " (" + setting.origin().text() + ")")
-                .collect(Collectors.joining(", "));
-        List<String> notes = new ArrayList<>();
-        scenario.settings().stream()
-                .filter(setting ->
-                        setting.path().equals("k") && setting.origin().text().contains(MeasuredPeers.ORIGIN))
-                .forEach(setting -> notes.add("only k = " + setting.value() + ", as the measured network has "
-                        + scenario.peers().get(0) + " nodes to place peers on"));
-        String who = floods ? "the flood workload" : "mode " + (game ? "game" : "protocol");
-        if (!given.isEmpty()) {
-            notes.add(who + " does not use " + given);
+        return notes(scenario, List.of(scenario));
+    }
+
+    /** The same for a sweep. A setting that has an effect at some point of the sweep counts as used. */
+    public static List<String> notes(Sweep sweep) {
+        return notes(sweep.base(), sweep.scenarios().values());
+    }
+
+    private static List<String> notes(Scenario base, Collection<Scenario> points) {
+        List<Finding> findings = new ArrayList<>();
+        Set<String> used = new HashSet<>();
+        for (Scenario point : points) {
+            List<UnusedRules.Rule> rules = UnusedRules.of(point);
+            for (Setting setting : point.settings()) {
+                if (!setting.origin().isDefault()) {
+                    List<Finding> found = findings(setting, rules);
+                    if (found.stream().noneMatch(Finding::whole)) {
+                        used.add(setting.path());
+                    }
+                    if (!setting.value().equals(TEMPLATE.get(setting.path()))) {
+                        findings.addAll(found);
+                    }
+                }
+            }
         }
+        Map<Sentence, Set<String>> keys = new LinkedHashMap<>();
+        for (Finding finding : findings) {
+            Setting setting = finding.setting;
+            if (!finding.whole || !used.contains(setting.path())) {
+                keys.computeIfAbsent(finding.sentence, sentence -> new LinkedHashSet<>())
+                        .add(setting.path() + " (" + setting.origin().text() + ")");
+            }
+        }
+        List<String> notes = new ArrayList<>(droppedDegrees(base));
+        keys.forEach((sentence, paths) -> notes.add(sentence.subject + " does not use " + String.join(", ", paths)
+                + (sentence.advice.isEmpty() ? "" : "; " + sentence.advice)));
         return notes;
     }
 
-    private static boolean isProtocols(Setting setting) {
-        String usual = PROTOCOL_ONLY.get(setting.path());
-        return usual == null ? setting.path().startsWith("protocol.") : !usual.equals(setting.value());
+    /** Returns the first reason why the whole run ignores a setting, or else all parts of the run that ignore it. */
+    private static List<Finding> findings(Setting setting, List<UnusedRules.Rule> rules) {
+        List<Finding> found = rules.stream()
+                .filter(rule -> rule.keys().matcher(setting.path()).matches())
+                .map(rule -> new Finding(new Sentence(rule.subject(), rule.advice()), setting, rule.whole()))
+                .toList();
+        return found.stream().filter(Finding::whole).findFirst().map(List::of).orElse(found);
     }
 
-    private static boolean isGames(Setting setting) {
-        return setting.path().startsWith("game.");
-    }
-
-    private static boolean isOverlays(Setting setting) {
-        return OTHER_THAN_FLOODS.matcher(setting.path()).matches();
+    private static List<String> droppedDegrees(Scenario scenario) {
+        return scenario.settings().stream()
+                .filter(setting ->
+                        setting.path().equals("k") && setting.origin().text().contains(MeasuredPeers.ORIGIN))
+                .map(setting -> "only k = " + setting.value() + ", as the measured network has "
+                        + scenario.peers().get(0) + " nodes to place peers on")
+                .toList();
     }
 }

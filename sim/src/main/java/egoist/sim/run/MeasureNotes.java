@@ -1,0 +1,50 @@
+package egoist.sim.run;
+
+import egoist.sim.measure.Measured;
+import egoist.sim.report.MeasureSummary;
+import egoist.sim.report.Numbers;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Notes on a finished run that follow from its measures. */
+final class MeasureNotes {
+    private MeasureNotes() {}
+
+    static List<String> of(List<MeasureSummary.Row> rows) {
+        List<String> notes = new ArrayList<>(ring(rows));
+        List<String> incomplete = rows.stream()
+                .filter(row -> row.at().isEmpty()
+                        && row.value().count() > 0
+                        && row.value().count() < row.seeds())
+                .map(MeasureSummary.Row::measure)
+                .distinct()
+                .toList();
+        if (!incomplete.isEmpty()) {
+            notes.add("some seeds have no value for " + String.join(", ", incomplete)
+                    + " and are left out of the mean; the column 'seeds' of measures-summary.csv counts the others");
+        }
+        return notes;
+    }
+
+    /** Returns a sentence for each of the user's own policies that lost links to the ring, for the setting where it lost most. */
+    private static List<String> ring(List<MeasureSummary.Row> rows) {
+        Map<String, MeasureSummary.Row> worst = new LinkedHashMap<>();
+        rows.stream()
+                .filter(row ->
+                        row.measure().equals(Measured.RING_LINKS) && row.value().mean() > 0)
+                .forEach(row -> worst.merge(
+                        row.policy(),
+                        row,
+                        (a, b) -> a.value().mean() >= b.value().mean() ? a : b));
+        return worst.values().stream()
+                .map(row -> "the links of " + row.policy() + " left some peers unreachable, so a ring took over "
+                        + Numbers.text(Math.ceil(row.value().mean() * 10) / 10) + " of them (mean at n = "
+                        + row.peers() + ", k = " + row.degree()
+                        + (row.point().values().isEmpty() ? "" : ", " + row.point()) + "; " + Measured.RING_LINKS
+                        + " in measures.csv). To turn the ring off, write 'ring = False' at the top of the script;"
+                        + " in Java, let connectivity() return SELFISH")
+                .toList();
+    }
+}

@@ -1,0 +1,199 @@
+package egoist.sim.scenario;
+
+import egoist.config.Setting;
+import egoist.protocol.parameter.Durations;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.misbehaviour.Misbehaviour;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The rules that say which keys have no effect in one scenario. {@code EverySettingTest} checks them against real runs. */
+final class UnusedRules {
+    private static final Set<String> BUILT_IN_METRICS = Set.of("delay", "load", "bandwidth");
+
+    private final Scenario scenario;
+    private final Map<String, String> values;
+    private final List<Rule> rules = new ArrayList<>();
+
+    /**
+     * Keys without effect.
+     *
+     * @param subject what does not use them, as the subject of a sentence
+     * @param advice what to set instead; may be empty
+     * @param whole whether they have no effect on the whole run, rather than on one of its parts
+     */
+    record Rule(Pattern keys, String subject, String advice, boolean whole) {}
+
+    private UnusedRules(Scenario scenario) {
+        this.scenario = scenario;
+        this.values =
+                scenario.settings().stream().collect(Collectors.toMap(Setting::path, Setting::value, (a, b) -> b));
+    }
+
+    /** Returns the rules that hold in a scenario, the most general first. */
+    static List<Rule> of(Scenario scenario) {
+        UnusedRules rules = new UnusedRules(scenario);
+        rules.mode();
+        rules.network();
+        rules.misbehaviour();
+        rules.protocol();
+        rules.policies();
+        for (int i = 0; i < scenario.applications().size(); i++) {
+            rules.application("applications[" + i + "].");
+        }
+        return rules.rules;
+    }
+
+    private void mode() {
+        unless(
+                scenario.simulated(),
+                "mode game",
+                "protocol|duration|warmup|sample|join-over|decision|engine|network.loss|network.jitter.message-.*",
+                "");
+        unless(
+                !scenario.floods(),
+                "the flood workload",
+                "game|network|protocol|preferences|misbehaviour|join-over|decision",
+                "");
+        unless(!scenario.simulated(), "mode protocol", "game", "");
+    }
+
+    private void network() {
+        unless(
+                hasMetric("bandwidth") || hasApplication("multipath") || hasApplication("broadcast"),
+                "this run",
+                "network.bandwidth",
+                "only the metric bandwidth and the applications multipath and broadcast do"
+                        + (hasApplication("propagation") ? ", and propagation sends at its own 'uplink-mbps'" : ""));
+        unless(hasMetric("load"), "this run", "network.load", "only the metric load does");
+        boolean delays = scenario.simulated()
+                || hasMetric("delay")
+                || hasApplication("updates")
+                || hasApplication("propagation");
+        boolean measured = !scenario.network().latency().data().isEmpty();
+        unless(delays, "a game without the metric delay", measured ? "network.jitter" : "network.(jitter|latency)", "");
+        unless(
+                hasMetric("delay") || hasMetric("load"),
+                "the metric bandwidth",
+                "penalty",
+                "a pair without a path counts as 0");
+        if (is("network.latency.model", "matrix")) {
+            unless(
+                    is("network.latency.choose", "virtual"),
+                    "this run",
+                    "network.latency.access",
+                    "it needs 'choose: virtual'");
+        }
+        unless(!is("network.latency.choose", "first"), "'choose: first'", "network.latency.(coverage|apart)", "");
+    }
+
+    private void misbehaviour() {
+        Misbehaviour how = scenario.misbehaviour();
+        boolean nobody = Math.round(how.share() * Collections.max(scenario.peers())) == 0;
+        // In mode protocol honest peers audit each other too.
+        String keys = scenario.simulated() ? "misbehaviour.(?!audit|tolerance).*" : "misbehaviour";
+        unless(!nobody, "a run in which no peer misbehaves", keys, "'misbehaviour.share' must cover at least one peer");
+        unless(
+                how.happens(),
+                "a run in which no peer misbehaves",
+                keys,
+                "set 'cost-factor', 'hide', 'deny', 'displace' or 'relay'");
+        boolean audits = !is("misbehaviour.audit", "none");
+        unless(audits, "a run without an audit", "misbehaviour.tolerance", "set 'misbehaviour.audit'");
+        unless(!audits, "a run with 'misbehaviour.audit'", "protocol.audit(-tolerance)?", "");
+        boolean coordinates = is("protocol.source", "coordinates")
+                || !is("protocol.filter", "0")
+                || is(audits ? "misbehaviour.audit" : "protocol.audit", "coordinates");
+        unless(coordinates, "a run without coordinates", "misbehaviour.displace", "set 'protocol.source: coordinates'");
+    }
+
+    private void protocol() {
+        boolean periodic = is("protocol.announce", "periodic");
+        unless(periodic, "'announce: on-change'", "protocol.announce-period", "");
+        unless(
+                !periodic,
+                "'announce: periodic'",
+                "protocol.(announce-interval|announce-burst|announce-change|refresh)",
+                "");
+        unless(
+                !is("protocol.audit", "none"),
+                "a run without an audit",
+                "protocol.audit-tolerance",
+                "set 'protocol.audit'");
+        unless(
+                hasMetric("delay"),
+                "a run without the metric delay",
+                "protocol.(link-ping|ignore-noise|path-probe|path-memory)",
+                "");
+        boolean probes = Durations.micros(values.getOrDefault("protocol.path-probe", "0s")) > 0;
+        unless(probes, "a run without 'path-probe'", "protocol.path-memory", "");
+    }
+
+    private void policies() {
+        if (!is("game.start", "random")) {
+            for (Scenario.Chosen<WiringPolicy> policy : scenario.policies()) {
+                if (policy.made().connectivity() == WiringPolicy.Connectivity.RING) {
+                    partly(policy.label(), "game.start", "a policy that relies on the ring starts from random links");
+                }
+            }
+        }
+        if (!scenario.simulated() && scenario.game().newcomers() > 0) {
+            partly("the study of newcomers", "preferences|misbehaviour", "");
+        }
+    }
+
+    private void application(String prefix) {
+        String name = values.getOrDefault(prefix + "application", "none");
+        String subject = "the application " + name;
+        if (name.equals("propagation")) {
+            unless(
+                    Double.parseDouble(values.getOrDefault(prefix + "message-kbytes", "0")) > 0,
+                    "a message without a size",
+                    Pattern.quote(prefix) + "(uplink-mbps|uplinks|sending)",
+                    "set 'message-kbytes'");
+            partly(subject, "network.bandwidth", "it sends at its own 'uplink-mbps'");
+            partly(subject, "preferences", "it weighs peers by its own 'power'");
+        } else if (!name.equals("none")) {
+            partly(subject, "network.loss|faults", "it measures the final links, without loss or faults");
+            if (!name.equals("updates")) {
+                partly(subject, "preferences", "all pairs count alike");
+            }
+        }
+    }
+
+    /** Adds a rule unless the keys are used. A key covers all keys below it. */
+    private void unless(boolean used, String subject, String keys, String advice) {
+        if (!used) {
+            rules.add(new Rule(below(keys), subject, advice, true));
+        }
+    }
+
+    private void partly(String subject, String keys, String advice) {
+        rules.add(new Rule(below(keys), subject, advice, false));
+    }
+
+    private static Pattern below(String keys) {
+        return Pattern.compile("(" + keys + ")([.\\[].*)?");
+    }
+
+    private boolean is(String key, String value) {
+        return value.equals(values.get(key));
+    }
+
+    /** A user's own metric may depend on delay, load and bandwidth. */
+    private boolean hasMetric(String name) {
+        return scenario.metrics().stream()
+                .anyMatch(metric -> metric.name().equals(name) || !BUILT_IN_METRICS.contains(metric.name()));
+    }
+
+    private boolean hasApplication(String name) {
+        return values.entrySet().stream()
+                .anyMatch(entry -> entry.getKey().endsWith("].application")
+                        && entry.getValue().equals(name));
+    }
+}
