@@ -68,8 +68,8 @@ public final class TablePreference implements Preference {
             } catch (NumberFormatException e) {
                 throw new IllegalArgumentException(place + ": '" + cells[i] + "' is no number", e);
             }
-            if (!(row[i] >= 0 && row[i] <= 1e100)) {
-                throw new IllegalArgumentException(place + ": '" + cells[i] + "' is outside 0 to 1e100");
+            if (!(row[i] >= 0 && row[i] <= 1e30)) {
+                throw new IllegalArgumentException(place + ": '" + cells[i] + "' is outside 0 to 1e30");
             }
         }
         return row;
