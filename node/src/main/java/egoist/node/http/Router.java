@@ -292,9 +292,4 @@ final class Router {
         outcome.lines().forEach(lines::add);
         return Reply.json(200, document);
     }
-
-    /** Paths it answers. */
-    Set<String> paths() {
-        return pages.keySet();
-    }
 }

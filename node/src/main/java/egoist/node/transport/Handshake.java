@@ -1,5 +1,7 @@
 package egoist.node.transport;
 
+import java.net.UnknownHostException;
+import java.net.InetAddress;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import egoist.node.identity.Credentials;
@@ -56,19 +58,19 @@ final class Handshake {
 
     /** One of the two ends refuses the other. */
     static final class Refused extends IOException {
-        private final String reason;
+        private final Reject.Reason reason;
         private final boolean byOther;
         private String name = "";
 
         Refused(Reject.Reason reason, String text, boolean byOther) {
             super(text);
-            this.reason = reason.name().toLowerCase(Locale.ROOT).replace('_', '-');
+            this.reason = reason;
             this.byOther = byOther;
         }
 
         /** The reason for counters: {@code overlay}, {@code clock-skew} and so on. */
         String reason() {
-            return reason;
+            return reason.name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
         boolean byOther() {
@@ -84,12 +86,12 @@ final class Handshake {
         String text(String called) {
             String who = name.isEmpty() ? called : name;
             String why = switch (reason) {
-                case "overlay" -> "it is of another overlay";
-                case "admission" -> "another overlay key or authority (" + getMessage() + ")";
-                case "duplicate-id" -> "another node runs with this node's key";
+                case OVERLAY -> "it is of another overlay";
+                case ADMISSION -> "another overlay key or authority (" + getMessage() + ")";
+                case DUPLICATE_ID -> "another node runs with this node's key";
                 default -> String.valueOf(getMessage());
             };
-            boolean own = !byOther && (reason.equals("penalty") || reason.equals("denied"));
+            boolean own = !byOther && (reason == Reject.Reason.PENALTY || reason == Reject.Reason.DENIED);
             return own ? "this node refused " + who + ": it " + why : who + " refused this node: " + why;
         }
     }
@@ -119,7 +121,7 @@ final class Handshake {
         new SecureRandom().nextBytes(challenge);
         send(out, LinkEnvelope.newBuilder().setHello(hello(challenge)).build());
         Hello hello = read(in).getHello();
-        long clockMillis = LaterFields.clockMillis(hello);
+        long clockMillis = hello.getClockMillis();
         long theirMillis = clockMillis == 0 ? hello.getWallMillis() : clockMillis;
         long aheadMillis = theirMillis - context.clock().steadyMillis();
         KnownNode node;
@@ -151,9 +153,11 @@ final class Handshake {
 
     /** The other end reports the address at which it sees this node. It is authenticated by then. */
     private void seen(GlobalId by, Hello hello) {
-        InetSocketAddress at = LaterFields.seen(hello);
-        if (at != null) {
-            context.own().seen(by, at, !dialled);
+        try {
+            InetAddress address = InetAddress.getByAddress(hello.getSeenAddress().toByteArray());
+            context.own().seen(by, new InetSocketAddress(address, hello.getSeenPort()), !dialled);
+        } catch (UnknownHostException | IllegalArgumentException e) {
+            // The first release reports no address, and an invalid one is no reason to refuse a member.
         }
     }
 
@@ -164,8 +168,10 @@ final class Handshake {
                 .setOverlay(context.settings().overlay())
                 .setBootNonce(context.bootNonce())
                 .setWallMillis(context.clock().comparedMillis())
-                .setUnknownFields(LaterFields.ofHello(
-                        context.clock(), new InetSocketAddress(socket.getInetAddress(), socket.getPort())))
+                .setClockMillis(context.clock().wallMillis())
+                .setSteadyMillis(context.clock().steadyMillis())
+                .setSeenAddress(ByteString.copyFrom(socket.getInetAddress().getAddress()))
+                .setSeenPort(socket.getPort())
                 .setChallenge(ByteString.copyFrom(challenge))
                 .setRecord(context.directory().self().signed())
                 .build();
@@ -218,7 +224,7 @@ final class Handshake {
         clock.compare(hello.getWallMillis());
         long least = Long.MAX_VALUE;
         for (long theirs :
-                new long[] {hello.getWallMillis(), LaterFields.clockMillis(hello), LaterFields.steadyMillis(hello)}) {
+                new long[] {hello.getWallMillis(), hello.getClockMillis(), hello.getSteadyMillis()}) {
             long steady = Math.abs(theirs - clock.steadyMillis());
             least = Math.min(least, Math.min(steady, Math.abs(theirs - clock.wallMillis())));
         }
@@ -260,10 +266,8 @@ final class Handshake {
     }
 
     private static Reject reject(Refused refused) {
-        Reject.Reason reason =
-                Reject.Reason.valueOf(refused.reason().toUpperCase(Locale.ROOT).replace('-', '_'));
         return Reject.newBuilder()
-                .setReason(reason)
+                .setReason(refused.reason)
                 .setText(String.valueOf(refused.getMessage()))
                 .setMinVersion(VERSION)
                 .setMaxVersion(VERSION)

@@ -43,7 +43,7 @@ record KnownNode(
     /** The streams that it carries for others, see {@link Legs}; 0 for none. */
     int carries() {
         try {
-            return LaterFields.carries(NodeRecord.parseFrom(signed.getPayload()));
+            return NodeRecord.parseFrom(signed.getPayload()).getCarries();
         } catch (InvalidProtocolBufferException e) {
             return 0;
         }

@@ -1,5 +1,6 @@
 package egoist.node.transport;
 
+import egoist.node.wire.NodeAddress;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import egoist.node.Endpoint;
@@ -28,6 +29,7 @@ final class NodeRecords {
     private static final int PROBE_KEY_BYTES = 32;
     private static final int MAX_NAME = 64;
     private static final int MAX_ENDPOINTS = 8;
+    private static final int MAX_PORT = 65_535;
     /** A record with a certificate must fit in an introduction, which is one datagram. */
     static final int MAX_RECORD = 1_150;
 
@@ -85,7 +87,8 @@ final class NodeRecords {
                 .setPort(endpoints.get(0).port())
                 .setIssuedMicros(issuedMicros)
                 .setRoster(roster)
-                .setUnknownFields(LaterFields.ofRecord(endpoints.subList(1, endpoints.size()), carries))
+                .addAllFurther(endpoints.stream().skip(1).map(NodeRecords::address).toList())
+                .setCarries(carries)
                 .build()
                 .toByteArray();
         SignedRecord.Builder signed = SignedRecord.newBuilder()
@@ -101,6 +104,10 @@ final class NodeRecords {
                 identity.id(), identity.publicKey(), probeKey, name, endpoints, issuedMicros, roster, signed.build());
     }
 
+    private static NodeAddress address(Endpoint endpoint) {
+        return NodeAddress.newBuilder().setHost(endpoint.host()).setPort(endpoint.port()).build();
+    }
+
     /** @throws BadRecord if the record is invalid; the message says why */
     KnownNode check(SignedRecord signed, long nowMicros) throws BadRecord {
         if (signed.getSerializedSize() > MAX_RECORD) {
@@ -111,7 +118,10 @@ final class NodeRecords {
         try {
             record = NodeRecord.parseFrom(signed.getPayload());
             endpoints.add(new Endpoint(record.getHost(), record.getPort()));
-            endpoints.addAll(LaterFields.further(record, MAX_ENDPOINTS - 1));
+            record.getFurtherList().stream()
+                    .filter(address -> address.getPort() > 0 && address.getPort() <= MAX_PORT)
+                    .limit(MAX_ENDPOINTS - 1)
+                    .forEach(address -> endpoints.add(new Endpoint(address.getHost(), address.getPort())));
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             throw new BadRecord("a malformed record: " + e.getMessage());
         }

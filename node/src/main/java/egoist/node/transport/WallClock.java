@@ -37,8 +37,13 @@ public final class WallClock {
         this.startMicros = Math.max(readMicros, earliestMicros);
     }
 
+    /** Returns monotonic nanoseconds from an arbitrary origin. All timeouts of the transport are measured with it. */
+    public long nanos() {
+        return nanoClock.getAsLong();
+    }
+
     private long passedMicros() {
-        return (nanoClock.getAsLong() - startNanos) / NANOS_PER_MICRO;
+        return (nanos() - startNanos) / NANOS_PER_MICRO;
     }
 
     /** Microseconds since 1970, later than all times of former runs. */
