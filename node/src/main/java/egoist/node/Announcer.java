@@ -1,9 +1,11 @@
 package egoist.node;
 
+import egoist.node.transport.Reporter;
 import egoist.node.view.Announced;
 import egoist.node.view.Namesakes;
 import egoist.node.view.NodeEvent;
 import egoist.node.view.NodeListener;
+import egoist.node.view.StreamAccess;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,14 +14,20 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Reports events to listeners: those of the transport, and the differences between two pictures of a node. */
-final class Announcer {
+final class Announcer implements Reporter {
     private final CopyOnWriteArrayList<NodeListener> listeners = new CopyOnWriteArrayList<>();
 
     void add(NodeListener listener) {
         listeners.add(listener);
     }
 
-    void happened(NodeEvent event) {
+    @Override
+    public void accessed(StreamAccess access) {
+        listeners.forEach(listener -> listener.accessed(access));
+    }
+
+    @Override
+    public void happened(NodeEvent event) {
         listeners.forEach(listener -> listener.happened(event));
     }
 

@@ -1,6 +1,7 @@
 package egoist.node;
 
 import egoist.config.Nearest;
+import egoist.node.internal.NameMatching;
 import egoist.node.view.Member;
 import egoist.protocol.LinkBias;
 import egoist.protocol.parameter.Durations;
@@ -20,7 +21,6 @@ public final class LinkRules {
 
     private static final Pattern ADDED = Pattern.compile("([+-])(.+)");
     private static final Pattern FACTOR = Pattern.compile("x([0-9]{1,3}(\\.[0-9]{1,3})?)");
-    private static final int FEWEST_DIGITS = 4;
     private static final int LEAST_THOUSANDTHS = 10;
     private static final int MOST_THOUSANDTHS = 100_000;
     private static final int THOUSAND_DIGITS = 3;
@@ -31,7 +31,7 @@ public final class LinkRules {
 
     private record Rule(String whom, LinkBias bias, String text) {
         private boolean isAbout(String id, String name) {
-            return name.equals(whom) || (whom.length() >= FEWEST_DIGITS && id.startsWith(whom));
+            return NameMatching.same(name, whom) || NameMatching.isPrefix(whom, id);
         }
     }
 
@@ -42,7 +42,7 @@ public final class LinkRules {
     /**
      * Parses rules as settings contain them.
      *
-     * @param exclude nodes, separated by commas
+     * @param exclude nodes, separated by commas or line breaks
      * @param bias such as {@code n3=+20ms, n5=x1.5}
      * @throws IllegalArgumentException if a rule is invalid; the message says why
      */
@@ -75,7 +75,7 @@ public final class LinkRules {
 
     private static List<String> parts(String text) {
         List<String> parts = new ArrayList<>();
-        for (String part : text.split(",", -1)) {
+        for (String part : text.split(",|\\R", -1)) {
             if (!part.isBlank()) {
                 parts.add(part.strip());
             }

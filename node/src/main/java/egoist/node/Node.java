@@ -6,6 +6,8 @@ import egoist.node.identity.GlobalId;
 import egoist.node.stream.Distances;
 import egoist.node.stream.StreamGround;
 import egoist.node.stream.Streams;
+import egoist.node.stream.rule.StreamRules;
+import egoist.node.stream.rule.internal.RuleWarnings;
 import egoist.node.transport.NodeTransport;
 import egoist.node.transport.WallClock;
 import egoist.node.view.Announced;
@@ -26,6 +28,7 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.StateMachine;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +55,7 @@ public final class Node implements NodeView, AutoCloseable {
     private final PeerConfig config;
     private final NodeCounters counters = new NodeCounters();
     private final Announcer announcer = new Announcer();
+    private final RuleWatch ruleWatch = new RuleWatch(announcer);
     private final DataDirectory data;
     private final NodeThreads threads;
     private final Lifetime life;
@@ -77,11 +81,11 @@ public final class Node implements NodeView, AutoCloseable {
         this.data = data;
         this.config = settings.peer().config();
         String name = settings.credentials().identity().name();
-        this.threads = new NodeThreads(name, counters, announcer::happened);
+        this.threads = new NodeThreads(name, counters, announcer);
         this.life = new Lifetime(settings, data.path(), threads, announcer);
         this.clock = life.clock();
         ToDriver toDriver = new ToDriver(this::measured);
-        this.board = new NodeTransport(settings, counters, threads, clock, announcer::happened, toDriver);
+        this.board = new NodeTransport(settings, counters, threads, clock, announcer, toDriver);
         this.rules = new RuleBook(board);
         this.machine = new OwnMachine(settings, config, lens, board, rules, announcer);
         this.driver = new PeerDriver(
@@ -103,7 +107,7 @@ public final class Node implements NodeView, AutoCloseable {
                 threads,
                 this::members,
                 distances(toDriver),
-                announcer::happened,
+                announcer,
                 announcer::streamOpened));
     }
 
@@ -129,6 +133,18 @@ public final class Node implements NodeView, AutoCloseable {
     /** Sets the rules for links. They apply within an epoch. */
     public void follow(LinkRules about) {
         rules.follow(about);
+    }
+
+    /**
+     * Returns a line for each word in the rules for links and streams that may not mean the intended member. Listeners receive
+     * the new ones as warnings.
+     */
+    public List<String> checkRules() {
+        List<Member> members = members();
+        List<String> warnings = new ArrayList<>(rules.now().aboutNobody(members));
+        warnings.addAll(RuleWarnings.of(streams.rules(), members, streams::whyNoMember));
+        ruleWatch.update(warnings);
+        return warnings;
     }
 
     /**
@@ -325,6 +341,11 @@ public final class Node implements NodeView, AutoCloseable {
     @Override
     public Carried carried() {
         return streams.now();
+    }
+
+    @Override
+    public StreamRules streamRules() {
+        return streams.rules();
     }
 
     @Override

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Makes all checks of a start. */
 @Command(
         name = "check",
-        description = "Checks the configuration like a start, but starts nothing.",
+        description = "Checks the configuration like a start, and prints who may reach what. Starts nothing.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node config check -c node.yaml", "  EGOIST_K=8 egoist node config check"})
@@ -59,6 +59,7 @@ public final class ConfigCheckCommand implements Callable<Integer> {
                 + config.recipe().policy() + " on " + config.recipe().metric() + ", k "
                 + config.recipe().degree());
         out.println("announces: " + AddressNotes.text(reached));
+        new AccessTable(config.streams()).print(out);
         notes.forEach(note -> out.println("note: " + note));
         return ExitCodes.OK;
     }
@@ -90,6 +91,7 @@ public final class ConfigCheckCommand implements Callable<Integer> {
             List<Endpoint> reached = AddressNotes.announced(config);
             ArrayNode announces = document.putArray("announces");
             reached.forEach(endpoint -> announces.add(endpoint.toString()));
+            new AccessTable(config.streams()).addTo(document.putArray("access"));
             ArrayNode notes = document.putArray("notes");
             options.warnings().forEach(notes::add);
             AddressNotes.of(config, reached).forEach(notes::add);

@@ -14,6 +14,7 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -53,7 +54,9 @@ public final class ConnectCommand implements Callable<Integer> {
         Endpoint proxy = proxy();
         try (Socket socket =
                 new Socket(new Proxy(Proxy.Type.SOCKS, new InetSocketAddress(proxy.host(), proxy.port())))) {
-            socket.connect(InetSocketAddress.createUnresolved(to.member(), to.service()));
+            // The JDK sends one byte for each character, so the name is passed as its UTF-8 bytes.
+            String member = new String(to.member().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+            socket.connect(InetSocketAddress.createUnresolved(member, to.service()));
             socket.setTcpNoDelay(true);
             join(socket);
             return ExitCodes.OK;
@@ -79,13 +82,13 @@ public final class ConnectCommand implements Callable<Integer> {
         return StreamRules.proxy(value);
     }
 
-    /** What the JDK says of a proxy's answers, in words about members. */
+    /** Translates the JDK's messages for SOCKS replies into words about members. */
     private static String text(IOException e) {
         String said = String.valueOf(e.getMessage());
         return switch (said) {
             case "SOCKS: Connection not allowed by ruleset" -> "it is not exposed to this node";
             case "SOCKS: Host unreachable" -> "no member, or more than one, is called that";
-            case "SOCKS: Network unreachable" -> "no way leads there";
+            case "SOCKS: Network unreachable" -> "there is no route to that member";
             case "SOCKS: Connection refused" -> "the service does not answer";
             default -> said;
         };
@@ -104,7 +107,7 @@ public final class ConnectCommand implements Callable<Integer> {
             copy(typed, socket.getOutputStream());
             socket.shutdownOutput();
         } catch (IOException e) {
-            // The reader of the socket notices and tells.
+            // The reading thread reports the failure.
         }
     }
 

@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import egoist.node.LinkRules;
+import egoist.node.stream.rule.StreamRules;
 import egoist.node.view.Announced;
 import egoist.node.view.Carried;
 import egoist.node.view.Link;
@@ -65,6 +66,11 @@ final class LeavingView implements NodeView {
     @Override
     public Carried carried() {
         return node.carried();
+    }
+
+    @Override
+    public StreamRules streamRules() {
+        return node.streamRules();
     }
 
     @Override

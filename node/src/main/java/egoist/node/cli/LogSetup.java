@@ -39,6 +39,7 @@ final class LogSetup {
         root.addAppender(appender);
         root.setLevel(Level.WARN);
         level(log.level());
+        context.getLogger(AccessLog.LOGGER).setLevel(log.access() ? Level.INFO : Level.OFF);
     }
 
     private static EncoderBase<ILoggingEvent> json() {

@@ -26,6 +26,7 @@ final class Reload implements Orders {
     private final Node node;
     private final Logger log;
     private final Map<String, Setting> running = new LinkedHashMap<>();
+    private boolean hadClosedPorts;
 
     /**
      * @param reader reads the configuration again from all its sources
@@ -49,7 +50,7 @@ final class Reload implements Orders {
         try {
             Checked<NodeConfig> read = reader.get();
             NodeConfig next = read.value();
-            return next == null ? refused(text(read)) : new Outcome(true, apply(next));
+            return next == null ? refused(text(read)) : apply(next);
         } catch (RuntimeException e) {
             return refused(String.valueOf(e.getMessage()));
         }
@@ -81,7 +82,7 @@ final class Reload implements Orders {
         return InvalidConfigException.text(read.problems()).replaceAll("\\s+", " ");
     }
 
-    private List<String> apply(NodeConfig next) {
+    private Outcome apply(NodeConfig next) {
         LogSetup.apply(next.log());
         List<String> lines = new ArrayList<>();
         for (Setting setting : next.settings()) {
@@ -100,20 +101,23 @@ final class Reload implements Orders {
             }
         }
         node.follow(next.links());
-        for (String problem : node.streams().follow(next.streams())) {
-            lines.add(problem);
-            log.error(problem);
+        List<String> closedPorts = node.streams().follow(next.streams());
+        for (String problem : closedPorts) {
+            lines.add(problem + "; the other settings apply, and the next reload tries that port again");
+            log.error(lines.get(lines.size() - 1));
         }
+        if (closedPorts.isEmpty() && hadClosedPorts) {
+            lines.add("all ports are open now");
+            log.info(lines.get(lines.size() - 1));
+        }
+        hadClosedPorts = !closedPorts.isEmpty();
         secrets(lines);
         if (lines.isEmpty()) {
             lines.add("the configuration was reloaded and is unchanged");
             log.info(lines.get(0));
         }
-        for (String nobody : node.rules().aboutNobody(node.members())) {
-            lines.add(nobody);
-            log.warn(nobody);
-        }
-        return List.copyOf(lines);
+        lines.addAll(node.checkRules()); // logged by the node
+        return new Outcome(closedPorts.isEmpty(), List.copyOf(lines));
     }
 
     private void secrets(List<String> lines) {

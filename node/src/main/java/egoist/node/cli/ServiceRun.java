@@ -33,6 +33,9 @@ final class ServiceRun {
     /** Time limit for leaving, without the time for draining. */
     private static final Duration GOOD_BYE = Duration.ofSeconds(3);
 
+    private static final int RULE_CHECK_SECONDS = 3;
+    private static final int JOIN_SECONDS = 15;
+
     /** Exit codes of processes that a signal ended. */
     private static final int INTERRUPTED = 130;
 
@@ -91,6 +94,8 @@ final class ServiceRun {
                     ExitCodes.ERROR,
                     e instanceof IOException io ? FileTrouble.text(io) : String.valueOf(e.getMessage()));
         }
+        AccessLog accessLog = new AccessLog(LoggerFactory.getLogger(AccessLog.LOGGER), System::nanoTime);
+        node.listen(accessLog);
         node.follow(config.links());
         List<String> problems = node.streams().follow(config.streams());
         if (!problems.isEmpty()) {
@@ -108,8 +113,14 @@ final class ServiceRun {
         }
         greet(node, pages);
         StartNotice.send(LOG);
-        while (!told.await(1, TimeUnit.SECONDS)) {
+        for (long second = 1; !told.await(1, TimeUnit.SECONDS); second++) {
             log.catchUp();
+            accessLog.flush();
+            // A node that is still joining does not know the members yet.
+            if (second % RULE_CHECK_SECONDS == 0
+                    && (second >= JOIN_SECONDS || node.status().ready())) {
+                node.checkRules();
+            }
         }
         node.leave(GOOD_BYE, restarts);
         if (pages != null) {

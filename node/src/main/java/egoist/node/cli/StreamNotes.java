@@ -4,17 +4,21 @@ import egoist.node.config.NodeConfig;
 import egoist.node.stream.rule.Exposure;
 import egoist.node.stream.rule.Forward;
 import egoist.node.stream.rule.StreamRules;
+import egoist.node.stream.rule.internal.RuleWarnings;
+import egoist.node.view.Member;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Warnings about valid rules for streams, a line each. */
 final class StreamNotes {
     private StreamNotes() {}
 
+    /** Returns all warnings for a node that need not be running. */
     static List<String> of(NodeConfig config) {
         List<String> notes = new ArrayList<>();
         for (Exposure one : config.streams().expose()) {
-            if (StreamRules.isLoopback(one.at())) {
+            if (StreamRules.isLoopback(one.at()) && !one.proxyProtocol()) {
                 notes.add("expose " + one.service() + ": the service at " + one.at() + " sees " + one.to()
                         + " as connections from this machine, and trusts them if it trusts local ones");
             }
@@ -23,6 +27,14 @@ final class StreamNotes {
             if (!StreamRules.isLoopback(one.listen())) {
                 notes.add("forward " + one.listen() + ": everyone who can reach that address can use " + one.to());
             }
+        }
+        List<Member> members = new ArrayList<>(StoredMembers.in(config.dataDirectory()));
+        boolean joined = !members.isEmpty();
+        members.add(new Member("", config.name(), "", Member.State.ALIVE, true, -1, -1, "none"));
+        notes.addAll(RuleWarnings.of(
+                config.streams(), members, word -> joined ? RuleWarnings.unknown(word, members) : Optional.empty()));
+        if (joined) {
+            notes.addAll(config.links().aboutNobody(members));
         }
         return notes;
     }

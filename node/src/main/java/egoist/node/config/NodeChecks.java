@@ -38,9 +38,9 @@ final class NodeChecks {
         return checks.problems;
     }
 
-    /** The addresses in a comma separated text. */
+    /** The addresses in a text, separated by commas or line breaks. */
     static List<Endpoint> endpoints(String text) {
-        return Arrays.stream(text.split(",", -1))
+        return Arrays.stream(text.split(",|\\R", -1))
                 .map(String::strip)
                 .filter(part -> !part.isEmpty())
                 .map(Endpoint::parse)

@@ -125,8 +125,14 @@ public record NodeConfig(
      * @param level {@code error}, {@code warn}, {@code info} or {@code debug}
      * @param json whether lines are JSON
      * @param repeatMicros period in which a repeated message about one peer appears only once
+     * @param access whether each stream to a service of this node is logged
      */
-    public record Log(String level, boolean json, long repeatMicros) {}
+    public record Log(String level, boolean json, long repeatMicros, boolean access) {
+        /** The same with the access log. */
+        public Log(String level, boolean json, long repeatMicros) {
+            this(level, json, repeatMicros, true);
+        }
+    }
 
     /**
      * The settings to start a node with. It reads the files of secrets.

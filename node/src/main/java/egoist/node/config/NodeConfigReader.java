@@ -16,6 +16,8 @@ import egoist.node.stream.rule.StreamRules;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.parameter.Parameters;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeConfigReader {
     private final Map<String, String> environment;
-    private final ConfigReader reader = new ConfigReader(NodeFormat.format(), NodeChecks::problems);
+    private final ConfigReader reader =
+            new ConfigReader(NodeFormat.format(), NodeChecks::problems).withShorthands(NodeFormat.LISTS);
 
     /** @param environment variables of the process; only those of {@link NodeFormat.Setting#variable()} count */
     public NodeConfigReader(Map<String, String> environment) {
@@ -94,7 +97,11 @@ public final class NodeConfigReader {
                 limits(root.section("limits").parameters()),
                 security(root.section("security").parameters()),
                 api(root.section("api"), data),
-                new NodeConfig.Log(log.choice("level"), log.choice("format").equals("json"), log.micros("repeat")),
+                new NodeConfig.Log(
+                        log.choice("level"),
+                        log.choice("format").equals("json"),
+                        log.micros("repeat"),
+                        log.flag("access")),
                 root.settings()));
     }
 
@@ -125,7 +132,10 @@ public final class NodeConfigReader {
                 top.text("socks"),
                 top.text("relay"),
                 new StreamRules.Limits(
-                        limits.integer("streams"), limits.integer("relayed"), limits.integer("relay-rate")));
+                        limits.integer("streams"),
+                        limits.integer("relayed"),
+                        limits.integer("relay-rate"),
+                        Duration.of(limits.micros("route-wait"), ChronoUnit.MICROS)));
     }
 
     private static NodeLimits limits(Parameters given) {
@@ -170,7 +180,7 @@ public final class NodeConfigReader {
                 token.isEmpty()
                         ? data.resolve("api.token")
                         : api.origin("token-file").source().resolve(token),
-                Arrays.stream(api.parameters().text("names").split(","))
+                Arrays.stream(api.parameters().text("names").split(",|\\R"))
                         .map(String::strip)
                         .filter(name -> !name.isEmpty())
                         .toList());

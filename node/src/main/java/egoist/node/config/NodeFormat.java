@@ -58,13 +58,26 @@ public final class NodeFormat {
             "links.bias",
             "log.level",
             "log.format",
+            "log.access",
             "expose",
             "forward",
             "socks",
             "relay",
             "limits.streams",
             "limits.relayed",
-            "limits.relay-rate");
+            "limits.relay-rate",
+            "limits.route-wait");
+
+    /** The settings with several values, each with the text that an empty YAML list stands for. */
+    static final Map<String, String> LISTS = Map.of(
+            "advertise", "",
+            "overlay.bootstrap", "",
+            "links.exclude", "",
+            "links.bias", "",
+            "expose", "",
+            "forward", "",
+            "relay", "nobody",
+            "api.names", "");
 
     /** The values of {@code log.level}. */
     public static final List<String> LOG_LEVELS = List.of("error", "warn", "info", "debug");
@@ -107,9 +120,13 @@ public final class NodeFormat {
                 Key.selected("metric", selected(METRICS, "metric"), "what a link costs"),
                 Key.block("links", links(), "what you hold of single nodes, whatever was measured"),
                 Key.of(Parameter.text(
-                        "expose", "", "services members may reach here, like 5432 to n1 n2, 80=8080 to all")),
+                        "expose",
+                        "",
+                        "services members may reach here, like 5432 to n1 n2, 80=8080 proxy-protocol to all")),
                 Key.of(Parameter.text(
-                        "forward", "", "ports here that lead to members' services, like 5432 -> db1:5432")),
+                        "forward",
+                        "",
+                        "ports here that lead to members' services, like 5432 -> db1:5432, 2222 -> n1:22 direct")),
                 Key.of(Parameter.textOrPort(
                         "socks",
                         "",
@@ -189,7 +206,9 @@ public final class NodeFormat {
                         StreamRules.Limits.USUAL.relayKbits(),
                         64,
                         2_000_000_000,
-                        "kbit/s it relays at most")));
+                        "kbit/s it relays at most"),
+                Parameter.duration(
+                        "route-wait", "15m", "0s", "7d", "how long a stream waits for a route before it is reset")));
     }
 
     private static Shape.Block api() {
@@ -206,10 +225,11 @@ public final class NodeFormat {
 
     private static Shape.Block log() {
         return Shape.Block.of(List.of(
-                Parameter.choice("level", "info", LOG_LEVELS, "the least that is told"),
+                Parameter.choice("level", "info", LOG_LEVELS, "the lowest level that is logged"),
+                Parameter.flag("access", true, "log a line for each stream to a service of this node, at any level"),
                 Parameter.choice("format", "text", List.of("text", "json"), "lines for people or for machines"),
                 Parameter.duration(
-                        "repeat", "60s", "0s", "1d", "the same about the same peer is told once in this time")));
+                        "repeat", "60s", "0s", "1d", "the same about the same peer is logged once in this time")));
     }
 
     /**

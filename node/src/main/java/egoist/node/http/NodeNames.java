@@ -1,6 +1,7 @@
 package egoist.node.http;
 
 import egoist.config.Nearest;
+import egoist.node.internal.NameMatching;
 import egoist.node.view.OverlayPicture;
 import egoist.node.view.OverlayPicture.Vertex;
 import java.util.ArrayList;
@@ -8,7 +9,6 @@ import java.util.List;
 
 /** Finds a node by name, address, {@code self}, or the first digits of its id. */
 final class NodeNames {
-    private static final int FEWEST_DIGITS = 4;
     private static final int MOST_TOLD = 8;
 
     private NodeNames() {}
@@ -21,6 +21,10 @@ final class NodeNames {
             if (is(vertices.get(i), text)) {
                 meant.add(i);
             }
+        }
+        // An exact name takes precedence over other spellings and over ids that start with it.
+        if (meant.stream().anyMatch(i -> vertices.get(i).name().equals(text))) {
+            meant.removeIf(i -> !vertices.get(i).name().equals(text));
         }
         if (meant.size() == 1) {
             return meant.get(0);
@@ -39,11 +43,10 @@ final class NodeNames {
     }
 
     private static boolean is(Vertex vertex, String text) {
-        boolean digits = text.length() >= FEWEST_DIGITS && vertex.id().startsWith(text);
         return (text.equals("self") && vertex.self())
-                || vertex.name().equals(text)
+                || NameMatching.same(vertex.name(), text)
                 || vertex.address().equals(text)
-                || digits;
+                || NameMatching.isPrefix(text, vertex.id());
     }
 
     private static String nearest(List<Vertex> vertices, String text) {
@@ -53,7 +56,8 @@ final class NodeNames {
                 .toList();
         return Nearest.of(text, names)
                 .map(name -> "; did you mean '" + name + "'?")
-                .orElse("; give a name, an address, 'self', or the first " + FEWEST_DIGITS + " digits of an id");
+                .orElse("; give a name, an address, 'self', or the first " + NameMatching.MIN_DIGITS
+                        + " digits of an id");
     }
 
     private static String shown(String text) {

@@ -20,7 +20,7 @@ public interface Orders {
     /**
      * The result of an order.
      *
-     * @param taken false if a mistake prevented any change
+     * @param taken false if the order failed, wholly or in part
      * @param lines for people, the same as in the log
      */
     record Outcome(boolean taken, List<String> lines) {}

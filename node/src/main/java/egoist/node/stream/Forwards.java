@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 
 /** The ports of this machine for applications. */
 final class Forwards {
-    private static final int BACKLOG = 128;
+    private static final int BACKLOG = 4096;
     private static final long THREADLESS_MILLIS = 100;
 
     private final NodeThreads threads;

@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,6 +28,7 @@ final class InboundCircuits implements Circuit.Owner {
     private final StreamRegistry book;
     private final MemberNames names;
     private final CircuitHandshake proof;
+    private final ExitRecords records;
     /** An entry may send the same request by two ways. */
     private final SeenNumbers seen = new SeenNumbers(Duration.ofMinutes(1), System::nanoTime);
 
@@ -40,6 +42,7 @@ final class InboundCircuits implements Circuit.Owner {
         this.book = book;
         this.names = names;
         this.proof = new CircuitHandshake(ground);
+        this.records = new ExitRecords(ground, names);
     }
 
     /** Serves a circuit whose exit is this node, until it ends. */
@@ -57,8 +60,14 @@ final class InboundCircuits implements Circuit.Owner {
     @Override
     public void opened(Circuit circuit, int service, long number) {
         try {
+            long began = System.nanoTime();
             Refusal refusal = open(circuit, service, number);
             if (refusal != null) {
+                if (refusal.reason() != Refusal.Reason.REPEATED) {
+                    String outcome =
+                            refusal.reason().name().toLowerCase(Locale.ROOT).replace('_', '-');
+                    records.ended(circuit.other(), service, circuit.way(), 0, 0, System.nanoTime() - began, outcome);
+                }
                 circuit.refuse(refusal);
             }
         } catch (IOException e) {
@@ -89,6 +98,7 @@ final class InboundCircuits implements Circuit.Owner {
                     new InetSocketAddress(
                             exposure.get().at().host(), exposure.get().at().port()),
                     CONNECT_MILLIS);
+            records.writeHeader(exposure.get(), entry, line.number(), socket);
             Splice splice = new Splice(socket);
             line.carries(splice, circuit);
             served.put(circuit, new Served(service, splice));
@@ -113,13 +123,17 @@ final class InboundCircuits implements Circuit.Owner {
     }
 
     private Optional<Exposure> exposed(GlobalId entry, int service) {
-        return book.rules().exposed(service, entry.toString(), name -> names.isCalled(entry, name));
+        return names.exposure(book.rules(), entry, service);
     }
 
     private void serve(Circuit circuit, Splice splice, StreamRegistry.Line line) {
+        long began = System.nanoTime();
         try {
             splice.pump(circuit, splice, false);
         } finally {
+            String outcome = Objects.requireNonNullElse(splice.broken(), "closed");
+            long nanos = System.nanoTime() - began;
+            records.ended(line.peer(), line.service(), line.way(), line.received(), line.sent(), nanos, outcome);
             served.remove(circuit, new Served(line.service(), splice));
             book.end(line);
         }

@@ -2,141 +2,274 @@ package egoist.node.stream;
 
 import egoist.config.Nearest;
 import egoist.node.identity.GlobalId;
+import egoist.node.internal.NameMatching;
+import egoist.node.stream.rule.Audience;
+import egoist.node.stream.rule.Exposure;
+import egoist.node.stream.rule.StreamRules;
 import egoist.node.view.Member;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the member with a name. With certificates, the authority decides who has it. Otherwise the name belongs to the member that
- * had it at its first use, until the operator resets it.
+ * Resolves a word of a rule or of a SOCKS request to at most one member. The first of these that applies decides:
+ *
+ * <ol>
+ *   <li>A whole id means that id.
+ *   <li>A name in a certificate means its holder.
+ *   <li>A word that was used before is pinned to the member that it meant then, until the operator unpins it.
+ *   <li>A member's name means that member.
+ *   <li>The first digits of an id mean that member.
+ * </ol>
+ *
+ * <p>Without an authority, members choose their own names, so one can name itself after another's id prefix. Where the two
+ * cannot be told apart, the word means neither.
  */
 final class MemberNames {
-    private static final int FEWEST_DIGITS = 4;
-
     private final Supplier<List<Member>> members;
     private final Function<GlobalId, @Nullable String> certified;
-    private final NameMemory memory;
+    private final NameMemory pins;
 
-    /** @param certified what the authority calls a member; null where there is none */
-    MemberNames(Supplier<List<Member>> members, Function<GlobalId, @Nullable String> certified, NameMemory memory) {
+    /** @param certified returns the name in a member's certificate; null in an overlay without an authority */
+    MemberNames(Supplier<List<Member>> members, Function<GlobalId, @Nullable String> certified, NameMemory pins) {
         this.members = members;
         this.certified = certified;
-        this.memory = memory;
+        this.pins = pins;
     }
 
-    /** Members to search. Others may reach one that this node considers dead, so those are included. */
-    private List<Member> known() {
-        return members.get().stream()
-                .filter(member -> !member.self())
-                .filter(member -> member.state() == Member.State.ALIVE || member.state() == Member.State.FAILED)
-                .toList();
-    }
-
-    private boolean bears(Member member, String name) {
-        String proved = certified.apply(GlobalId.parse(member.id()));
-        return name.equals(proved == null ? member.name() : proved);
-    }
-
-    private List<Member> bearers(List<Member> among, String name) {
-        List<Member> all = among.stream().filter(member -> bears(member, name)).toList();
-        List<Member> alive = all.stream()
-                .filter(member -> member.state() == Member.State.ALIVE)
-                .toList();
-        return alive.isEmpty() ? all : alive;
-    }
-
-    /** The member that is meant by a name, or by the first digits of an id. */
-    GlobalId find(String name) throws StreamFailure {
-        List<Member> known = known();
-        List<Member> bearers = bearers(known, name);
-        if (bearers.isEmpty() && name.length() >= FEWEST_DIGITS) {
-            List<Member> byDigits = known.stream()
-                    .filter(member -> member.id().startsWith(name))
-                    .toList();
-            if (!byDigits.isEmpty()) {
-                return GlobalId.parse(only(byDigits, name).id());
-            }
-        }
-        GlobalId before = remembered(name);
-        if (before != null && !bearers.isEmpty()) {
-            String id = before.toString();
-            if (bearers.stream().noneMatch(member -> member.id().equals(id))) {
-                throw new StreamFailure(StreamFailure.Reason.ANOTHER_MEMBER, taken(name, before, bearers.get(0)));
-            }
-            return before;
-        }
-        if (bearers.isEmpty()) {
-            String near = Nearest.of(name, known.stream().map(Member::name).toList())
-                    .map(one -> "; did you mean '" + one + "'?")
-                    .orElse("");
-            throw new StreamFailure(StreamFailure.Reason.UNKNOWN_MEMBER, "no member is called " + name + near);
-        }
-        GlobalId found = GlobalId.parse(only(bearers, name).id());
-        remember(name, found);
+    /** Returns the member that a word means, which may be this node, and pins the word to it. */
+    synchronized GlobalId find(String word) throws StreamFailure {
+        GlobalId found = resolve(word);
+        pin(word, found);
         return found;
     }
 
-    private static String taken(String name, GlobalId before, Member now) {
-        return "node " + now.id().substring(0, 8) + " calls itself " + name + ", which was " + before.brief()
-                + " before; if that is right, run 'egoist node members --forget " + name + "'";
-    }
-
-    private static Member only(List<Member> meant, String name) throws StreamFailure {
-        if (meant.size() > 1) {
-            throw new StreamFailure(
-                    StreamFailure.Reason.AMBIGUOUS_NAME,
-                    meant.size() + " members are called " + name + ": name one by digits of its id, like "
-                            + meant.get(0).id().substring(0, 8));
+    /** Returns whether a word of a rule means that member. */
+    synchronized boolean isCalled(GlobalId id, String word) {
+        if (isWholeId(word)) {
+            return NameMatching.isPrefix(word, id.toString());
         }
-        return meant.get(0);
-    }
-
-    /** Whether that member may do what members of that name may. */
-    boolean isCalled(GlobalId id, String name) {
-        List<Member> bearers = bearers(known(), name);
-        String digits = id.toString();
-        if (bearers.stream().noneMatch(member -> member.id().equals(digits))) {
-            return false;
-        }
-        if (certified.apply(id) != null) {
-            return true;
-        }
-        GlobalId before;
         try {
-            before = remembered(name);
+            GlobalId found = resolve(word);
+            // A name like db01 must not become an id prefix when its member leaves, even if that member never used it.
+            if (found.equals(id) || NameMatching.looksLikeId(word)) {
+                pin(word, found);
+            }
+            return found.equals(id);
         } catch (StreamFailure e) {
             return false;
         }
-        if (before == null && bearers.size() == 1) {
-            remember(name, id);
-            return true;
-        }
-        return id.equals(before);
     }
 
-    private @Nullable GlobalId remembered(String name) throws StreamFailure {
+    /** Returns whether a member belongs to an audience. */
+    boolean admits(Audience audience, GlobalId id) {
+        return audience.admits(word -> isCalled(id, word));
+    }
+
+    /** Returns the service with that number if it is exposed to that member. */
+    Optional<Exposure> exposure(StreamRules rules, GlobalId id, int service) {
+        return rules.expose().stream()
+                .filter(one -> one.service() == service && admits(one.to(), id))
+                .findFirst();
+    }
+
+    /** Returns why a word means no member at present; empty if it means one. Pins nothing. */
+    synchronized Optional<String> problem(String word) {
         try {
-            return memory.get(name);
+            resolve(word);
+            return Optional.empty();
+        } catch (StreamFailure e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns a member's name; empty if it is unknown. */
+    String name(GlobalId id) {
+        String digits = id.toString();
+        return members.get().stream()
+                .filter(member -> member.id().equals(digits))
+                .map(this::name)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Returns a member's name if that name means this member, otherwise its id. */
+    String verifiedName(GlobalId id) {
+        String name = name(id);
+        return !name.isEmpty() && isCalled(id, name) ? name : id.toString();
+    }
+
+    /** Unpins a word. Returns false if it was not pinned. */
+    synchronized boolean forget(String word) throws IOException {
+        return pins.forget(word);
+    }
+
+    private GlobalId resolve(String word) throws StreamFailure {
+        List<Member> all = members.get();
+        // Relays may reach a member that does not answer this node, so failed members count.
+        List<Member> present = all.stream()
+                .filter(member -> member.state() == Member.State.ALIVE || member.state() == Member.State.FAILED)
+                .toList();
+        List<Member> byPrefix = withPrefix(present, word);
+        List<Member> named = isWholeId(word) ? List.of() : named(present, word);
+        if (!named.isEmpty() && isCertified(id(named.get(0)))) {
+            return only(preferred(named, word), word);
+        }
+        GlobalId pinned = pinned(word);
+        if (pinned != null) {
+            return checkPin(word, pinned, named, byPrefix);
+        }
+        if (!named.isEmpty()) {
+            GlobalId found = only(preferred(named, word), word);
+            // Such a long name does not equal the start of another member's id by chance.
+            if (word.length() >= NameMatching.SAFE_DIGITS) {
+                for (Member other : withPrefix(all, word)) {
+                    if (!id(other).equals(found)) {
+                        throw nameOrPrefix(word, found, id(other));
+                    }
+                }
+            }
+            return found;
+        }
+        if (!byPrefix.isEmpty()) {
+            return only(byPrefix, word);
+        }
+        throw unknown(
+                word,
+                Nearest.of(word, present.stream().map(this::name).toList())
+                        .map(near -> "; did you mean '" + near + "'?")
+                        .orElse(""));
+    }
+
+    /** Returns the pinned member if the word still describes it. */
+    private static GlobalId checkPin(String word, GlobalId pinned, List<Member> named, List<Member> byPrefix)
+            throws StreamFailure {
+        if (contains(named, pinned)) {
+            return pinned;
+        }
+        if (contains(byPrefix, pinned)) {
+            // The short word may have been meant as the name of a member that had not joined yet.
+            if (!named.isEmpty() && word.length() < NameMatching.SAFE_DIGITS) {
+                throw nameOrPrefix(word, id(named.get(0)), pinned);
+            }
+            return pinned;
+        }
+        if (named.isEmpty() && byPrefix.isEmpty()) {
+            throw unknown(word, "");
+        }
+        String claim = named.isEmpty()
+                ? "the id of node " + id(byPrefix.get(0)).brief() + " starts with "
+                : "node " + id(named.get(0)).brief() + " calls itself ";
+        throw new StreamFailure(
+                StreamFailure.Reason.ANOTHER_MEMBER,
+                claim + word + ", which was " + pinned.brief()
+                        + " before; if that is right, run 'egoist node members --forget " + word + "'");
+    }
+
+    private void pin(String word, GlobalId id) {
+        try {
+            if (isWholeId(word)) {
+                return;
+            }
+            if (isCertified(id)) {
+                // The authority decides names. A pin only keeps the word from matching other ids.
+                if (NameMatching.looksLikeId(word) && !id.equals(pins.get(word))) {
+                    pins.remember(word, id);
+                }
+            } else if (pins.get(word) == null) {
+                pinSpellings(word, id);
+            }
+        } catch (IOException e) {
+            // The pin stays in memory until the node stops.
+        }
+    }
+
+    /** Pins a word. Members whose names differ from it only in spelling each keep their own. */
+    private void pinSpellings(String word, GlobalId id) throws IOException {
+        List<Member> named = named(members.get(), word);
+        pins.remember(contains(named, id) ? name(id) : word, id);
+        for (Member other : named) {
+            if (other.state() == Member.State.ALIVE && !pins.hasSpelling(other.name())) {
+                pins.remember(other.name(), id(other));
+            }
+        }
+    }
+
+    private @Nullable GlobalId pinned(String word) throws StreamFailure {
+        try {
+            return isWholeId(word) ? null : pins.get(word);
         } catch (IOException e) {
             throw new StreamFailure(StreamFailure.Reason.UNKNOWN_MEMBER, String.valueOf(e.getMessage()));
         }
     }
 
-    private void remember(String name, GlobalId id) {
-        if (certified.apply(id) == null) {
-            try {
-                memory.remember(name, id);
-            } catch (IOException e) {
-                // It is remembered until the node stops.
-            }
-        }
+    private boolean isCertified(GlobalId id) {
+        return certified.apply(id) != null;
     }
 
-    /** The name may mean somebody else from now on; false if it meant nobody. */
-    boolean forget(String name) throws IOException {
-        return memory.forget(name);
+    private String name(Member member) {
+        String proved = certified.apply(id(member));
+        return proved == null ? member.name() : proved;
+    }
+
+    private List<Member> named(List<Member> among, String word) {
+        String key = NameMatching.key(word);
+        return among.stream()
+                .filter(member ->
+                        !key.isEmpty() && NameMatching.key(name(member)).equals(key))
+                .toList();
+    }
+
+    /** Narrows namesakes to those with the exact spelling, and then to those that answer, as far as there are any. */
+    private List<Member> preferred(List<Member> named, String word) {
+        List<Member> exact =
+                named.stream().filter(member -> name(member).equals(word)).toList();
+        List<Member> spelled = exact.isEmpty() ? named : exact;
+        List<Member> alive = spelled.stream()
+                .filter(member -> member.state() == Member.State.ALIVE)
+                .toList();
+        return alive.isEmpty() ? spelled : alive;
+    }
+
+    private static List<Member> withPrefix(List<Member> among, String word) {
+        return among.stream()
+                .filter(member -> NameMatching.isPrefix(word, member.id()))
+                .toList();
+    }
+
+    private static boolean isWholeId(String word) {
+        return word.length() == NameMatching.ID_DIGITS && NameMatching.looksLikeId(word);
+    }
+
+    private static boolean contains(List<Member> among, GlobalId id) {
+        return among.stream().anyMatch(member -> id(member).equals(id));
+    }
+
+    private static GlobalId id(Member member) {
+        return GlobalId.parse(member.id());
+    }
+
+    private static GlobalId only(List<Member> meant, String word) throws StreamFailure {
+        if (meant.size() > 1) {
+            throw new StreamFailure(
+                    StreamFailure.Reason.AMBIGUOUS_NAME,
+                    meant.size() + " members match " + word + ": name one by its id, like "
+                            + meant.get(0).id());
+        }
+        return id(meant.get(0));
+    }
+
+    private static StreamFailure nameOrPrefix(String word, GlobalId named, GlobalId byPrefix) {
+        return new StreamFailure(
+                StreamFailure.Reason.AMBIGUOUS_NAME,
+                word + " is the name of node " + named + " and the start of the id " + byPrefix
+                        + ", so it means neither; write the whole id");
+    }
+
+    private static StreamFailure unknown(String word, String advice) {
+        return new StreamFailure(StreamFailure.Reason.UNKNOWN_MEMBER, "no member is called " + word + advice);
     }
 }

@@ -2,6 +2,7 @@ package egoist.node.stream;
 
 import egoist.node.files.DurableFiles;
 import egoist.node.identity.GlobalId;
+import egoist.node.internal.NameMatching;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,8 +12,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom a name meant when it was first used. Where no authority vouches for names, a member calls itself what it likes, so that is all that
- * can be held against one that takes another's. A line of the file is an id and a name.
+ * The members that names and id prefixes meant at their first use. Without an authority, members choose their own names, so
+ * only this record stops one from taking another's. Each line of the file has an id and a name or prefix.
  */
 final class NameMemory {
     private static final int ID_DIGITS = 32;
@@ -48,20 +49,34 @@ final class NameMemory {
         }
     }
 
-    /** Whom that name meant; null if it was never used. */
+    /** Returns the member that a name is pinned to, preferring the exact spelling; null if there is none. */
     synchronized @Nullable GlobalId get(String name) throws IOException {
-        return names().get(name);
+        GlobalId exact = names().get(name);
+        if (exact != null) {
+            return exact;
+        }
+        String key = NameMatching.key(name);
+        return names().entrySet().stream()
+                .filter(entry -> NameMatching.key(entry.getKey()).equals(key))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(null);
     }
 
-    /** From now on that name means that member. */
+    /** Returns whether exactly this spelling is pinned. */
+    synchronized boolean hasSpelling(String name) throws IOException {
+        return names().containsKey(name);
+    }
+
+    /** Pins a name to a member. */
     synchronized void remember(String name, GlobalId id) throws IOException {
         names().put(name, id);
         save();
     }
 
-    /** The name may mean somebody else from now on; false if it meant nobody. */
+    /** Unpins all spellings of a name. Returns false if none was pinned. */
     synchronized boolean forget(String name) throws IOException {
-        boolean known = names().remove(name) != null;
+        boolean known = names().keySet().removeIf(other -> NameMatching.same(other, name));
         if (known) {
             save();
         }

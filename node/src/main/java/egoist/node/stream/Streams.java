@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The streams of one node. Without rules, it opens no port, starts no thread and accepts no leg. */
@@ -67,7 +68,7 @@ public final class Streams implements AutoCloseable {
         public boolean relaysFor(GlobalId entry) {
             return !book.isLeaving()
                     && !ground.denies(entry)
-                    && book.rules().relay().has(entry.toString(), name -> names.isCalled(entry, name));
+                    && names.admits(book.rules().relay(), entry);
         }
 
         @Override
@@ -106,7 +107,7 @@ public final class Streams implements AutoCloseable {
      */
     public synchronized List<String> follow(StreamRules rules) {
         if (rules.equals(book.rules())) {
-            return List.of();
+            return listen(rules); // a port that was busy may be free now
         }
         book.rules(rules);
         relay.limit(rules.limits());
@@ -126,6 +127,10 @@ public final class Streams implements AutoCloseable {
             circuits.closeAll();
             arrivals.close();
         }
+        return listen(rules);
+    }
+
+    private List<String> listen(StreamRules rules) {
         Map<Endpoint, Forwards.Use> doors = new HashMap<>();
         for (Forward forward : rules.forward()) {
             doors.put(
@@ -158,6 +163,16 @@ public final class Streams implements AutoCloseable {
         arrivals.lookAfter(now);
         relay.lookAfter();
         ways.lookAfter(now);
+    }
+
+    /** Returns the rules in force. */
+    public StreamRules rules() {
+        return book.rules();
+    }
+
+    /** Returns why a name or id prefix means no member at present; empty if it means one. */
+    public Optional<String> whyNoMember(String word) {
+        return names.problem(word);
     }
 
     /** Whether that member can be an exit. */

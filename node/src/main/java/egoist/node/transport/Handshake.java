@@ -1,7 +1,5 @@
 package egoist.node.transport;
 
-import java.net.UnknownHostException;
-import java.net.InetAddress;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import egoist.node.identity.Credentials;
@@ -15,7 +13,9 @@ import egoist.node.wire.Reject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -154,7 +154,8 @@ final class Handshake {
     /** The other end reports the address at which it sees this node. It is authenticated by then. */
     private void seen(GlobalId by, Hello hello) {
         try {
-            InetAddress address = InetAddress.getByAddress(hello.getSeenAddress().toByteArray());
+            InetAddress address =
+                    InetAddress.getByAddress(hello.getSeenAddress().toByteArray());
             context.own().seen(by, new InetSocketAddress(address, hello.getSeenPort()), !dialled);
         } catch (UnknownHostException | IllegalArgumentException e) {
             // The first release reports no address, and an invalid one is no reason to refuse a member.
@@ -223,8 +224,7 @@ final class Handshake {
         WallClock clock = context.clock();
         clock.compare(hello.getWallMillis());
         long least = Long.MAX_VALUE;
-        for (long theirs :
-                new long[] {hello.getWallMillis(), hello.getClockMillis(), hello.getSteadyMillis()}) {
+        for (long theirs : new long[] {hello.getWallMillis(), hello.getClockMillis(), hello.getSteadyMillis()}) {
             long steady = Math.abs(theirs - clock.steadyMillis());
             least = Math.min(least, Math.min(steady, Math.abs(theirs - clock.wallMillis())));
         }

@@ -38,6 +38,9 @@ public final class Legs {
     private final ProbeKeys keys;
     private final OwnRecord own;
     private final InetAddress from;
+    /** Where this node reaches its own services. Its advertised address may work from outside only. */
+    private final InetSocketAddress ownPort;
+
     private final int tag;
     private final SecureRandom nonces = new SecureRandom();
     private final Semaphore pending = new Semaphore(PENDING);
@@ -51,11 +54,12 @@ public final class Legs {
     }
 
     /** @param from own address to call from; any if it is the wildcard */
-    Legs(LinkContext context, ProbeKeys keys, OwnRecord own, InetAddress from) {
+    Legs(LinkContext context, ProbeKeys keys, OwnRecord own, InetAddress from, int port) {
         this.context = context;
         this.keys = keys;
         this.own = own;
         this.from = from;
+        this.ownPort = new InetSocketAddress(from.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : from, port);
         this.tag = ProbeRecord.tag(context.settings().overlay());
     }
 
@@ -185,7 +189,10 @@ public final class Legs {
         if (!underlay.passes(self, node.endpoint())) {
             throw new IOException("no way to " + node.endpoint());
         }
-        List<InetSocketAddress> addresses = new ArrayList<>(context.addresses().toCall(node));
+        List<InetSocketAddress> addresses = new ArrayList<>(
+                member.equals(context.directory().self().id())
+                        ? List.of(ownPort)
+                        : context.addresses().toCall(node));
         if (addresses.isEmpty()) {
             throw new IOException("unknown host " + node.endpoint().host());
         }

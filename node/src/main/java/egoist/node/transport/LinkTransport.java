@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * neighbours is decided by the peer.
  */
 public final class LinkTransport implements AutoCloseable {
-    private static final int BACKLOG = 128;
+    private static final int BACKLOG = 4096;
     /** Pause after a lack of threads, because the next connection would fail as well. */
     private static final long THREADLESS_MILLIS = 100;
 

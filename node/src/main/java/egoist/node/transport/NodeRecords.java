@@ -1,6 +1,5 @@
 package egoist.node.transport;
 
-import egoist.node.wire.NodeAddress;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import egoist.node.Endpoint;
@@ -8,6 +7,7 @@ import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.Identity;
 import egoist.node.identity.Signing;
+import egoist.node.wire.NodeAddress;
 import egoist.node.wire.NodeRecord;
 import egoist.node.wire.SignedRecord;
 import java.io.ByteArrayInputStream;
@@ -87,7 +87,8 @@ final class NodeRecords {
                 .setPort(endpoints.get(0).port())
                 .setIssuedMicros(issuedMicros)
                 .setRoster(roster)
-                .addAllFurther(endpoints.stream().skip(1).map(NodeRecords::address).toList())
+                .addAllFurther(
+                        endpoints.stream().skip(1).map(NodeRecords::address).toList())
                 .setCarries(carries)
                 .build()
                 .toByteArray();
@@ -105,7 +106,10 @@ final class NodeRecords {
     }
 
     private static NodeAddress address(Endpoint endpoint) {
-        return NodeAddress.newBuilder().setHost(endpoint.host()).setPort(endpoint.port()).build();
+        return NodeAddress.newBuilder()
+                .setHost(endpoint.host())
+                .setPort(endpoint.port())
+                .build();
     }
 
     /** @throws BadRecord if the record is invalid; the message says why */

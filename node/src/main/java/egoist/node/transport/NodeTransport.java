@@ -91,7 +91,7 @@ public class NodeTransport implements AutoCloseable {
         this.post = new Outbound(context, links, gate, snapshots);
         RenewedRecords renewed = new RenewedRecords(links);
         this.own = new OwnRecord(context, keys.publicKey(), renewed);
-        this.legs = new Legs(context, keys, own, server.getInetAddress());
+        this.legs = new Legs(context, keys, own, server.getInetAddress(), server.getLocalPort());
         links.leaveLegsTo(legs);
         this.secrets = new SecretFiles(context, links, post, own);
         Surroundings surroundings = new Surroundings(context, LocalNetwork.KERNEL, links, post, own);

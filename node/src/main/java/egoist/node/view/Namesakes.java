@@ -1,5 +1,6 @@
 package egoist.node.view;
 
+import egoist.node.internal.NameMatching;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -13,10 +14,12 @@ public final class Namesakes {
         TreeMap<String, List<Member>> byName = members.stream()
                 .filter(member ->
                         member.state() == Member.State.ALIVE && !member.name().isEmpty())
-                .collect(Collectors.groupingBy(Member::name, TreeMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        member -> NameMatching.key(member.name()), TreeMap::new, Collectors.toList()));
         return byName.entrySet().stream()
                 .filter(entry -> entry.getValue().size() > 1)
-                .map(entry -> entry.getValue().size() + " members are called " + entry.getKey() + ": "
+                .map(entry -> entry.getValue().size() + " members are called "
+                        + entry.getValue().get(0).name() + ": "
                         + entry.getValue().stream()
                                 .map(member -> OverlayPicture.brief(member.id())
                                         + (member.self() ? " (this node)" : " at " + member.address()))

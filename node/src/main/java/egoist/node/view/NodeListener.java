@@ -20,4 +20,7 @@ public interface NodeListener {
 
     /** A stream of an application here reached its service in this time. */
     default void streamOpened(long micros) {}
+
+    /** A stream to a service of this node ended or was refused. */
+    default void accessed(StreamAccess access) {}
 }

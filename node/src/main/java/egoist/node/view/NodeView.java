@@ -1,6 +1,7 @@
 package egoist.node.view;
 
 import egoist.node.LinkRules;
+import egoist.node.stream.rule.StreamRules;
 import java.io.IOException;
 import java.util.List;
 
@@ -36,6 +37,11 @@ public interface NodeView {
     /** What it carries for applications. */
     default Carried carried() {
         return Carried.NOTHING;
+    }
+
+    /** Its services, forwards and other rules for streams. */
+    default StreamRules streamRules() {
+        return StreamRules.NONE;
     }
 
     /**

@@ -9,11 +9,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Reads configuration files of one {@link Format} and reports all mistakes at once. */
 public final class ConfigReader {
     private final Format format;
     private final CrossCheck crossCheck;
+    /** The settings that take lists; null if the format has no shorthands. */
+    private final @Nullable Map<String, String> lists;
 
     /** Objects made from files. They are kept, so that the same text with other settings does not read the files again. */
     private final Map<ValueCheck.FromFile, Object> fromFiles = new HashMap<>();
@@ -26,8 +29,23 @@ public final class ConfigReader {
     }
 
     public ConfigReader(Format format, CrossCheck crossCheck) {
+        this(format, crossCheck, null);
+    }
+
+    private ConfigReader(Format format, CrossCheck crossCheck, @Nullable Map<String, String> lists) {
         this.format = format;
         this.crossCheck = crossCheck;
+        this.lists = lists;
+    }
+
+    /**
+     * Returns a reader that also accepts dotted keys like {@code links.exclude} in a file, and YAML lists for settings of
+     * comma-separated text.
+     *
+     * @param textLists the paths of those settings, each with the text that an empty list stands for
+     */
+    public ConfigReader withShorthands(Map<String, String> textLists) {
+        return new ConfigReader(format, crossCheck, Map.copyOf(textLists));
     }
 
     /**
@@ -109,7 +127,7 @@ public final class ConfigReader {
     }
 
     private Checked<Section> check(YamlMap written, List<GivenSetting> over, List<Problem> problems) {
-        YamlMap map = written;
+        YamlMap map = lists == null ? written : new Shorthands(format.root(), lists, problems).expand(written);
         Overrides putOver = new Overrides(format.root(), problems);
         for (GivenSetting setting : over) {
             map = putOver.apply(map, setting);

@@ -54,6 +54,12 @@ final class Overrides {
         return apply(tree, parts, given(parts, source, text.substring(equals + 1), equals + 1));
     }
 
+    /** The tree with a value at a path whose key is written at {@code origin}. */
+    YamlMap apply(YamlMap tree, KeyPath path, Origin origin, YamlValue value) {
+        return apply(
+                tree, path.parts().stream().map(key -> new Part(key, origin)).toList(), value);
+    }
+
     /** The parts of a key that the source's text does not contain. Problems with them are reported at the value. */
     private static List<Part> whole(List<Part> parts, Source source) {
         Origin origin = new Origin(source, 1, 1, Math.max(1, source.text().length()));

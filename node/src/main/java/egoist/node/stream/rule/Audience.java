@@ -1,8 +1,10 @@
 package egoist.node.stream.rule;
 
+import egoist.node.internal.NameMatching;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * The members that a rule applies to, given by names or first digits of ids.
@@ -14,53 +16,74 @@ public record Audience(boolean everybody, List<String> members) {
     public static final Audience ALL = new Audience(true, List.of());
     public static final Audience NOBODY = new Audience(false, List.of());
 
-    /** Shorter prefixes of ids match no member. */
-    static final int FEWEST_DIGITS = 4;
-
     private static final String ALL_TEXT = "all";
     private static final String NOBODY_TEXT = "nobody";
+
+    /** Syntax of other rules, wildcards, negations and IP addresses, all of which would otherwise pass for names. */
+    private static final Pattern NOT_A_NAME =
+            Pattern.compile("(?i)to|[-!].*|.*[=<>:;*?/|\\[\\]{}\"].*|[0-9]{1,3}(\\.[0-9]{1,3}){3}");
+
+    private static final int MAX_NAME = 64;
 
     public Audience {
         members = List.copyOf(members);
     }
 
     /**
-     * Parses {@code all}, {@code nobody}, or members separated by blanks or commas.
+     * Parses {@code all}, {@code nobody}, or members separated by white space or commas.
      *
-     * @throws IllegalArgumentException if the text is empty or contradicts itself
+     * @throws IllegalArgumentException if the text is empty, contradicts itself, or has a word that cannot be a member
      */
     public static Audience parse(String text) {
-        List<String> words = Arrays.stream(text.strip().split("[\\s,]+", -1))
+        List<String> words = Arrays.stream(RuleText.withoutComments(text).split("[\\s\\h,]+", -1))
                 .filter(word -> !word.isEmpty())
                 .toList();
         if (words.isEmpty()) {
-            throw new IllegalArgumentException("say to whom: 'all', 'nobody', or names of members");
+            throw new IllegalArgumentException("no members are given: write 'all', 'nobody', or names of members");
         }
-        if (words.size() == 1) {
-            switch (words.get(0)) {
-                case ALL_TEXT -> {
-                    return ALL;
-                }
-                case NOBODY_TEXT -> {
-                    return NOBODY;
-                }
-                default -> {}
+        words.forEach(word -> checkName(word, words));
+        boolean all = words.stream().anyMatch(ALL_TEXT::equalsIgnoreCase);
+        if (all || words.stream().anyMatch(NOBODY_TEXT::equalsIgnoreCase)) {
+            if (words.size() > 1) {
+                throw new IllegalArgumentException("'" + String.join(" ", words) + "': 'all' and 'nobody' stand alone");
             }
-        } else if (words.contains(ALL_TEXT) || words.contains(NOBODY_TEXT)) {
-            throw new IllegalArgumentException("'" + text.strip() + "': 'all' and 'nobody' stand alone");
+            return all ? ALL : NOBODY;
+        }
+        if (words.size() == 1 && words.get(0).equalsIgnoreCase("none")) {
+            return NOBODY;
         }
         return new Audience(false, words);
     }
 
+    private static void checkName(String word, List<String> words) {
+        if (word.length() > MAX_NAME || NOT_A_NAME.matcher(word).matches()) {
+            boolean twoRules = words.stream().anyMatch("to"::equalsIgnoreCase);
+            throw new IllegalArgumentException("'" + word + "' in '" + String.join(" ", words)
+                    + "' is not a member's name or id: "
+                    + (twoRules
+                            ? "separate rules by commas, or write them as a YAML list"
+                            : "write 'all', 'nobody', or names or ids separated by spaces"));
+        }
+    }
+
     /**
-     * Whether the rule applies to that member.
+     * Returns whether the rule applies to a member.
+     *
+     * @param means whether a name or id prefix means that member
+     */
+    public boolean admits(Predicate<String> means) {
+        return everybody || members.stream().anyMatch(means);
+    }
+
+    /**
+     * Returns whether a word is the member's name or starts its id.
      *
      * @param isCalled whether the member may use that name
+     * @deprecated a name of hexadecimal digits matches other members' ids as well; use {@link #admits}
      */
+    @Deprecated
     public boolean has(String id, Predicate<String> isCalled) {
-        return everybody
-                || members.stream()
-                        .anyMatch(one -> isCalled.test(one) || (one.length() >= FEWEST_DIGITS && id.startsWith(one)));
+        return admits(word -> isCalled.test(word) || NameMatching.isPrefix(word, id));
     }
 
     @Override

@@ -8,13 +8,20 @@ import egoist.node.Endpoint;
  * @param service its number for others
  * @param at where it listens
  * @param to who may use it
+ * @param proxyProtocol whether each connection starts with a PROXY protocol header that identifies the member
  */
-public record Exposure(int service, Endpoint at, Audience to) {
+public record Exposure(int service, Endpoint at, Audience to, boolean proxyProtocol) {
+    private static final String PROXY_PROTOCOL = "proxy-protocol";
     private static final String WRITTEN = "write '5432 to n1 n2' or '80=127.0.0.1:8080 to all'";
 
+    /** A service without a PROXY protocol header. */
+    public Exposure(int service, Endpoint at, Audience to) {
+        this(service, at, to, false);
+    }
+
     /**
-     * Parses {@code 5432 to n1 n2}, {@code 80=8080 to all} or {@code 80=10.0.0.7:8080 to n1}. A port without a host is on
-     * loopback.
+     * Parses {@code 5432 to n1 n2}, {@code 80=8080 to all} or {@code 80=10.0.0.7:8080 proxy-protocol to n1}. A port without a
+     * host is on loopback.
      *
      * @throws IllegalArgumentException if the text is invalid; the message says why
      */
@@ -23,11 +30,16 @@ public record Exposure(int service, Endpoint at, Audience to) {
         if (halves.length < 2 || halves[1].isBlank()) {
             throw new IllegalArgumentException("'" + text.strip() + "' does not say to whom: " + WRITTEN);
         }
-        int equals = halves[0].indexOf('=');
-        int service = Ports.port(equals < 0 ? halves[0] : halves[0].substring(0, equals), text, WRITTEN);
+        String ports = Ports.withoutOption(halves[0], PROXY_PROTOCOL, text);
+        int equals = ports.indexOf('=');
+        int service = Ports.port(equals < 0 ? ports : ports.substring(0, equals), text, WRITTEN);
         Endpoint at = equals < 0
                 ? Ports.ofLoopback(service)
-                : Ports.endpoint(halves[0].substring(equals + 1).strip(), text, WRITTEN);
-        return new Exposure(service, at, Audience.parse(halves[1]));
+                : Ports.endpoint(ports.substring(equals + 1).strip(), text, WRITTEN);
+        Audience to = Audience.parse(halves[1]);
+        if (to.members().contains(PROXY_PROTOCOL)) {
+            throw new IllegalArgumentException("'" + text.strip() + "': write '" + PROXY_PROTOCOL + "' before 'to'");
+        }
+        return new Exposure(service, at, to, !ports.equals(halves[0]));
     }
 }

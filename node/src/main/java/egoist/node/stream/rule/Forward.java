@@ -7,20 +7,33 @@ import egoist.node.Endpoint;
  *
  * @param listen where applications connect
  * @param to the service
+ * @param direct whether its streams never use a relay
  */
-public record Forward(Endpoint listen, Target to) {
+public record Forward(Endpoint listen, Target to, boolean direct) {
     private static final String WRITTEN = "write '5432 -> db1:5432'";
 
+    /** A forward that uses the best route. */
+    public Forward(Endpoint listen, Target to) {
+        this(listen, to, false);
+    }
+
     /**
-     * Parses {@code 127.0.0.1:5432 -> db1:5432}. A port without a host is on loopback.
+     * Parses {@code 127.0.0.1:5432 -> db1:5432}, optionally followed by {@code direct}. A port without a host is on loopback.
      *
      * @throws IllegalArgumentException if the text is invalid; the message says why
      */
     static Forward parse(String text) {
         String[] halves = text.split("->", -1);
-        if (halves.length != 2) {
+        if (halves.length > 2) {
+            throw new IllegalArgumentException("'" + text.strip()
+                    + "' has more than one '->': separate rules by commas, or write them as a YAML list");
+        }
+        if (halves.length < 2) {
             throw new IllegalArgumentException("'" + text.strip() + "' names no service: " + WRITTEN);
         }
-        return new Forward(Ports.endpoint(halves[0].strip(), text, WRITTEN), Target.parse(halves[1].strip()));
+        String written = halves[1].strip();
+        String target = Ports.withoutOption(written, "direct", text);
+        return new Forward(
+                Ports.endpoint(halves[0].strip(), text, WRITTEN), Target.parse(target), !target.equals(written));
     }
 }

@@ -1,13 +1,30 @@
 package egoist.node.stream.rule;
 
 import egoist.node.Endpoint;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Parses ports. */
 final class Ports {
     private static final int LAST = 65_535;
     private static final String LOOPBACK = "127.0.0.1";
 
+    private static final Pattern OPTION = Pattern.compile("(.*[0-9])\\s+([A-Za-z][A-Za-z_-]*)");
+
     private Ports() {}
+
+    /** Removes the option that follows the last port of a text, if there is one. */
+    static String withoutOption(String text, String option, String in) {
+        Matcher matcher = OPTION.matcher(text);
+        if (!matcher.matches()) {
+            return text;
+        }
+        if (!matcher.group(2).equals(option)) {
+            throw new IllegalArgumentException("'" + in.strip() + "': '" + matcher.group(2)
+                    + "' is not an option; the only one is '" + option + "'");
+        }
+        return matcher.group(1);
+    }
 
     static Endpoint ofLoopback(int port) {
         return new Endpoint(LOOPBACK, port);

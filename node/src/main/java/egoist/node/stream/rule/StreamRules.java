@@ -1,9 +1,10 @@
 package egoist.node.stream.rule;
 
 import egoist.node.Endpoint;
-import java.util.Arrays;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -39,9 +40,15 @@ public record StreamRules(
      * @param streams streams that start or end here at a time
      * @param relayed relayed circuits at a time
      * @param relayKbits relayed kbit/s
+     * @param routeWait how long a stream waits for a route before it is reset
      */
-    public record Limits(int streams, int relayed, int relayKbits) {
+    public record Limits(int streams, int relayed, int relayKbits, Duration routeWait) {
         public static final Limits USUAL = new Limits(1024, 256, 100_000);
+
+        /** The same with the default wait for a route, 15 minutes. */
+        public Limits(int streams, int relayed, int relayKbits) {
+            this(streams, relayed, relayKbits, Duration.ofMinutes(15));
+        }
     }
 
     /**
@@ -59,17 +66,20 @@ public record StreamRules(
 
     /** @throws IllegalArgumentException if a rule is invalid; the message says why */
     public static List<Exposure> exposed(String text) {
-        List<Exposure> all = each(text, Exposure::parse);
+        List<Exposure> all = RuleText.split(text, "\\sto(?!\\S)").stream()
+                .map(Exposure::parse)
+                .toList();
         twice(all, Exposure::service).ifPresent(twice -> {
             throw new IllegalArgumentException(
-                    "service " + twice + " is exposed twice: name all it is for in one place");
+                    "service " + twice + " is exposed twice: list all its members in one rule");
         });
         return all;
     }
 
     /** @throws IllegalArgumentException if a rule is invalid; the message says why */
     public static List<Forward> forwards(String text) {
-        List<Forward> all = each(text, Forward::parse);
+        List<Forward> all =
+                RuleText.split(text, "->").stream().map(Forward::parse).toList();
         twice(all, Forward::listen).ifPresent(twice -> {
             throw new IllegalArgumentException(twice + " leads to two services");
         });
@@ -91,7 +101,12 @@ public record StreamRules(
 
     /** @throws IllegalArgumentException if a rule is invalid; the message says why */
     public static Audience relay(String text, boolean usesOthers) {
-        return text.isBlank() ? usesOthers ? Audience.ALL : Audience.NOBODY : Audience.parse(text);
+        return switch (text.strip().toLowerCase(Locale.ROOT)) {
+            case "" -> usesOthers ? Audience.ALL : Audience.NOBODY;
+            case "yes", "true", "on" -> Audience.ALL;
+            case "no", "false", "off" -> Audience.NOBODY;
+            default -> Audience.parse(text);
+        };
     }
 
     /** Whether only programs of this machine reach that address. */
@@ -99,13 +114,6 @@ public record StreamRules(
         return at.host().equals("localhost")
                 || at.host().equals("::1")
                 || at.host().matches("127(\\.[0-9]{1,3}){3}");
-    }
-
-    private static <T> List<T> each(String text, Function<String, T> parser) {
-        return Arrays.stream(text.split(",", -1))
-                .filter(part -> !part.isBlank())
-                .map(parser)
-                .toList();
     }
 
     private static <T, K> Optional<K> twice(List<T> all, Function<T, K> key) {
@@ -118,7 +126,12 @@ public record StreamRules(
         return expose.isEmpty() && forward.isEmpty() && socks == null && relay.equals(Audience.NOBODY);
     }
 
-    /** The service with that number, if it is exposed to that member; otherwise empty. */
+    /**
+     * The service with that number, if it is exposed to that member; otherwise empty.
+     *
+     * @deprecated a name of hexadecimal digits matches other members' ids as well; use {@link Audience#admits}
+     */
+    @Deprecated
     public Optional<Exposure> exposed(int service, String id, Predicate<String> isCalled) {
         return expose.stream()
                 .filter(one -> one.service() == service && one.to().has(id, isCalled))

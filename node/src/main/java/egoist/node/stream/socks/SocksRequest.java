@@ -5,6 +5,8 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /** What an application asks a proxy for, and the answers it understands. Reads no byte more than belongs to the request. */
@@ -82,7 +84,7 @@ public final class SocksRequest {
         if (kind == NAME) {
             byte[] name = new byte[in.readUnsignedByte()];
             in.readFully(name);
-            return new String(name, StandardCharsets.UTF_8);
+            return decode(name);
         }
         if (kind == IPV4 || kind == IPV6) {
             in.readFully(new byte[kind == IPV4 ? IPV4_BYTES : IPV6_BYTES]);
@@ -94,6 +96,18 @@ public final class SocksRequest {
                 "an application asks for an address, and the proxy knows names of members alone:"
                         + " let it leave names to the proxy (curl --socks5-hostname)");
         return "";
+    }
+
+    /** Decodes a name. SOCKS specifies no encoding: most clients send UTF-8, and the JDK sends ISO 8859-1. */
+    private static String decode(byte[] name) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(name))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            return new String(name, StandardCharsets.ISO_8859_1);
+        }
     }
 
     private static void refuse(OutputStream to, Reply reply, String why) throws IOException {

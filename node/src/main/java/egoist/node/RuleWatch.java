@@ -1,0 +1,22 @@
+package egoist.node;
+
+import egoist.node.transport.Reporter;
+import egoist.node.view.NodeEvent;
+import java.util.List;
+
+/** Reports each warning about the operator's rules once, and again if it returns after it was resolved. */
+final class RuleWatch {
+    private final Reporter reporter;
+    private List<String> reported = List.of();
+
+    RuleWatch(Reporter reporter) {
+        this.reporter = reporter;
+    }
+
+    synchronized void update(List<String> warnings) {
+        warnings.stream()
+                .filter(text -> !reported.contains(text))
+                .forEach(text -> reporter.happened(new NodeEvent(NodeEvent.Kind.WARNING, "", "rule", text)));
+        reported = List.copyOf(warnings);
+    }
+}

@@ -1,0 +1,78 @@
+package egoist.node.cli;
+
+import egoist.cli.Columns;
+import egoist.node.stream.rule.Audience;
+import egoist.node.stream.rule.Exposure;
+import egoist.node.stream.rule.Forward;
+import egoist.node.stream.rule.StreamRules;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.node.ArrayNode;
+
+/** Lists who may reach what under a node's rules. */
+final class AccessTable {
+    private record Row(String rule, List<String> who, String what, String at, String option) {}
+
+    private final List<Row> rows = new ArrayList<>();
+
+    AccessTable(StreamRules rules) {
+        for (Exposure one : rules.expose()) {
+            String option = one.proxyProtocol() ? "proxy-protocol" : "";
+            rows.add(new Row(
+                    "expose",
+                    who(one.to()),
+                    "service " + one.service(),
+                    one.at().toString(),
+                    option));
+        }
+        for (Forward one : rules.forward()) {
+            String who = StreamRules.isLoopback(one.listen()) ? "local programs" : "anyone on the network";
+            String option = one.direct() ? "direct" : "";
+            rows.add(new Row(
+                    "forward", List.of(who), one.to().toString(), one.listen().toString(), option));
+        }
+        if (rules.socks() != null) {
+            rows.add(new Row(
+                    "socks",
+                    List.of("local programs"),
+                    "services exposed to this node",
+                    rules.socks().toString(),
+                    ""));
+        }
+        if (!rules.isEmpty()) {
+            rows.add(new Row("relay", who(rules.relay()), "other members, through this node", "", ""));
+        }
+    }
+
+    private static List<String> who(Audience audience) {
+        return audience.members().isEmpty() ? List.of(audience.toString()) : audience.members();
+    }
+
+    void print(PrintWriter out) {
+        if (rows.isEmpty()) {
+            out.println("access: nothing is exposed, forwarded or relayed");
+            return;
+        }
+        Columns columns = new Columns("rule", "who", "may reach", "at");
+        for (Row row : rows) {
+            String at = row.option.isEmpty() ? row.at : row.at + " (" + row.option + ")";
+            columns.row(row.rule, String.join(", ", row.who), row.what, at);
+        }
+        out.println();
+        columns.print(out);
+        out.println();
+    }
+
+    void addTo(ArrayNode array) {
+        for (Row row : rows) {
+            ArrayNode who = array.addObject()
+                    .put("rule", row.rule)
+                    .put("reaches", row.what)
+                    .put("at", row.at)
+                    .put("option", row.option)
+                    .putArray("who");
+            row.who.forEach(who::add);
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package egoist.node.stream;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.rule.Exposure;
+import egoist.node.stream.way.Way;
+import egoist.node.view.StreamAccess;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+
+/** Reports which member uses a service of this node: to the service by a PROXY header, and to the operator in the access log. */
+final class ExitRecords {
+    private final StreamGround ground;
+    private final MemberNames names;
+
+    ExitRecords(StreamGround ground, MemberNames names) {
+        this.ground = ground;
+        this.names = names;
+    }
+
+    /**
+     * Writes the PROXY header to a new connection, if the service asks for one.
+     *
+     * @param number the stream's number at this node
+     */
+    void writeHeader(Exposure exposure, GlobalId entry, long number, Socket service) throws IOException {
+        if (exposure.proxyProtocol()) {
+            String name = names.verifiedName(entry);
+            service.getOutputStream().write(ProxyHeader.of(entry, name, number, ground.self(), exposure.service()));
+        }
+    }
+
+    /** Logs a stream that ended or was refused. The parameters are those of {@link StreamAccess}. */
+    void ended(
+            GlobalId entry,
+            int service,
+            Way way,
+            long bytesToService,
+            long bytesFromService,
+            long nanos,
+            String outcome) {
+        GlobalId relay = way.relay();
+        ground.reporter()
+                .accessed(new StreamAccess(
+                        entry.toString(),
+                        names.name(entry),
+                        service,
+                        relay == null ? "" : ground.label(relay),
+                        bytesToService,
+                        bytesFromService,
+                        Duration.ofNanos(nanos),
+                        outcome));
+    }
+}

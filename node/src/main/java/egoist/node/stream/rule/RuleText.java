@@ -1,0 +1,45 @@
+package egoist.node.stream.rule;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Splits the text of a setting into rules. Commas and line breaks separate them. */
+final class RuleText {
+    /** YAML keeps comments inside a block of lines as text. */
+    private static final Pattern COMMENT = Pattern.compile("(?m)(^|\\h)#.*$");
+
+    private RuleText() {}
+
+    static String withoutComments(String text) {
+        return COMMENT.matcher(text).replaceAll("");
+    }
+
+    /**
+     * Returns the rules in a text. A long rule may be wrapped: a line continues the one above unless it could be the start of
+     * a rule.
+     *
+     * @param keyword regular expression of the word between the two halves of a rule
+     */
+    static List<String> split(String text, String keyword) {
+        Pattern start = Pattern.compile("^[0-9]|\\S\\s*" + keyword);
+        Pattern unfinished = Pattern.compile(keyword + "$");
+        List<String> rules = new ArrayList<>();
+        for (String part : withoutComments(text).split(",", -1)) {
+            String rule = "";
+            for (String line : part.lines().map(String::strip).toList()) {
+                if (!rule.isEmpty()
+                        && start.matcher(line).find()
+                        && !unfinished.matcher(rule).find()) {
+                    rules.add(rule);
+                    rule = "";
+                }
+                rule = (rule + " " + line).strip();
+            }
+            if (!rule.isEmpty()) {
+                rules.add(rule);
+            }
+        }
+        return rules;
+    }
+}

@@ -1,0 +1,60 @@
+package egoist.node.stream.rule.internal;
+
+import egoist.config.Nearest;
+import egoist.node.internal.NameMatching;
+import egoist.node.stream.rule.StreamRules;
+import egoist.node.view.Member;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Finds the words in valid rules that may not mean the intended member. */
+public final class RuleWarnings {
+    private RuleWarnings() {}
+
+    /** A name or id prefix, and the rule that contains it. */
+    private record Word(String text, String rule) {}
+
+    /**
+     * Returns one line for each word that means no member or is a short id prefix.
+     *
+     * @param problem returns why a word means no member
+     */
+    public static List<String> of(StreamRules rules, List<Member> members, Function<String, Optional<String>> problem) {
+        List<String> warnings = new ArrayList<>();
+        for (Word word : words(rules)) {
+            String start = "'" + word.text + "' in " + word.rule;
+            problem.apply(word.text).ifPresent(why -> warnings.add(start + ": " + why));
+            if (NameMatching.looksLikeId(word.text)
+                    && word.text.length() < NameMatching.SAFE_DIGITS
+                    && members.stream().noneMatch(member -> NameMatching.same(member.name(), word.text))) {
+                warnings.add(start + " is a short id prefix, unless a member has that name: it is pinned to the first"
+                        + " member whose id starts with it; write at least " + NameMatching.SAFE_DIGITS + " digits");
+            }
+        }
+        return warnings;
+    }
+
+    /** Returns a problem if no member has that name or id prefix. It serves where no node runs to resolve the word. */
+    public static Optional<String> unknown(String word, List<Member> members) {
+        if (members.stream()
+                .anyMatch(one -> NameMatching.same(one.name(), word) || NameMatching.isPrefix(word, one.id()))) {
+            return Optional.empty();
+        }
+        return Optional.of("this node has met no member of that name or id"
+                + Nearest.of(word, members.stream().map(Member::name).toList())
+                        .map(near -> "; did you mean '" + near + "'?")
+                        .orElse(""));
+    }
+
+    private static List<Word> words(StreamRules rules) {
+        List<Word> words = new ArrayList<>();
+        rules.expose()
+                .forEach(one ->
+                        one.to().members().forEach(text -> words.add(new Word(text, "expose " + one.service()))));
+        rules.forward().forEach(one -> words.add(new Word(one.to().member(), "forward " + one.listen())));
+        rules.relay().members().forEach(text -> words.add(new Word(text, "relay")));
+        return words;
+    }
+}

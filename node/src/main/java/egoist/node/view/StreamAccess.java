@@ -1,0 +1,30 @@
+package egoist.node.view;
+
+import java.time.Duration;
+
+/**
+ * One entry of the access log: a stream to a service of this node that ended or was refused.
+ *
+ * @param id id of the member that opened the stream
+ * @param name that member's name, or empty
+ * @param service the number that the member asked for
+ * @param relay name of the last relay, or empty for the direct route
+ * @param bytesToService bytes that the member sent
+ * @param bytesFromService bytes that the service sent
+ * @param duration time from the request to the end
+ * @param outcome {@code closed} for an orderly end; otherwise the reason, such as {@code reset} or {@code not-exposed}
+ */
+public record StreamAccess(
+        String id,
+        String name,
+        int service,
+        String relay,
+        long bytesToService,
+        long bytesFromService,
+        Duration duration,
+        String outcome) {
+    /** Returns {@code direct}, or {@code via} and the relay. */
+    public String route() {
+        return relay.isEmpty() ? "direct" : "via " + relay;
+    }
+}
