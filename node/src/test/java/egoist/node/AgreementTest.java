@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("live")
 @Timeout(600)
+@Tag("public-data")
 class AgreementTest {
     private static final int NODES = 20;
     private static final int DEGREE = 3;

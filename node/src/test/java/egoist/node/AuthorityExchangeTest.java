@@ -52,7 +52,7 @@ class AuthorityExchangeTest {
     void withoutARestart() throws Exception {
         CertificateAuthority old = CertificateAuthority.create(LocalOverlay.NAME, YEAR);
         CertificateAuthority next = CertificateAuthority.create(LocalOverlay.NAME, YEAR);
-        try (LocalOverlay overlay = new LocalOverlay(directory, 65, LocalOverlay.fast(2))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.start(settings(overlay, 0, old)
                     .withRole(NodeSettings.Role.BOOTSTRAP)
                     .withBootstraps(List.of()));

@@ -26,7 +26,7 @@ class BusyExitTest {
 
     @BeforeEach
     void start() throws Exception {
-        streams = new StreamOverlay(directory, 126, 2);
+        streams = new StreamOverlay(directory, 2);
         echo = new TestService(TestService.Work::echo);
         streams.expose(2, SERVICE, echo.port());
         port = streams.forward("n2:" + SERVICE);

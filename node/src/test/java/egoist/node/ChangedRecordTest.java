@@ -18,7 +18,7 @@ class ChangedRecordTest {
     @Test
     void allMembersLearnIt() throws Exception {
         try (LocalOverlay overlay =
-                new LocalOverlay(directory, 127, LocalOverlay.fast(2).with("ping", "10m"))) {
+                new LocalOverlay(directory, LocalOverlay.fast(2).with("ping", "10m"))) {
             overlay.bootstrap();
             for (int i = 1; i <= MEMBERS; i++) {
                 overlay.member(i);

@@ -43,7 +43,7 @@ class ClockJumpTest {
 
     @Test
     void clocksThatAreSetChangeNothingForNodesThatRun() throws Exception {
-        try (LocalOverlay overlay = new LocalOverlay(directory, 64, LocalOverlay.fast(2))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.bootstrap();
             for (int i = 1; i <= NODES; i++) {
                 overlay.member(i);
@@ -108,7 +108,7 @@ class ClockJumpTest {
     /** Its last life was a year ahead of what its clock says. */
     @Test
     void aNodeThatRestartsAfterItsClockWentBackByAYearIsBackOnceTheClockIsRight() throws Exception {
-        try (LocalOverlay overlay = new LocalOverlay(directory, 70, LocalOverlay.fast(2))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.bootstrap();
             for (int i = 1; i <= 3; i++) {
                 overlay.member(i);

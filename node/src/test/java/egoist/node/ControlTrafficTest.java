@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("live")
 @Timeout(900)
+@Tag("public-data")
 class ControlTrafficTest {
     private static final int FASTER = 5;
     private static final int DEGREE = 3;

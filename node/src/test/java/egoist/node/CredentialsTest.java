@@ -46,7 +46,7 @@ class CredentialsTest {
     void overlayKeysAreExchangedWhileTheOverlayRuns() throws Exception {
         Path file = directory.resolve("overlay.key");
         write(file, OLD + "\n");
-        try (LocalOverlay overlay = new LocalOverlay(directory, 35, LocalOverlay.fast(2))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             NodeSettings roster = overlay.settings(0, 0, OverlayKeys.from(file), DenyList.empty());
             overlay.start(roster.withRole(NodeSettings.Role.BOOTSTRAP).withBootstraps(List.of()));
             for (int i = 1; i <= 3; i++) {
@@ -72,7 +72,7 @@ class CredentialsTest {
     /** A copied machine takes part for a while where the real one is not looking; then it is gone. */
     @Test
     void aCopyThatIsGoneLeavesNothingBehind() throws Exception {
-        try (LocalOverlay overlay = new LocalOverlay(directory, 36, LocalOverlay.fast(1))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(1))) {
             overlay.bootstrap();
             for (int i = 1; i <= 3; i++) {
                 overlay.member(i);
@@ -99,7 +99,7 @@ class CredentialsTest {
     void whoIsDeniedOrExcludedIsNotWaitedFor() throws Exception {
         Path list = directory.resolve("denied");
         write(list, "# nobody yet\n");
-        try (LocalOverlay overlay = new LocalOverlay(directory, 37, LocalOverlay.fast(3))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(3))) {
             overlay.bootstrap();
             Node strict = overlay.start(overlay.settings(1, 1, LocalOverlay.KEY, DenyList.from(list)));
             Node denied = overlay.member(2);

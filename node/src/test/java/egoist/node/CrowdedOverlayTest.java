@@ -24,7 +24,7 @@ class CrowdedOverlayTest {
         NodeLimits few = NodeLimits.DEFAULT
                 .withConnections(MOST, 64, 64)
                 .withTimes(Duration.ofSeconds(5), Duration.ofSeconds(10), silence, Duration.ofSeconds(10));
-        try (LocalOverlay overlay = new LocalOverlay(directory, 53, LocalOverlay.fast(2))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.datagrams = false;
             overlay.bootstrap();
             for (int i = 1; i <= NODES; i++) {

@@ -46,7 +46,7 @@ class DamagedFilesTest {
         List<NodeEvent> events = new CopyOnWriteArrayList<>();
         Credentials credentials = Credentials.sharedKey(identity, OverlayKeys.of("a shared secret"), DenyList.empty());
         NodeSettings settings =
-                NodeSettings.of("o", new Endpoint("127.84.0.1", 0), data, credentials, PeerRecipe.bestResponse(2));
+                NodeSettings.of("o", new Endpoint(Loopback.HOST, 0), data, credentials, PeerRecipe.bestResponse(2));
         try (Node node = Node.start(settings, events::add)) {
             assertEquals("", node.missingThreads().toString().replaceAll("[\\[\\]]", ""));
         }

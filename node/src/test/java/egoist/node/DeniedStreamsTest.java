@@ -57,7 +57,7 @@ class DeniedStreamsTest {
     @Test
     void theirStreamsEnd() throws Exception {
         Map<Integer, Socket> living = new HashMap<>();
-        try (StreamOverlay streams = new StreamOverlay(directory, 128, 6, delays());
+        try (StreamOverlay streams = new StreamOverlay(directory, 6, delays());
                 TestService echo = new TestService(TestService.Work::echo)) {
             streams.follow(RELAY, StreamOverlay.rules("", "", "all"));
             Map<Integer, Integer> ports = new HashMap<>();

@@ -33,9 +33,8 @@ class DrainTest {
         return node.links().stream().anyMatch(link -> link.out() && link.peer().equals(id));
     }
 
-    private LocalOverlay overlay(int net) throws Exception {
-        LocalOverlay overlay =
-                new LocalOverlay(directory, net, LocalOverlay.fast(2).with("drain", "2s"));
+    private LocalOverlay overlay() throws Exception {
+        LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2).with("drain", "2s"));
         overlay.bootstrap();
         for (int i = 1; i <= NODES; i++) {
             overlay.member(i);
@@ -46,7 +45,7 @@ class DrainTest {
 
     @Test
     void aNodeThatLeavesIsNotReadyAndEndsInTime() throws Exception {
-        try (LocalOverlay overlay = overlay(101)) {
+        try (LocalOverlay overlay = overlay()) {
             Node leaver = overlay.members().get(0);
             String id = leaver.id().toString();
             overlay.nodes.remove(leaver);
@@ -69,7 +68,7 @@ class DrainTest {
 
     @Test
     void aNodeThatRestartsStaysAMember() throws Exception {
-        try (LocalOverlay overlay = overlay(102)) {
+        try (LocalOverlay overlay = overlay()) {
             Queue<String> gone = new ConcurrentLinkedQueue<>();
             Node restarted = overlay.members().get(2);
             String id = restarted.id().toString();

@@ -28,6 +28,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Tag("live")
 @Timeout(1200)
+@Tag("public-data")
 class EmulatedNetworkTest {
     private static final int NODES = 10;
     private static final int DEGREE = 3;

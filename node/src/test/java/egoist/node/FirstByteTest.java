@@ -48,7 +48,8 @@ class FirstByteTest {
         for (int[] row : delays) {
             Arrays.fill(row, ONE_WAY);
         }
-        try (StreamOverlay streams = new StreamOverlay(directory, 132, MEMBERS, delays);
+        try (StreamOverlay streams =
+                        new StreamOverlay(new LocalOverlay(directory, 132, LocalOverlay.fast(2)), MEMBERS, delays);
                 TestService service = new TestService(socket -> {
                     socket.getInputStream().read();
                     arrived.add(System.nanoTime());

@@ -30,7 +30,7 @@ class FullRelayTest {
     @Test
     void whatItHasNoRoomForGoesStraight() throws Exception {
         List<Socket> sockets = new ArrayList<>();
-        try (StreamOverlay streams = new StreamOverlay(directory, 134, 3, DETOUR);
+        try (StreamOverlay streams = new StreamOverlay(directory, 3, DETOUR);
                 TestService echo = new TestService(TestService.Work::echo)) {
             streams.expose(2, SERVICE, echo.port());
             streams.follow(3, StreamRules.of("", "", "", "all", new StreamRules.Limits(100, PLACES, 100_000)));

@@ -35,6 +35,8 @@ class HangUpTest {
     private static final int TERMINATED = 128 + 15;
     private static final String SECRET = "a secret that only this process knows";
 
+    private final Endpoint listen = Loopback.freeEndpoint();
+
     @TempDir
     private Path directory;
 
@@ -187,11 +189,11 @@ class HangUpTest {
                 Identity.selfSigned("partner", "egoist"), OverlayKeys.of(SECRET), DenyList.empty());
         return NodeSettings.of(
                         "egoist",
-                        new Endpoint("127.93.0.2", Loopback.PORT),
+                        Loopback.freeEndpoint(),
                         directory.resolve("partner"),
                         credentials,
                         LocalOverlay.fast(2))
-                .withBootstraps(List.of(new Endpoint("127.93.0.1", Loopback.PORT)));
+                .withBootstraps(List.of(listen));
     }
 
     private Path write(String yaml) throws IOException {
@@ -236,8 +238,8 @@ class HangUpTest {
                 default -> words.add(word);
             }
         }
-        for (String setting : List.of(
-                "listen=127.93.0.1:" + Loopback.PORT, "api.listen=127.0.0.1:0", "security.overlay-key-file=" + key)) {
+        for (String setting :
+                List.of("listen=" + listen, "api.listen=127.0.0.1:0", "security.overlay-key-file=" + key)) {
             words.add("--set");
             words.add(setting);
         }

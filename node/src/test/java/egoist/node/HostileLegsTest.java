@@ -35,7 +35,7 @@ class HostileLegsTest {
 
     @BeforeEach
     void start() throws Exception {
-        overlay = new LocalOverlay(directory, 125, LocalOverlay.fast(1));
+        overlay = new LocalOverlay(directory, LocalOverlay.fast(1));
         overlay.bootstrap();
         node = overlay.member(1);
         service = new TestService(TestService.Work::echo);

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * than once a minute. Needs root; see {@link EmulatedNetwork}.
  */
 @Tag("live")
+@Tag("public-data")
 class LeftAloneTest {
     private static final int NODES = 10;
     private static final int DEGREE = 3;

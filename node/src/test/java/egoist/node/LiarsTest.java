@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("live")
 @Timeout(600)
+@Tag("public-data")
 class LiarsTest {
     private static final int NODES = 20;
     private static final int LIARS = 2;

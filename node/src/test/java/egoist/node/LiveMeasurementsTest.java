@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("live")
 @Timeout(600)
+@Tag("public-data")
 class LiveMeasurementsTest {
     @TempDir
     private Path directory;

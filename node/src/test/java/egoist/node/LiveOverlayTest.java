@@ -31,7 +31,7 @@ class LiveOverlayTest {
 
     @Test
     void nodesJoinLoseOneAtOnceHealAndLeave() throws Exception {
-        try (LocalOverlay overlay = new LocalOverlay(directory, 41, LocalOverlay.fast(2))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.bootstrap();
             for (int i = 1; i <= 6; i++) {
                 overlay.member(i);
@@ -78,7 +78,7 @@ class LiveOverlayTest {
     @Test
     void linksComeWithTheMeasurementsNotWithTheEpoch() throws Exception {
         PeerRecipe recipe = LocalOverlay.fast(3).with("epoch", "1h").with("boot-delay", "100ms");
-        try (LocalOverlay overlay = new LocalOverlay(directory, 47, recipe)) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, recipe)) {
             overlay.delaysMicros = new int[8][8];
             for (int from = 2; from < 8; from++) {
                 for (int to = 2; to < 8; to++) {
@@ -103,7 +103,7 @@ class LiveOverlayTest {
 
     @Test
     void restartNeedsNoBootstrapAndANewLifeSupersedesTheOld() throws Exception {
-        try (LocalOverlay overlay = new LocalOverlay(directory, 42, LocalOverlay.fast(2))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             Node bootstrap = overlay.bootstrap();
             for (int i = 1; i <= 4; i++) {
                 overlay.member(i);
@@ -125,7 +125,7 @@ class LiveOverlayTest {
     /** Whoever is where a member was, with another key, is let in; the one before is gone everywhere, and gets no more links. */
     @Test
     void aNewKeyAtAnOldAddressTakesItsPlace() throws Exception {
-        try (LocalOverlay overlay = new LocalOverlay(directory, 48, LocalOverlay.fast(2))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.bootstrap();
             for (int i = 1; i <= 4; i++) {
                 overlay.member(i);
@@ -149,7 +149,7 @@ class LiveOverlayTest {
 
     @Test
     void partitionHealsByItself() throws Exception {
-        try (LocalOverlay overlay = new LocalOverlay(directory, 43, LocalOverlay.fast(2))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             Node bootstrap = overlay.bootstrap();
             for (int i = 1; i <= 6; i++) {
                 overlay.member(i);
@@ -169,7 +169,7 @@ class LiveOverlayTest {
 
     @Test
     void whereDatagramsAreDroppedLinksCarryTheProbes() throws Exception {
-        try (LocalOverlay overlay = new LocalOverlay(directory, 45, LocalOverlay.fast(2))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.datagrams = false;
             overlay.bootstrap();
             for (int i = 1; i <= 3; i++) {
@@ -190,7 +190,7 @@ class LiveOverlayTest {
     void bandwidthIsMeasuredByChirps() throws Exception {
         PeerRecipe wide = new PeerRecipe(
                 1, "best-response", Map.of(), "bandwidth", LocalOverlay.fast(1).protocol());
-        try (LocalOverlay overlay = new LocalOverlay(directory, 34, wide)) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, wide)) {
             overlay.bootstrap();
             for (int i = 1; i <= 3; i++) {
                 overlay.member(i);
@@ -216,7 +216,7 @@ class LiveOverlayTest {
     void allNodesFollowOneRing() throws Exception {
         PeerRecipe ring = new PeerRecipe(
                 1, "k-regular", Map.of(), "delay", LocalOverlay.fast(1).protocol());
-        try (LocalOverlay overlay = new LocalOverlay(directory, 46, ring)) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, ring)) {
             overlay.bootstrap();
             for (int i = 1; i <= 6; i++) {
                 overlay.member(i);
@@ -253,7 +253,7 @@ class LiveOverlayTest {
     @Test
     void aLiveJournalReplaysToTheSameDecisions() throws Exception {
         Path journal = directory.resolve("journal");
-        try (LocalOverlay overlay = new LocalOverlay(directory, 44, LocalOverlay.fast(2))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.bootstrap();
             for (int i = 1; i <= 4; i++) {
                 overlay.member(i);

@@ -28,11 +28,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * A whole overlay of real nodes in this process, each on a loopback address of its own, with TLS on, delays and cuts laid over
- * the network, and timers made fast. What happened is kept and printed when a wait fails.
+ * An overlay of real nodes in this process, with TLS and with emulated delays and partitions. Events are recorded and printed
+ * when a wait fails.
  */
 final class LocalOverlay implements AutoCloseable {
     static final String NAME = "test";
@@ -40,7 +41,8 @@ final class LocalOverlay implements AutoCloseable {
     static final OverlayKeys KEY = OverlayKeys.of(SECRET);
 
     private final Path directory;
-    private final int net;
+    private final IntFunction<Endpoint> allocator;
+    private final Map<Integer, Endpoint> endpoints = new ConcurrentHashMap<>();
     final PeerRecipe recipe;
     final List<Node> nodes = new ArrayList<>();
     final List<String> log = Collections.synchronizedList(new ArrayList<>());
@@ -55,10 +57,25 @@ final class LocalOverlay implements AutoCloseable {
     volatile boolean datagrams = true;
     private final long startNanos = System.nanoTime();
 
-    /** @param net second byte from the left of 127.net.x.y, so that tests do not meet */
+    /** Creates an overlay whose nodes listen on different ports of 127.0.0.1. */
+    LocalOverlay(Path directory, PeerRecipe recipe) {
+        this(directory, number -> Loopback.freeEndpoint(), recipe);
+    }
+
+    /**
+     * Creates an overlay whose nodes have separate addresses, 127.net.x.y, so that limits per address apply to each. Only for
+     * tests tagged {@code live}: macOS does not have these addresses.
+     */
     LocalOverlay(Path directory, int net, PeerRecipe recipe) {
+        this(
+                directory,
+                number -> new Endpoint("127." + net + "." + number / 200 + "." + (number % 200 + 1), Loopback.PORT),
+                recipe);
+    }
+
+    private LocalOverlay(Path directory, IntFunction<Endpoint> allocator, PeerRecipe recipe) {
         this.directory = directory;
-        this.net = net;
+        this.allocator = allocator;
         this.recipe = recipe;
     }
 
@@ -139,7 +156,7 @@ final class LocalOverlay implements AutoCloseable {
     };
 
     Endpoint endpoint(int number) {
-        return new Endpoint("127." + net + "." + number / 200 + "." + (number % 200 + 1), Loopback.PORT);
+        return endpoints.computeIfAbsent(number, allocator::apply);
     }
 
     /** A file for the ids of nodes that this one denies; there is none at first. */

@@ -1,36 +1,72 @@
 package egoist.node;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
-/** Keeps the nodes of tests that run at the same time on one machine apart: those of each process listen on a port of their own. */
+/**
+ * Allocates ports on 127.0.0.1, the only loopback address that every system has.
+ *
+ * <p>A test often needs a node's address before the node starts, or while it is down, so it cannot bind port 0. Each test
+ * process therefore reserves a block of ports below the ephemeral ranges of Linux, macOS and Windows, where no outgoing
+ * connection takes a port by chance.
+ */
 public final class Loopback {
-    /** Above the ports that systems hand out, and above those a node has by default. */
-    private static final int FIRST = 61_300;
+    public static final String HOST = "127.0.0.1";
 
-    private static final int LAST = 65_500;
+    private static final int FIRST_PORT = 12_000;
+    private static final int LAST_PORT = 32_000;
+    private static final int BLOCK_SIZE = 1000;
 
-    /** An address that no test gives a node. It holds the port until the process ends. */
-    private static final ServerSocket CLAIM = claim();
+    /** Reserves the block against other test processes by holding its first port until this process ends. */
+    private static final ServerSocket RESERVATION = reserveBlock();
 
-    /** Where every node of this process listens, each on an address of its own. */
-    public static final int PORT = CLAIM.getLocalPort();
+    private static int allocated;
 
-    /** Where nodes that this process starts have their pages, on the same addresses. */
-    static final int PAGES = PORT + 1;
+    /** The port of nodes that each have an address of their own, in tests tagged {@code live}. */
+    public static final int PORT = freePort();
+
+    /** The API port of those nodes. */
+    static final int PAGES = freePort();
 
     private Loopback() {}
 
-    private static ServerSocket claim() {
-        for (int port = FIRST; port < LAST; port += 2) {
-            try {
-                return new ServerSocket(port, 1, InetAddress.getByName("127.255.0.1"));
-            } catch (IOException e) {
-                // Another process has it.
+    /** Returns an endpoint on which nothing listens and that no other test uses. */
+    public static Endpoint freeEndpoint() {
+        return new Endpoint(HOST, freePort());
+    }
+
+    /** Returns a port that is free for both TCP and UDP and that no other test uses. */
+    public static synchronized int freePort() {
+        for (int attempt = 1; attempt < BLOCK_SIZE; attempt++) {
+            int port = RESERVATION.getLocalPort() + 1 + allocated++ % (BLOCK_SIZE - 1);
+            if (isFree(port)) {
+                return port;
             }
         }
-        throw new UncheckedIOException(new IOException("no port from " + FIRST + " to " + LAST + " is free"));
+        throw new IllegalStateException("all ports of the block at " + RESERVATION.getLocalPort() + " are in use");
+    }
+
+    private static boolean isFree(int port) {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        try (ServerSocket tcp = new ServerSocket(port, 1, address.getAddress());
+                DatagramSocket udp = new DatagramSocket(address)) {
+            return tcp.isBound() && udp.isBound();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static ServerSocket reserveBlock() {
+        for (int port = FIRST_PORT; port < LAST_PORT; port += BLOCK_SIZE) {
+            try {
+                return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+            } catch (IOException e) {
+                // Another process has reserved this block.
+            }
+        }
+        throw new IllegalStateException("no block of ports from " + FIRST_PORT + " to " + LAST_PORT + " is free");
     }
 }

@@ -1,7 +1,5 @@
 package egoist.node;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -22,8 +20,8 @@ import java.util.zip.GZIPInputStream;
 
 /** Delays of a measured matrix of round trips, each way half of it, and what the paths of a live overlay cost on them. */
 final class MeasuredDelays {
-    private static final Path MATRIX = Path.of("../../shared/data/planetlab-490-t01.csv.gz");
-    private static final Path LATER = Path.of("../../shared/data/planetlab-490-t02.csv.gz");
+    private static final String MATRIX = "data/planetlab-490-t01.csv.gz";
+    private static final String LATER = "data/planetlab-490-t02.csv.gz";
     private static final int STRIDE = 23;
     private static final double MICROS_PER_MILLI = 1000;
     private static final long UNREACHABLE = 1L << 40;
@@ -31,14 +29,14 @@ final class MeasuredDelays {
     private MeasuredDelays() {}
 
     /**
-     * One-way delays in microseconds between every 23rd node of the matrix; the first is the bootstrap's. The test is skipped
-     * where the data is missing.
+     * One-way delays in microseconds between every 23rd node of the matrix; the first is the bootstrap's. The test must be
+     * tagged {@code public-data}.
      */
     static int[][] oneWayMicros(int nodes) {
         return oneWayMicros(nodes, MATRIX, STRIDE);
     }
 
-    private static int[][] oneWayMicros(int nodes, Path matrix, int stride) {
+    private static int[][] oneWayMicros(int nodes, String matrix, int stride) {
         List<double[]> rows = rows(matrix);
         return between(
                 rows,
@@ -70,11 +68,10 @@ final class MeasuredDelays {
         return micros;
     }
 
-    private static List<double[]> rows(Path matrix) {
-        assumeTrue(Files.exists(matrix), "the measured delays are not here: " + matrix);
+    private static List<double[]> rows(String matrix) {
         List<double[]> rows = new ArrayList<>();
-        try (BufferedReader reader = new BufferedReader(
-                new InputStreamReader(new GZIPInputStream(Files.newInputStream(matrix)), StandardCharsets.US_ASCII))) {
+        try (BufferedReader reader = new BufferedReader(new InputStreamReader(
+                new GZIPInputStream(Files.newInputStream(PublicData.path(matrix))), StandardCharsets.US_ASCII))) {
             reader.lines()
                     .forEach(line -> rows.add(Arrays.stream(line.split(","))
                             .mapToDouble(Double::parseDouble)

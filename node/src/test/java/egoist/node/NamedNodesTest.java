@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,8 +22,9 @@ class NamedNodesTest {
     @TempDir
     private Path directory;
 
-    private static Endpoint named(String host) {
-        return new Endpoint(host, Loopback.PORT);
+    /** Returns the address of a node with a name in place of its IP address. */
+    private static Endpoint named(String host, Endpoint endpoint) {
+        return new Endpoint(host, endpoint.port());
     }
 
     private static String probedBy(Node node, Node other) {
@@ -42,25 +44,23 @@ class NamedNodesTest {
     }
 
     private static NodeSettings throughName(NodeSettings settings) {
-        return settings.withBootstraps(List.of(named("boot.example")));
+        return settings.withBootstraps(
+                List.of(named("boot.example", settings.bootstraps().get(0))));
     }
 
     @Test
     void theyFindEachOtherWhateverTheNameServerDoes() throws Exception {
-        try (LocalOverlay overlay = new LocalOverlay(directory, 69, LocalOverlay.fast(2))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             TestNameServer server = overlay.nameServer;
             server.tell("boot.example", overlay.endpoint(0).host());
-            server.tell(
-                    "three.example",
-                    overlay.endpoint(180).host(),
-                    overlay.endpoint(3).host(),
-                    overlay.endpoint(181).host());
+            // Nothing listens on the first and the last address, whether or not the system has them.
+            server.tell("three.example", "127.0.0.2", overlay.endpoint(3).host(), "127.0.0.3");
             server.away(true);
             overlay.bootstrap();
             Node first = overlay.start(throughName(overlay.settings(1)));
             Node second = overlay.start(throughName(overlay.settings(2)));
-            Node three =
-                    overlay.start(throughName(overlay.settings(3)).withAdvertised(List.of(named("three.example"))));
+            Node three = overlay.start(throughName(overlay.settings(3))
+                    .withAdvertised(List.of(named("three.example", overlay.endpoint(3)))));
             overlay.await(
                     "a call to a name that nobody knows now",
                     LONG,
@@ -74,12 +74,28 @@ class NamedNodesTest {
             server.away(true);
             nobodyWaitsForIt(overlay);
             restartsWithoutIt(overlay, second);
+        }
+    }
+
+    /** Needs two addresses with the same port. */
+    @Test
+    @Tag("live")
+    void aNodeIsFoundWhenItsNameGetsAnotherAddress() throws Exception {
+        try (LocalOverlay overlay = new LocalOverlay(directory, 69, LocalOverlay.fast(2))) {
+            TestNameServer server = overlay.nameServer;
+            server.tell("boot.example", overlay.endpoint(0).host());
+            server.tell("three.example", overlay.endpoint(3).host());
+            overlay.bootstrap();
+            Node first = overlay.member(1);
+            overlay.member(2);
+            Node three = overlay.start(
+                    overlay.settings(3).withAdvertised(List.of(named("three.example", overlay.endpoint(3)))));
+            overlay.await("probes at its first address", LONG, () -> overlay.whole() && byDatagram(first, three));
 
             overlay.crash(three);
             server.tell("three.example", overlay.endpoint(5).host());
-            server.away(false);
             Node moved = overlay.start(throughName(overlay.settings(3, 5, LocalOverlay.KEY, DenyList.empty()))
-                    .withAdvertised(List.of(named("three.example"))));
+                    .withAdvertised(List.of(named("three.example", overlay.endpoint(3)))));
             overlay.await("the others call it at its new address", LONG, () -> byDatagram(first, moved));
             overlay.await("all are ready", LONG, overlay::whole);
         }
@@ -87,7 +103,8 @@ class NamedNodesTest {
 
     /** A member comes whose name cannot be looked up: the others try with each ping. */
     private static void nobodyWaitsForIt(LocalOverlay overlay) throws Exception {
-        Node unknown = overlay.start(overlay.settings(4).withAdvertised(List.of(named("four.example"))));
+        Node unknown =
+                overlay.start(overlay.settings(4).withAdvertised(List.of(named("four.example", overlay.endpoint(4)))));
         overlay.await("pings over the links with it", LONG, () -> {
             List<Node> linked = overlay.members().stream()
                     .filter(node -> node.links().stream()

@@ -13,12 +13,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What the choice of ways gains on measured delays, where no busy machine disturbs it: in each of many random draws of fifty hosts all pairs choose
  * on one snapshot, and pay in that and in the next.
  */
+@Tag("public-data")
 class OfferedGainTest {
     private static final int DRAWS = 21;
     private static final int NODES = 50;

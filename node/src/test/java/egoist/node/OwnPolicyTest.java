@@ -60,7 +60,7 @@ class OwnPolicyTest {
                 configured.metric(),
                 fast.protocol(),
                 configured.own());
-        try (LocalOverlay overlay = new LocalOverlay(directory, 58, recipe)) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, recipe)) {
             overlay.bootstrap();
             for (int i = 1; i <= 3; i++) {
                 overlay.start(overlay.settings(i));

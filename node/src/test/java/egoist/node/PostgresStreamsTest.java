@@ -96,7 +96,8 @@ class PostgresStreamsTest {
         }
         int primary = StreamOverlay.freePort();
         int replica = StreamOverlay.freePort();
-        try (StreamOverlay streams = new StreamOverlay(directory.resolve("nodes"), 128, 4, delays)) {
+        try (StreamOverlay streams =
+                new StreamOverlay(new LocalOverlay(directory.resolve("nodes"), 128, LocalOverlay.fast(2)), 4, delays)) {
             Node[] relays = {streams.node(3), streams.node(4)};
             streams.expose(2, SERVICE, primary);
             for (Node relay : relays) {

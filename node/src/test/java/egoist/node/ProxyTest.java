@@ -42,7 +42,7 @@ class ProxyTest {
 
     @BeforeAll
     static void start() throws Exception {
-        overlay = new StreamOverlay(directory, 126, 2);
+        overlay = new StreamOverlay(directory, 2);
         pages = new TestService(ProxyTest::answer);
         exposed = "80=" + pages.port() + " to all, 81=" + StreamOverlay.freePort() + " to all";
         overlay.follow(2, StreamOverlay.rules(exposed, "", ""));

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ class QuickStartTest {
     private Path directory;
 
     @Test
+    @Tag("live")
     void nodesStartFromTheArchiveOfARehearsal() throws Exception {
         QuickStart quick = QuickStart.make(directory, NodeProcess.java(), NodeProcess.OPTIONS);
         List<String> command = new ArrayList<>(List.of(NodeProcess.java()));

@@ -49,7 +49,7 @@ class RefusalTest {
 
     @Test
     void itsStatusSaysWhatTheOtherSideSaid() throws Exception {
-        try (LocalOverlay overlay = new LocalOverlay(directory, 66, LocalOverlay.fast(2))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.bootstrap();
             overlay.member(1);
             overlay.member(2);

@@ -55,7 +55,7 @@ class RelayedStreamsTest {
     void newStreamsTakeTheShorterWayAndSurviveItsEnd() throws Exception {
         byte[] said = new byte[1_000_000];
         new Random(2).nextBytes(said);
-        try (StreamOverlay streams = new StreamOverlay(directory, 123, 3, DETOUR);
+        try (StreamOverlay streams = new StreamOverlay(directory, 3, DETOUR);
                 TestService echo = new TestService(TestService.Work::echo)) {
             streams.expose(2, SERVICE, echo.port());
             streams.follow(3, StreamOverlay.rules("", "", "all"));
@@ -94,7 +94,7 @@ class RelayedStreamsTest {
     @Test
     void aRelayTakesOverWhereTheDirectWayDies() throws Exception {
         int[][] straight = {{0, 0, 0, 0}, {0, 0, 12_000, NEAR}, {0, 12_000, 0, NEAR}, {0, NEAR, NEAR, 0}};
-        try (StreamOverlay streams = new StreamOverlay(directory, 124, 3, straight);
+        try (StreamOverlay streams = new StreamOverlay(directory, 3, straight);
                 TestService echo = new TestService(TestService.Work::echo)) {
             streams.expose(2, SERVICE, echo.port());
             streams.follow(3, StreamOverlay.rules("", "", "all"));
@@ -118,7 +118,7 @@ class RelayedStreamsTest {
     @Test
     void aSlowReaderHoldsUpNobodyElse() throws Exception {
         CountDownLatch end = new CountDownLatch(1);
-        try (StreamOverlay streams = new StreamOverlay(directory, 138, 3, DETOUR);
+        try (StreamOverlay streams = new StreamOverlay(directory, 3, DETOUR);
                 TestService echo = new TestService(TestService.Work::echo);
                 TestService slow = new TestService(socket -> awaitQuietly(end))) {
             String both = SERVICE + "=" + echo.port() + " to all, 81=" + slow.port() + " to all";

@@ -24,7 +24,7 @@ class RewireMetricsTest {
 
     @Test
     void everyDecisionIsTimed() throws Exception {
-        try (LocalOverlay overlay = new LocalOverlay(directory, 94, LocalOverlay.fast(2))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.bootstrap();
             Node node = overlay.member(1);
             for (int i = 2; i <= 5; i++) {

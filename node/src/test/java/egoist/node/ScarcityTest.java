@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node in a process of its own to which the system denies threads or descriptors for a while. */
 @Timeout(120)
+@Tag("live")
 class ScarcityTest {
     private static final Path PIDS = Path.of("/sys/fs/cgroup/pids");
     private static final int NET = 83;

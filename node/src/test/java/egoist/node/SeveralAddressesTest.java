@@ -29,7 +29,7 @@ class SeveralAddressesTest {
 
     @Test
     void theOneThatWorksIsFoundAndUsed() throws Exception {
-        try (LocalOverlay overlay = new LocalOverlay(directory, 68, LocalOverlay.fast(2))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.bootstrap();
             Node plain = overlay.member(1);
             Endpoint nobody = overlay.endpoint(180);

@@ -72,7 +72,7 @@ class SilentStreamsTest {
 
     @Test
     void itHasNoThreadListenerOrAnswerForThem() throws Exception {
-        try (LocalOverlay overlay = new LocalOverlay(directory, 122, LocalOverlay.fast(1))) {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(1))) {
             overlay.bootstrap();
             Node node = overlay.member(1);
             overlay.member(2);

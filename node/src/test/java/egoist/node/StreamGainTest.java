@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("live")
 @Timeout(1200)
+@Tag("public-data")
 class StreamGainTest {
     private static final int NODES = Integer.getInteger("egoist.gain.nodes", 20);
     private static final int PAIRS = Integer.getInteger("egoist.gain.pairs", 60);

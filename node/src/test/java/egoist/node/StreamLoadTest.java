@@ -78,7 +78,8 @@ class StreamLoadTest {
     @Test
     void shortConnectionsAndALargeTransfer() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
-        try (StreamOverlay streams = new StreamOverlay(directory, 129, 3, DETOUR);
+        try (StreamOverlay streams =
+                        new StreamOverlay(new LocalOverlay(directory, 129, LocalOverlay.fast(2)), 3, DETOUR);
                 TestService echo = new TestService(TestService.Work::echo)) {
             streams.expose(2, SERVICE, echo.port());
             streams.follow(3, StreamOverlay.rules("", "", "all"));

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import egoist.node.stream.rule.StreamRules;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,8 +18,8 @@ final class StreamOverlay implements AutoCloseable {
     final LocalOverlay overlay;
 
     /** @param delaysMicros one way, by number; the bootstrap is 0 */
-    StreamOverlay(Path directory, int net, int members, int[]... delaysMicros) throws Exception {
-        this(new LocalOverlay(directory, net, LocalOverlay.fast(2)), members, delaysMicros);
+    StreamOverlay(Path directory, int members, int[]... delaysMicros) throws Exception {
+        this(new LocalOverlay(directory, LocalOverlay.fast(2)), members, delaysMicros);
     }
 
     StreamOverlay(LocalOverlay empty, int members, int[]... delaysMicros) throws Exception {
@@ -87,10 +86,8 @@ final class StreamOverlay implements AutoCloseable {
         overlay.await("a relay", LONG, () -> wayTo(2).startsWith("by "));
     }
 
-    static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
+    static int freePort() {
+        return Loopback.freePort();
     }
 
     static Socket connect(int port) throws IOException {

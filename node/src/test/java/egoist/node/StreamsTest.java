@@ -42,7 +42,7 @@ class StreamsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        overlay = new StreamOverlay(directory, 121, 3);
+        overlay = new StreamOverlay(directory, 3);
     }
 
     @AfterAll

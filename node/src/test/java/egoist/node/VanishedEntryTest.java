@@ -22,7 +22,7 @@ class VanishedEntryTest {
 
     @Test
     void bothEndsNoticeWithinTwentySeconds() throws Exception {
-        try (StreamOverlay streams = new StreamOverlay(directory, 133, 2);
+        try (StreamOverlay streams = new StreamOverlay(new LocalOverlay(directory, 133, LocalOverlay.fast(2)), 2);
                 TestService echo = new TestService(TestService.Work::echo)) {
             streams.expose(2, 80, echo.port());
             try (Socket socket = StreamOverlay.connect(streams.forward("n2:80"))) {
@@ -45,7 +45,8 @@ class VanishedEntryTest {
     void theirRelayLetsGoOfThem() throws Exception {
         int far = 60_000;
         int[][] detour = {{0, 0, 0, 0}, {0, 0, far, 0}, {0, far, 0, 0}, {0, 0, 0, 0}};
-        try (StreamOverlay streams = new StreamOverlay(directory, 135, 3, detour);
+        try (StreamOverlay streams =
+                        new StreamOverlay(new LocalOverlay(directory, 135, LocalOverlay.fast(2)), 3, detour);
                 TestService echo = new TestService(TestService.Work::echo)) {
             streams.expose(2, 80, echo.port());
             streams.follow(3, StreamOverlay.rules("", "", "all"));

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
  * twentieth at most. The whole run writes {@code target/villain.csv}.
  */
 @Timeout(600)
+@Tag("live")
+@Tag("public-data")
 class VillainTest {
     private static final double TOLERANCE = 1.05;
     /**
@@ -44,7 +46,6 @@ class VillainTest {
     }
 
     @Test
-    @Tag("live")
     void twentyNodesBearOne() throws Exception {
         String row = hurt(20, 62, 100_000, 40);
         Files.createDirectories(Path.of("target"));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.ClassPath;
+import egoist.node.Loopback;
 import egoist.node.NodeCli;
 import java.io.BufferedReader;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ class StartNoticeTest {
                 "start",
                 "--security.insecure",
                 "--listen",
-                "127.85.0.1:61223",
+                Loopback.freeEndpoint().toString(),
                 "--data-dir",
                 directory.resolve("data").toString(),
                 "--api.listen",

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CrowdedNodeTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("the key of an overlay with many members");
-    private static final Endpoint VICTIM = new Endpoint("127.52.0.1", Loopback.PORT);
+    private static final Endpoint VICTIM = Loopback.freeEndpoint();
 
     @TempDir
     private Path directory;
@@ -46,7 +46,7 @@ class CrowdedNodeTest {
     }
 
     private static BadPeer member(int number) throws Exception {
-        Endpoint own = new Endpoint("127.52.0." + number, Loopback.PORT);
+        Endpoint own = Loopback.freeEndpoint();
         return new BadPeer(credentials("m" + number), OVERLAY, own, VICTIM);
     }
 
@@ -106,7 +106,7 @@ class CrowdedNodeTest {
     void datagramsBeyondTheRateAreDroppedUnread() throws Exception {
         try (Node node = Node.start(settings());
                 BadPeer member = member(2).connect();
-                DatagramSocket socket = new DatagramSocket(0, InetAddress.getByName("127.52.0.2"))) {
+                DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             await(node, "its admission", () -> node.traffic().connections() == 1);
             ProbeRecord ping = new ProbeRecord(
                     ProbeRecord.PING, member.context.directory().self().id(), 1, 2, 3);

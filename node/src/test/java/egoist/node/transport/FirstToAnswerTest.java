@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.Loopback;
 import egoist.node.RunningClock;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class FirstToAnswerTest {
-    private static final String HOST = "127.66.0.1";
+    private static final InetAddress HOST = InetAddress.getLoopbackAddress();
 
     @AutoClose
     private final RunningClock clock = new RunningClock();
@@ -25,15 +26,13 @@ class FirstToAnswerTest {
     private final FirstToAnswer caller =
             new FirstToAnswer(new InetSocketAddress(0).getAddress(), Duration.ofSeconds(2));
 
-    private static InetSocketAddress closed() throws IOException {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
-            return (InetSocketAddress) taken.getLocalSocketAddress();
-        }
+    private static InetSocketAddress closed() {
+        return new InetSocketAddress(HOST, Loopback.freePort());
     }
 
     @Test
     void whoeverAnswersIsTakenAndTheOthersStayToBeTried() throws Exception {
-        try (ServerSocket good = new ServerSocket(0, 5, InetAddress.getByName(HOST))) {
+        try (ServerSocket good = new ServerSocket(0, 5, HOST)) {
             InetSocketAddress there = (InetSocketAddress) good.getLocalSocketAddress();
             InetSocketAddress last = closed();
             List<InetSocketAddress> addresses = new ArrayList<>(List.of(closed(), there, last));

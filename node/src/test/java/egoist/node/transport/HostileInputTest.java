@@ -47,8 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 class HostileInputTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("the key of the overlay under attack");
-    private static final Endpoint VICTIM = new Endpoint("127.50.0.1", Loopback.PORT);
-    private static final Endpoint ATTACKER = new Endpoint("127.50.0.2", Loopback.PORT);
+    private static final Endpoint VICTIM = Loopback.freeEndpoint();
+    private static final Endpoint ATTACKER = Loopback.freeEndpoint();
     private static final Duration SHORT = Duration.ofSeconds(3);
 
     @TempDir
@@ -113,7 +113,7 @@ class HostileInputTest {
         byte[] http = "GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
         byte[][] strangers = {http, {0}, {0x16, 2}, {0x16, 3, 9}, {0x16, 3, 1, 0, 0x40, 2}, {0x15, 3, 1, 0, 2, 2, 40}};
         for (byte[] bytes : strangers) {
-            try (Socket socket = new Socket("127.50.0.1", VICTIM.port())) {
+            try (Socket socket = new Socket(VICTIM.host(), VICTIM.port())) {
                 socket.getOutputStream().write(bytes);
                 assertEquals(0, answer(socket), "bytes in answer to " + Arrays.toString(bytes));
             }
@@ -139,7 +139,7 @@ class HostileInputTest {
 
     @Test
     void tlsThatIsNoneAfterItsBeginningGetsAnAlertAtMost() throws Exception {
-        try (Socket socket = new Socket("127.50.0.1", VICTIM.port())) {
+        try (Socket socket = new Socket(VICTIM.host(), VICTIM.port())) {
             socket.getOutputStream().write(new byte[] {0x16, 3, 1, 0, 8, 1, 9, 9, 9, 9, 9, 9, 9});
             assertTrue(answer(socket) <= 7);
             await("a refusal", () -> rejected("tls") + rejected("tls-alert") == 1);
@@ -148,7 +148,7 @@ class HostileInputTest {
 
     @Test
     void aHandshakeThatTricklesInIsEndedByTheWatchdog() throws Exception {
-        try (Socket socket = new Socket("127.50.0.1", VICTIM.port())) {
+        try (Socket socket = new Socket(VICTIM.host(), VICTIM.port())) {
             OutputStream out = socket.getOutputStream();
             byte[] helloStart = {0x16, 0x03, 0x01, 0x02, 0x00, 0x01};
             long began = System.nanoTime();
@@ -185,7 +185,7 @@ class HostileInputTest {
     @Test
     void anotherMajorVersionIsToldWhichOneIsSpoken() throws Exception {
         try (BadPeer future = attacker(KEY)) {
-            Socket plain = new Socket("127.50.0.1", VICTIM.port());
+            Socket plain = new Socket(VICTIM.host(), VICTIM.port());
             Sockets.Secured secured = Sockets.secure(plain, future.context.tls(), true);
             Hello hello = Hello.newBuilder()
                     .setMinVersion(7)
@@ -346,7 +346,7 @@ class HostileInputTest {
         Socket[] sockets = new Socket[12];
         try {
             for (int i = 0; i < sockets.length; i++) {
-                sockets[i] = new Socket("127.50.0.1", VICTIM.port());
+                sockets[i] = new Socket(VICTIM.host(), VICTIM.port());
             }
             await("a refusal", () -> rejected("handshakes-pending") + rejected("connections-per-address") >= 4);
         } finally {
@@ -363,7 +363,7 @@ class HostileInputTest {
     @Test
     void datagramsThatAreNotAuthenticAreNotAnswered() throws Exception {
         try (BadPeer stranger = attacker(KEY);
-                DatagramSocket socket = new DatagramSocket(0, InetAddress.getByName("127.50.0.3"))) {
+                DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             socket.setSoTimeout(1000);
             SplittableRandom random = new SplittableRandom(7);
             ProbeRecord ping = new ProbeRecord(
@@ -395,7 +395,7 @@ class HostileInputTest {
         Duration year = Duration.ofDays(365);
         CertificateAuthority ours = CertificateAuthority.create(OVERLAY, year);
         CertificateAuthority theirs = CertificateAuthority.create(OVERLAY, year);
-        Endpoint listen = new Endpoint("127.50.0.9", Loopback.PORT);
+        Endpoint listen = Loopback.freeEndpoint();
         Credentials good = Credentials.certified(ours.issue("a", year), ours.certificate(), DenyList.empty());
         NodeSettings settings =
                 NodeSettings.of(OVERLAY, listen, directory.resolve("ca"), good, PeerRecipe.bestResponse(2));

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HostileMembersTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("the key of the overlay under attack from within");
-    private static final Endpoint VICTIM = new Endpoint("127.51.0.1", Loopback.PORT);
+    private static final Endpoint VICTIM = Loopback.freeEndpoint();
     private static final Duration SHORT = Duration.ofMillis(1500);
 
     @TempDir
@@ -75,13 +75,13 @@ class HostileMembersTest {
         node.close();
     }
 
-    private static BadPeer member(Identity who, int number) throws Exception {
-        Endpoint own = new Endpoint("127.51.0." + number, Loopback.PORT);
+    private static BadPeer member(Identity who) throws Exception {
+        Endpoint own = Loopback.freeEndpoint();
         return new BadPeer(Credentials.sharedKey(who, KEY, DenyList.empty()), OVERLAY, own, VICTIM);
     }
 
     private static BadPeer member(int number) throws Exception {
-        return member(Identity.selfSigned("m" + number, OVERLAY), number);
+        return member(Identity.selfSigned("m" + number, OVERLAY));
     }
 
     private long rejected(String reason) {
@@ -108,7 +108,7 @@ class HostileMembersTest {
     @Test
     void clocksFarApartAreToldSo() throws Exception {
         try (BadPeer late = member(2)) {
-            Socket plain = new Socket("127.51.0.1", VICTIM.port());
+            Socket plain = new Socket(VICTIM.host(), VICTIM.port());
             Sockets.Secured secured = Sockets.secure(plain, late.context.tls(), true);
             Hello hello = Hello.newBuilder()
                     .setMinVersion(Handshake.VERSION)
@@ -134,8 +134,8 @@ class HostileMembersTest {
     void aCopyOfARunningNodeIsRefusedAndANewLifeOfADeadOneIsNot() throws Exception {
         Identity copied = Identity.selfSigned("copied", OVERLAY);
         AtomicBoolean talking = new AtomicBoolean(true);
-        try (BadPeer first = member(copied, 2).connect();
-                BadPeer copy = member(copied, 3)) {
+        try (BadPeer first = member(copied).connect();
+                BadPeer copy = member(copied)) {
             Thread talk = new Thread(() -> {
                 for (int i = 1; talking.get(); i++) {
                     try {
@@ -157,7 +157,7 @@ class HostileMembersTest {
             talking.set(false);
             talk.join();
         }
-        try (BadPeer again = member(copied, 3).connect()) {
+        try (BadPeer again = member(copied).connect()) {
             again.send(again.own(1, new int[] {1}, 5000));
             await("its next life", () -> announced(again).stream().anyMatch(one -> one.epoch() == again.epoch()));
         }

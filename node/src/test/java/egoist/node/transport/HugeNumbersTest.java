@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HugeNumbersTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("the key of an overlay that counts far");
-    private static final Endpoint VICTIM = new Endpoint("127.55.0.1", Loopback.PORT);
+    private static final Endpoint VICTIM = Loopback.freeEndpoint();
     private static final long LAST = Limits.SEQUENCES - 1;
     private static final long DAY_MICROS = 86_400_000_000L;
     private static final long MINUTE_MICROS = 60_000_000L;
@@ -69,7 +69,7 @@ class HugeNumbersTest {
     private static BadPeer member(int number) throws Exception {
         Credentials credentials =
                 Credentials.sharedKey(Identity.selfSigned("m" + number, OVERLAY), KEY, DenyList.empty());
-        return new BadPeer(credentials, OVERLAY, new Endpoint("127.55.0." + number, Loopback.PORT), VICTIM);
+        return new BadPeer(credentials, OVERLAY, Loopback.freeEndpoint(), VICTIM);
     }
 
     private void await(String what, BooleanSupplier condition) throws InterruptedException {

@@ -36,9 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 class LegRequestsTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("a key that only this test knows");
-    private static final Endpoint NODE = new Endpoint("127.57.0.1", Loopback.PORT);
-    private static final Endpoint ENTRY = new Endpoint("127.57.0.2", Loopback.PORT);
-    private static final Endpoint EXIT = new Endpoint("127.57.0.3", Loopback.PORT);
+    private static final Endpoint NODE = Loopback.freeEndpoint();
+    private static final Endpoint ENTRY = Loopback.freeEndpoint();
+    private static final Endpoint EXIT = Loopback.freeEndpoint();
     private static final int QUIET_MILLIS = 1000;
 
     @TempDir

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ResumedSessionTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("the key of an overlay with a deny list");
-    private static final Endpoint NODE = new Endpoint("127.94.0.1", Loopback.PORT);
+    private static final Endpoint NODE = Loopback.freeEndpoint();
 
     @TempDir
     private Path directory;
@@ -37,7 +37,7 @@ class ResumedSessionTest {
         DenyList denied = DenyList.from(file);
         Credentials credentials = Credentials.sharedKey(Identity.selfSigned("n1", OVERLAY), KEY, denied);
         Credentials guests = Credentials.sharedKey(Identity.selfSigned("n2", OVERLAY), KEY, DenyList.empty());
-        Endpoint own = new Endpoint("127.94.0.2", Loopback.PORT);
+        Endpoint own = Loopback.freeEndpoint();
         NodeSettings settings =
                 NodeSettings.of(OVERLAY, NODE, directory.resolve("data"), credentials, PeerRecipe.bestResponse(2));
         try (Node node = Node.start(settings);
