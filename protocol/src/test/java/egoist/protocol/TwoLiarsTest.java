@@ -2,24 +2,17 @@ package egoist.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.protocol.message.Message;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two peers among twenty on measured delays lie about their links and confirm each other: the announced path between them takes a
+ * Two peers among twenty lie about their links and confirm each other: the announced path between them takes a
  * millisecond. Only a test of the path can show the truth.
  */
 class TwoLiarsTest {
@@ -33,25 +26,17 @@ class TwoLiarsTest {
     private static final String EVERY = "1s";
     private static final String NEVER = "0s";
 
-    private static final Path MATRIX = Path.of("../../shared/data/planetlab-490-t01.csv.gz");
-    /** Every so many nodes of the matrix, from that one on, are peers. */
-    private static final int STRIDE = 23;
-
-    private static final double MICROS_ONE_WAY = 500;
-
-    /** One-way delays of 20 nodes; the test that asks is skipped without them. */
-    static int[][] measured() throws IOException {
-        assumeTrue(Files.exists(MATRIX), "the measured delays are not here: " + MATRIX);
-        List<String[]> rows;
-        try (BufferedReader reader = new BufferedReader(
-                new InputStreamReader(new GZIPInputStream(Files.newInputStream(MATRIX)), StandardCharsets.US_ASCII))) {
-            rows = reader.lines().map(line -> line.split(",")).toList();
-        }
+    /** Returns one-way delays in microseconds between nodes on a plane, with a random detour for each pair. */
+    static int[][] delays() {
+        SplittableRandom random = new SplittableRandom(1);
+        double[] x = random.doubles(PEERS, 0, 100_000).toArray();
+        double[] y = random.doubles(PEERS, 0, 40_000).toArray();
         int[][] micros = new int[PEERS][PEERS];
         for (int i = 0; i < PEERS; i++) {
-            for (int j = 0; j < PEERS; j++) {
-                double millis = Double.parseDouble(rows.get((i + 1) * STRIDE)[(j + 1) * STRIDE]);
-                micros[i][j] = i == j ? 0 : (int) Math.round(millis * MICROS_ONE_WAY);
+            for (int j = 0; j < i; j++) {
+                double distance = StrictMath.hypot(x[i] - x[j], y[i] - y[j]);
+                micros[i][j] = (int) (1000 + distance * random.nextDouble(1, 1.5));
+                micros[j][i] = micros[i][j];
             }
         }
         return micros;
@@ -82,8 +67,8 @@ class TwoLiarsTest {
     }
 
     /** Factor by which paths between honest peers get longer through the lies, on average over the seeds. */
-    private static double harm(String pathProbe, boolean swallow, IntFunction<int[]> invented) throws IOException {
-        int[][] delays = measured();
+    private static double harm(String pathProbe, boolean swallow, IntFunction<int[]> invented) {
+        int[][] delays = delays();
         double harm = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {
             TinyWorld world = overlay(seed, delays, pathProbe);
@@ -102,7 +87,7 @@ class TwoLiarsTest {
     }
 
     @Test
-    void pathTrialsDetectLiarsThatConfirmEachOther() throws Exception {
+    void pathTrialsDetectLiarsThatConfirmEachOther() {
         double believed = harm(NEVER, false, liar -> ALL);
         double tried = harm(EVERY, false, liar -> ALL);
         assertTrue(believed > TOLERANCE, "the lies do harm where nobody tries: " + believed);
@@ -110,7 +95,7 @@ class TwoLiarsTest {
     }
 
     @Test
-    void swallowingProbesGainsNothing() throws Exception {
+    void swallowingProbesGainsNothing() {
         double tried = harm(EVERY, true, liar -> ALL);
         assertTrue(tried <= TOLERANCE, "tried: " + tried);
     }
@@ -119,14 +104,14 @@ class TwoLiarsTest {
      * Peers whose only in-links are invented are believed: each of them disputes with two peers, the liars with all.
      */
     @Test
-    void lonePeersDenyInventedLinks() throws Exception {
+    void lonePeersDenyInventedLinks() {
         double denied = harm(NEVER, false, liar -> HONEST);
         assertTrue(denied <= TOLERANCE, "denied: " + denied);
     }
 
     @Test
-    void honestPeersAreNotSuspected() throws Exception {
-        int[][] delays = measured();
+    void honestPeersAreNotSuspected() {
+        int[][] delays = delays();
         for (long seed = 1; seed <= SEEDS; seed++) {
             TinyWorld world = overlay(seed, delays, EVERY);
             world.run(60);

@@ -18,4 +18,9 @@ public final class PublicData {
         assertTrue(Files.exists(path), path + " is missing");
         return path;
     }
+
+    /** Returns the path of a measured data set in the subfolder {@code data}, as a scenario names it. */
+    public static String file(String name) {
+        return path("data/" + name).toString();
+    }
 }

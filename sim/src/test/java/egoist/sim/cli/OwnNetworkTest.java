@@ -2,31 +2,31 @@ package egoist.sim.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.cli.ExitCodes;
+import egoist.sim.GeneratedDelays;
 import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command of the README for one's own measured network, on files as people have them. */
 class OwnNetworkTest {
-    private static final Path FAULTS = Path.of("../../shared/faults/data");
+    private static final int NODES = 40;
+    private static final GeneratedDelays DELAYS = new GeneratedDelays(NODES);
 
     @TempDir
     private Path folder;
 
     private static String[] command(Path file, Path out, String... more) {
-        assumeTrue(Files.exists(file), "no file " + file);
         String[] command = {
             "run",
             "../scenarios/planetlab.yaml",
@@ -49,73 +49,133 @@ class OwnNetworkTest {
                 .mean();
     }
 
-    /**
-     * The costs are those of {@code GOOD-reference-plain-ms.csv}: exactly where a file says the same, nearly where it lacks 30 of
-     * 1,560 pairs or all of one direction.
-     */
-    @ParameterizedTest
-    @CsvSource({
-        "GOOD-reference-plain-ms.csv, 0.005, 0.005",
-        "SILENT-ids-in-first-row-and-column.csv, 0.005, 0.005",
-        "SILENT-upper-triangular-lower-half-zero.csv, 1.5, 0.05",
-        "SILENT-99999-for-missing.csv, 0.25, 0.15",
-        "SILENT-zeros-for-missing-pairs.csv, 0.25, 0.15"
-    })
-    void whatWasMisreadCostsWhatItShould(String file, double best, double mesh) throws IOException {
-        String[] forty = {
-            "--set",
-            "peers=40",
-            "--set",
-            "k=3",
-            "--set",
-            "network.latency.coverage=0.8",
-            "--set",
-            "policies=[best-response, full-mesh]"
+    private Path matrix(String name, BiFunction<Integer, Integer, String> field) throws IOException {
+        return GeneratedDelays.write(folder.resolve(name + ".csv"), NODES, field);
+    }
+
+    /** Writes the matrix with a label before each row and above each column. */
+    private Path labelled(String name, String corner, IntFunction<String> label) throws IOException {
+        return GeneratedDelays.write(folder.resolve(name + ".csv"), NODES + 1, (row, column) -> {
+            if (row == 0 || column == 0) {
+                return row + column == 0 ? corner : label.apply(row + column - 1);
+            }
+            return DELAYS.millis(row - 1, column - 1);
+        });
+    }
+
+    /** Writes the matrix with a placeholder for one value in each of 30 rows. */
+    private Path withGaps(String name, String placeholder) throws IOException {
+        return matrix(name, (row, column) -> row < 30 && column == row + 7 ? placeholder : DELAYS.millis(row, column));
+    }
+
+    private Run runOn(Path file) {
+        String[] options = {
+            "--set", "peers=40",
+            "--set", "k=3",
+            "--set", "network.latency.coverage=0.8",
+            "--set", "policies=[best-response, full-mesh]"
         };
-        Run run = Run.egoist(command(FAULTS.resolve(file), folder, forty)).expect(ExitCodes.OK);
-        assertEquals(81.99, cost(folder, "best-response"), best);
-        assertEquals(66.02, cost(folder, "full-mesh"), mesh);
-        assertTrue(run.err().contains("\n" + file + ": matrix, 40 nodes"), run.err());
+        return Run.egoist(command(file, results(file), options)).expect(ExitCodes.OK);
+    }
+
+    private Path results(Path file) {
+        return folder.resolve("results-" + file.getFileName());
+    }
+
+    private Run assertSameCosts(Path expected, Path file) throws IOException {
+        Run run = runOn(file);
+        for (String policy : List.of("best-response", "full-mesh")) {
+            assertEquals(cost(results(expected), policy), cost(results(file), policy), file + ", " + policy);
+        }
+        assertTrue(run.err().contains("\n" + file.getFileName() + ": matrix, 40 nodes"), run.err());
+        return run;
     }
 
     @Test
-    void microsecondsAreSeen() throws IOException {
-        Path file = FAULTS.resolve("SILENT-microseconds-europe-18-nodes.csv");
-        Run run = Run.egoist(command(file, folder, "--set", "k=3")).expect(ExitCodes.OK);
-        assertEquals(15.35, cost(folder, "full-mesh"), 0.005);
+    void otherSpellingsOfAMatrixGiveTheSameCosts() throws IOException {
+        Path plain = DELAYS.write(folder.resolve("plain.csv"));
+        runOn(plain);
+        assertEquals(meanShortestPathMillis(), cost(results(plain), "full-mesh"), 0.005);
+        assertSameCosts(plain, labelled("ids", "0", node -> Integer.toString(node + 1)));
+        assertSameCosts(plain, matrix("upper", (row, column) -> row < column ? DELAYS.millis(row, column) : "0"));
+
+        Path micros = matrix("small-unit", (row, column) -> Integer.toString(DELAYS.micros(row, column)));
+        Run run = assertSameCosts(plain, micros);
         assertTrue(run.err().contains("warning: the numbers are taken for us"), run.err());
-        assertTrue(Files.readString(folder.resolve("manifest.json")).contains("\"unit\" : \"round trips in us\""));
-        assertTrue(Files.readString(folder.resolve("report.html")).contains("the numbers are taken for us"));
+        assertTrue(Files.readString(results(micros).resolve("manifest.json"))
+                .contains("\"unit\" : \"round trips in us\""));
+        assertTrue(Files.readString(results(micros).resolve("report.html")).contains("the numbers are taken for us"));
+    }
+
+    /** Returns the mean one-way delay of the shortest paths, by Floyd-Warshall. */
+    private static double meanShortestPathMillis() {
+        double[][] millis = new double[NODES][NODES];
+        for (int from = 0; from < NODES; from++) {
+            for (int to = 0; to < NODES; to++) {
+                millis[from][to] = DELAYS.micros(from, to) / 2000.0;
+            }
+        }
+        for (int via = 0; via < NODES; via++) {
+            for (double[] row : millis) {
+                for (int to = 0; to < NODES; to++) {
+                    row[to] = Math.min(row[to], row[via] + millis[via][to]);
+                }
+            }
+        }
+        return Arrays.stream(millis).flatMapToDouble(Arrays::stream).sum() / NODES / (NODES - 1);
     }
 
     @Test
-    void rowsThatAreLeftOutAreNamed() {
-        Path file = FAULTS.resolve("unclear-nan-peers40.csv");
-        Run refused = Run.egoist(command(file, folder, "--set", "peers=40")).expect(ExitCodes.USAGE);
+    void placeholdersAreReadAsMissingValues() throws IOException {
+        Path missing = withGaps("nan", "NaN");
+        runOn(missing);
+        assertSameCosts(missing, withGaps("large", "99999"));
+        assertSameCosts(missing, withGaps("zero", "0"));
+    }
+
+    @Test
+    void rowsThatAreLeftOutAreNamed() throws IOException {
+        Path file = matrix(
+                "gaps",
+                (row, column) ->
+                        Math.min(row, column) == 2 && Math.max(row, column) >= 35 ? "NaN" : DELAYS.millis(row, column));
+        Run refused = Run.egoist(command(file, folder.resolve("out"), "--set", "peers=40"))
+                .expect(ExitCodes.USAGE);
         String why = "left out: row 3 is measured with 87 % of the others, less than 'coverage: 0.9'";
         assertTrue(refused.err().contains("room for 39 peers, not for 40; " + why), refused.err());
-        Run all = Run.egoist(command(file, folder, "--set", "k=2")).expect(ExitCodes.OK);
+        Run all =
+                Run.egoist(command(file, folder.resolve("out"), "--set", "k=2")).expect(ExitCodes.OK);
         assertTrue(all.err().contains(why), all.err());
     }
 
     @Test
     void measuredNodesKeepTheirNames() throws IOException {
-        Path file = FAULTS.resolve("WRONG-ADVICE-names-in-row-and-column-empty-corner.csv");
+        Path file =
+                labelled("names", "", node -> node == 7 ? "Bogot\u00e1" : node == 8 ? "Johannesburg" : "City " + node);
         String[] few = {"--set", "k=3", "--set", "policies=[best-response]", "--set", "network.latency.choose=first"};
-        Run.egoist(command(file, folder, few)).expect(ExitCodes.OK);
-        assertTrue(Files.readString(folder.resolve("peers.csv")).contains("0,7,7,40,Bogot\u00e1,"));
-        assertTrue(Files.readString(folder.resolve("report.html")).contains("Bogot\u00e1"));
-        String trace = Run.egoist("trace", folder.toString(), "--peer", "7").out();
+        Run.egoist(command(file, folder.resolve("out"), few)).expect(ExitCodes.OK);
+        assertTrue(Files.readString(folder.resolve("out/peers.csv")).contains("0,7,7,40,Bogot\u00e1,"));
+        assertTrue(Files.readString(folder.resolve("out/report.html")).contains("Bogot\u00e1"));
+        String trace = Run.egoist("trace", folder.resolve("out").toString(), "--peer", "7")
+                .out();
         assertTrue(trace.contains("peer 7 (Bogot\u00e1)"), trace);
-        Run.egoist("plot", folder.toString(), "--format", "svg").expect(ExitCodes.OK);
-        String links = Files.readString(folder.resolve("plots/topology.delay.n40.k3.best-response.svg"));
+        Run.egoist("plot", folder.resolve("out").toString(), "--format", "svg").expect(ExitCodes.OK);
+        String links = Files.readString(folder.resolve("out/plots/topology.delay.n40.k3.best-response.svg"));
         assertTrue(links.contains("Johannesburg"), "names around the circle");
     }
 
-    /** Five nodes are fewer than the scenario's degrees need, and five thousand more than it places. */
-    @ParameterizedTest
-    @ValueSource(ints = {5, 5_000})
-    void anyNumberOfNodesWillDo(int nodes) throws IOException {
+    @Test
+    void fewNodesLimitTheDegrees() throws IOException {
+        assertDegreesFit(5);
+    }
+
+    @Test
+    @Tag("experiment")
+    void thousandsOfNodesAreSampled() throws IOException {
+        assertDegreesFit(5_000);
+    }
+
+    private void assertDegreesFit(int nodes) throws IOException {
         Path file = folder.resolve("mine.csv");
         try (var out = Files.newBufferedWriter(file)) {
             for (int row = 0; row < nodes; row++) {

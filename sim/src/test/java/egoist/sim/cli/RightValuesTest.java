@@ -3,7 +3,6 @@ package egoist.sim.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.cli.ExitCodes;
 import egoist.sim.report.results.ResultFolder;
@@ -18,17 +17,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scenarios whose results are known from elsewhere, on files beside the project ({@code ../shared/faults/data}). */
+/** Scenarios whose results are known independently. */
 class RightValuesTest {
-    private static final Path FAULTS = Path.of("../../shared/faults/data");
+    private static final Path INPUTS = Path.of("src/test/resources/known-results");
 
     @TempDir
     private Path folder;
 
     private static String file(String name) {
-        Path file = FAULTS.resolve(name).toAbsolutePath().normalize();
-        assumeTrue(Files.exists(file), "no file " + file);
-        return file.toString();
+        return INPUTS.resolve(name).toAbsolutePath().normalize().toString();
     }
 
     /** The mean cost of each policy. */

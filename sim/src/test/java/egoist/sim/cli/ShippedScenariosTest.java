@@ -3,9 +3,9 @@ package egoist.sim.cli;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.cli.ExitCodes;
+import egoist.sim.GeneratedDelays;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -22,8 +22,6 @@ import picocli.CommandLine;
 /** Every shipped scenario, with a dozen peers, runs twice to the same bytes in every CSV file, on one thread and on two. */
 class ShippedScenariosTest {
     private static final Path SCENARIOS = Path.of("../scenarios");
-    private static final Path MATRIX =
-            Path.of(System.getProperty("egoist.data", "../../shared/data")).resolve("planetlab-490-t01.csv.gz");
 
     @TempDir
     private Path folder;
@@ -65,8 +63,8 @@ class ShippedScenariosTest {
                 "run", SCENARIOS.resolve(scenario).toString(), "--out", out.toString(), "--quiet", "-j", "" + threads));
         arguments.addAll(List.of("--set", "peers=12", "--set", "k=2", "--set", "seeds=1"));
         if (Files.readString(SCENARIOS.resolve(scenario)).contains("latency: {model: matrix}")) {
-            assumeTrue(Files.exists(MATRIX), "no measured data at " + MATRIX.toAbsolutePath());
-            arguments.addAll(List.of("--set", "network.latency.file=" + MATRIX.toAbsolutePath()));
+            Path matrix = new GeneratedDelays(40).write(folder.resolve("delays.csv"));
+            arguments.addAll(List.of("--set", "network.latency.file=" + matrix));
         }
         List<String> checked = new ArrayList<>(List.of("validate", arguments.get(1)));
         checked.addAll(arguments.subList(arguments.indexOf("--set"), arguments.size()));

@@ -21,12 +21,14 @@ class MemoryEstimateTest {
 
     @ParameterizedTest
     @CsvSource({"300, 2, best-response", "300, 5, best-response", "300, 20, best-response", "150, 5, full-mesh"})
+    @Tag("live")
     void ofASimulationIsWithinAFactorOfTwo(int peers, int links, String policy)
             throws IOException, InterruptedException {
         compare(peers, links, policy, "mode: protocol", "duration: 200s", "warmup: 60s");
     }
 
     @Test
+    @Tag("live")
     void ofThePlainEngineToo() throws IOException, InterruptedException {
         compare(300, 5, "best-response", "mode: protocol", "engine: plain", "duration: 200s", "warmup: 60s");
     }
@@ -47,6 +49,7 @@ class MemoryEstimateTest {
 
     @ParameterizedTest
     @CsvSource({"1000, 5, k-closest", "1500, 2, k-random", "600, 5, full-mesh", "300, 8, best-response"})
+    @Tag("live")
     void ofAGameIsWithinAFactorOfTwo(int peers, int links, String policy) throws IOException, InterruptedException {
         compare(peers, links, policy, "mode: game", "game: {epochs: 20}");
     }

@@ -3,6 +3,7 @@ package egoist.sim.network;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.PublicData;
 import egoist.sim.data.Wanted;
 import egoist.sim.random.SeedStreams;
 import java.nio.file.Path;
@@ -10,11 +11,13 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shared measurements, read by our models, have the figures that are published with them. */
+@Tag("public-data")
 class MeasuredMatricesTest {
     @ParameterizedTest
     @CsvSource({
@@ -33,7 +36,7 @@ class MeasuredMatricesTest {
     })
     void haveTheirPublishedFigures(
             String file, int rows, String kind, double min, double median, double p99, double tiv, double missing) {
-        String path = MeasuredData.file(file + ".csv.gz");
+        String path = PublicData.file(file + ".csv.gz");
         World world =
                 Worlds.world("matrix", Map.of("file", path, "kind", kind, "choose", "first", "coverage", 0), rows, 1);
         int[][] delays = Worlds.delays(world);
@@ -52,8 +55,7 @@ class MeasuredMatricesTest {
 
     @Test
     void subsetsAreDrawnAmongRowsThatAreMeasuredWell() {
-        Network network =
-                Worlds.network("matrix", Map.of("file", MeasuredData.file("ripe-country-2025-173-avg.csv.gz")));
+        Network network = Worlds.network("matrix", Map.of("file", PublicData.file("ripe-country-2025-173-avg.csv.gz")));
         for (long seed = 1; seed <= 5; seed++) {
             World world = network.world(50, new SeedStreams(seed));
             assertEquals(50, Arrays.stream(world.rows()).distinct().count(), "seed " + seed);
@@ -72,7 +74,7 @@ class MeasuredMatricesTest {
 
     @Test
     void rowsOfAMatrixKnowTheirCities() {
-        String path = MeasuredData.file("wondernetwork-2018-242-avg.csv.gz");
+        String path = PublicData.file("wondernetwork-2018-242-avg.csv.gz");
         World world = Worlds.world("matrix", Map.of("file", path, "choose", "first"), 242, 1);
         assertEquals("Adelaide", world.place(0).name());
         assertEquals(-34.93, world.place(0).latitudeDegrees(), 0.1);
@@ -85,11 +87,11 @@ class MeasuredMatricesTest {
 
     @Test
     void snapshotsFollowEachOther() {
-        String first = MeasuredData.file("planetlab-490-t01.csv.gz");
+        String first = PublicData.file("planetlab-490-t01.csv.gz");
         Map<String, Object> three = new HashMap<>(Map.of("file", first, "last", 3, "period", "1h", "choose", "first"));
         World world = Worlds.world("snapshots", three, 490, 1);
         World second = Worlds.world(
-                "matrix", Map.of("file", MeasuredData.file("planetlab-490-t02.csv.gz"), "choose", "first"), 490, 1);
+                "matrix", Map.of("file", PublicData.file("planetlab-490-t02.csv.gz"), "choose", "first"), 490, 1);
         long hour = 3_600_000_000L;
         for (int peer = 1; peer < 490; peer++) {
             assertEquals(second.delayMicros(0, peer, 0), world.delayMicros(0, peer, hour + 5));
@@ -102,7 +104,7 @@ class MeasuredMatricesTest {
 
     @Test
     void coordinatesHaveTheirPublishedFigures() {
-        String path = MeasuredData.file("king-1740-vivaldi2d-coords.csv.gz");
+        String path = PublicData.file("king-1740-vivaldi2d-coords.csv.gz");
         int[][] delays = Worlds.delays(Worlds.world("coordinates", Map.of("file", path), 1740, 1));
         double[] millis = Worlds.roundTripsMillis(delays);
         assertEquals(152, Worlds.quantile(millis, 0.5), 1.5);
@@ -113,19 +115,17 @@ class MeasuredMatricesTest {
     @Test
     void cloudsHaveDelayBandwidthAndLoadOnTheSameNodes() {
         Network network = new Network(
-                LatencyModels.registry()
-                        .get("matrix")
-                        .create(Map.of("file", MeasuredData.file("cloud3-60-rtt.csv.gz"))),
+                LatencyModels.registry().get("matrix").create(Map.of("file", PublicData.file("cloud3-60-rtt.csv.gz"))),
                 JitterModels.registry().get("none").create(Map.of()),
                 LoadModels.registry()
                         .get("matrix-mean")
-                        .create(Map.of("file", MeasuredData.file("cloud3-60-cpu-pct.csv.gz"))),
+                        .create(Map.of("file", PublicData.file("cloud3-60-cpu-pct.csv.gz"))),
                 BandwidthModels.registry()
                         .get("matrix")
-                        .create(Map.of("file", MeasuredData.file("cloud3-60-bw-mbps.csv.gz"))),
+                        .create(Map.of("file", PublicData.file("cloud3-60-bw-mbps.csv.gz"))),
                 0);
         World world = network.world(50, new SeedStreams(3));
-        Matrix bandwidths = Matrix.read(Path.of(MeasuredData.file("cloud3-60-bw-mbps.csv.gz")), Wanted.BANDWIDTH);
+        Matrix bandwidths = Matrix.read(Path.of(PublicData.file("cloud3-60-bw-mbps.csv.gz")), Wanted.BANDWIDTH);
         int[] rows = world.rows();
         int lightest = Integer.MAX_VALUE;
         int heaviest = 0;
@@ -145,7 +145,7 @@ class MeasuredMatricesTest {
     void tracesAreLoadsOfMachines() {
         LoadModel trace = LoadModels.registry()
                 .get("trace")
-                .create(Map.of("file", MeasuredData.file("planetlab-cpu-20110303.csv.gz")));
+                .create(Map.of("file", PublicData.file("planetlab-cpu-20110303.csv.gz")));
         Placement placement = Worlds.network("euclidean", Map.of()).latency().place(1052, new SeedStreams(1));
         LoadModel.Loads loads = trace.start(placement, new SeedStreams(1));
         double sum = 0;

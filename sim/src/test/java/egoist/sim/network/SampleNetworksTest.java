@@ -2,20 +2,19 @@ package egoist.sim.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import egoist.sim.PublicData;
 import egoist.sim.random.SeedStreams;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A scenario names a file of any form as its network, and peers sit on the nodes that have all delays between them. */
+@Tag("public-data")
 class SampleNetworksTest {
-    private static final Path FOLDER = Path.of("../../shared/data-forms");
-
     @ParameterizedTest
     @CsvSource({
         "azure-region-tables-asia-cut.md, 12",
@@ -41,8 +40,7 @@ class SampleNetworksTest {
         "wonderproxy-names-matrix-cut-50.csv, 50"
     })
     void everyFormIsANetworkOfItsOwn(String file, int peers) {
-        Path path = FOLDER.resolve(file);
-        assumeTrue(Files.exists(path), "the sample files are not here");
+        Path path = PublicData.path("data-forms/" + file);
         Network network = Worlds.network("matrix", Map.of("file", path.toString()));
         assertEquals(peers, network.latency().maxPeers());
         for (int[] row : Worlds.delays(network.world(peers, new SeedStreams(1)))) {

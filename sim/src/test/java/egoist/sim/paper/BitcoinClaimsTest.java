@@ -2,6 +2,7 @@ package egoist.sim.paper;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
+import egoist.sim.PublicData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * another. Half a minute on one core.
  */
 @Tag("experiment")
+@Tag("public-data")
 class BitcoinClaimsTest {
     private static final int PEERS = 1000;
 
@@ -39,7 +41,7 @@ class BitcoinClaimsTest {
      */
     private record Region(String name, double share, double uplinkMbps, int[] millis) {
         static List<Region> of(int year) throws IOException {
-            return Files.readAllLines(Path.of(MeasuredData.file("bitcoin-regions-2015-2019.csv"))).stream()
+            return Files.readAllLines(PublicData.path("data/bitcoin-regions-2015-2019.csv")).stream()
                     .map(line -> line.split(","))
                     .filter(cells -> cells[0].equals(Integer.toString(year)))
                     .map(cells -> new Region(

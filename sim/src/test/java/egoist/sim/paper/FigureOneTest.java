@@ -3,6 +3,7 @@ package egoist.sim.paper;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.PublicData;
 import egoist.sim.network.Network;
 import egoist.sim.report.Summary;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * expected delay figures at k = 2 are the paper's with its error bars; at the other degrees an independent computation on the
  * same matrix, with three times its spread between subsets.
  */
+@Tag("public-data")
 class FigureOneTest {
     private static final List<Integer> DEGREES = List.of(2, 3, 5, 8);
 
@@ -53,7 +56,7 @@ class FigureOneTest {
 
     @Test
     void delayByPing() {
-        Map<String, ?> matrix = Map.of("model", "matrix", "file", MeasuredData.file("planetlab-490-t01.csv.gz"));
+        Map<String, ?> matrix = Map.of("model", "matrix", "file", PublicData.file("planetlab-490-t01.csv.gz"));
         List<Summary.Row> rows = play("delay", matrix, Map.of("model", "constant"), Map.of("model", "constant"));
         List<String> byCost = List.of("full-mesh", "best-response", "k-closest", "k-random", "k-regular");
         for (int degree : DEGREES) {
@@ -76,12 +79,12 @@ class FigureOneTest {
     }
 
     private static Map<String, ?> cloud() {
-        return Map.of("model", "matrix", "file", MeasuredData.file("cloud3-60-rtt.csv.gz"));
+        return Map.of("model", "matrix", "file", PublicData.file("cloud3-60-rtt.csv.gz"));
     }
 
     @Test
     void nodeLoad() {
-        Map<String, ?> load = Map.of("model", "matrix-mean", "file", MeasuredData.file("cloud3-60-cpu-pct.csv.gz"));
+        Map<String, ?> load = Map.of("model", "matrix-mean", "file", PublicData.file("cloud3-60-cpu-pct.csv.gz"));
         List<Summary.Row> rows = play("load", cloud(), load, Map.of("model", "constant"));
         List<String> byCost = List.of("full-mesh", "best-response", "k-random", "k-regular", "k-closest");
         for (int degree : DEGREES) {
@@ -91,7 +94,7 @@ class FigureOneTest {
 
     @Test
     void availableBandwidth() {
-        Map<String, ?> width = Map.of("model", "matrix", "file", MeasuredData.file("cloud3-60-bw-mbps.csv.gz"));
+        Map<String, ?> width = Map.of("model", "matrix", "file", PublicData.file("cloud3-60-bw-mbps.csv.gz"));
         List<Summary.Row> rows = play("bandwidth", cloud(), Map.of("model", "constant"), width);
         for (int degree : DEGREES) {
             List<String> byWidth = order(rows, degree);

@@ -12,6 +12,7 @@ import egoist.protocol.policy.WiringCost;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.sim.PublicData;
 import egoist.sim.game.GameConfig;
 import egoist.sim.game.WiringGame;
 import egoist.sim.measure.CostTable;
@@ -26,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Test;
  * links each on measured delays, on 120 decisions taken in overlays that best response had formed. With six starts
  * all but very few are optimal.
  */
+@Tag("public-data")
 class LocalSearchGapTest {
     private static final int PEERS = 50;
     private static final int DEGREE = 3;
@@ -40,7 +43,7 @@ class LocalSearchGapTest {
             WiringPolicies.registry().get("best-response").create(Map.of("starts", 6));
 
     private static Network measured() {
-        String file = MeasuredData.file("planetlab-490-t01.csv.gz");
+        String file = PublicData.file("planetlab-490-t01.csv.gz");
         return new Network(
                 LatencyModels.registry().get("matrix").create(Map.of("file", file)),
                 JitterModels.registry().get("none").create(Map.of()),

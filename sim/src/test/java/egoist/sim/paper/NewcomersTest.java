@@ -2,9 +2,11 @@ package egoist.sim.paper;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.PublicData;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,11 +18,12 @@ class NewcomersTest {
     private Path folder;
 
     private static String planetLab() {
-        return "network.latency={model: matrix, file: " + MeasuredData.file("planetlab-490-t01.csv.gz") + "}";
+        return "network.latency={model: matrix, file: " + PublicData.file("planetlab-490-t01.csv.gz") + "}";
     }
 
     /** Nobody does better than best response; the closest are nearly as good in overlays of best response and of chance. */
     @Test
+    @Tag("public-data")
     void newcomersDoBestByBestResponse() throws IOException {
         Measures measures =
                 Measures.of("newcomers.yaml", folder, planetLab(), "k=[2, 5]", "seeds=3", "game.newcomers=60");
@@ -49,6 +52,7 @@ class NewcomersTest {
     }
 
     @Test
+    @Tag("public-data")
     void sampledNewcomersLoseLittleAndLessWithTheTopologyInMind() throws IOException {
         Measures measures = Measures.of("sampling.yaml", folder, planetLab(), "peers=120", "game.newcomers=80");
         for (String overlay : POLICIES) {

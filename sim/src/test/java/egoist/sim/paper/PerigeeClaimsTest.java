@@ -2,6 +2,7 @@ package egoist.sim.paper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import egoist.sim.PublicData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,8 +119,9 @@ class PerigeeClaimsTest {
 
     /** Half of that where delays were measured, as those of a pair tell of those of others. */
     @Test
+    @Tag("public-data")
     void halfOfThatBetweenMeasuredCities() throws IOException {
-        String cities = MeasuredData.file("wondernetwork-2018-242-avg.csv.gz");
+        String cities = PublicData.file("wondernetwork-2018-242-avg.csv.gz");
         gains("{model: matrix, file: " + cities + ", choose: virtual}", 0.12, 0.15);
     }
 }

@@ -9,12 +9,12 @@ import egoist.config.Checked;
 import egoist.config.InvalidConfigException;
 import egoist.config.Problem;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Matcher;
@@ -101,20 +101,13 @@ class BadScenariosTest {
     }
 
     @Test
-    void aHugeLineIsRefusedFastInLittleMemory(@TempDir Path directory) throws IOException {
+    void aHugeFileIsRefusedWithoutBeingRead(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("huge.yaml");
-        byte[] block = new byte[1 << 20];
-        Arrays.fill(block, (byte) 'x');
-        try (OutputStream out = Files.newOutputStream(file)) {
-            for (int i = 0; i < 100; i++) {
-                out.write(block);
-            }
+        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+            sparse.setLength(3L << 30); // larger than any array, so reading all of it would fail
         }
-        long before = System.nanoTime();
-        List<Problem> problems = reader.read(file, List.of()).problems();
-        long millis = (System.nanoTime() - before) / 1_000_000;
-        assertEquals("E002", problems.get(0).code().id());
-        assertTrue(millis < 2_000, millis + " ms");
+        assertEquals(
+                "E002", reader.read(file, List.of()).problems().get(0).code().id());
     }
 
     @Test
@@ -143,7 +136,11 @@ class BadScenariosTest {
         Path file = Files.writeString(directory.resolve("secret.yaml"), "peers: 20");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("---------"));
         assumeFalse(Files.isReadable(file), "this user may read every file");
-        assertEquals(file + ": E001: the file may not be read by you (permissions)", only(file));
+        PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
+        assertEquals(
+                file + ": E001: the file may not be read by you (permissions ---------, owner " + attributes.owner()
+                        + ", group " + attributes.group() + "; you are " + System.getProperty("user.name") + ")",
+                only(file));
     }
 
     private String only(Path file) {
