@@ -20,8 +20,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
- * One checkpoint on disk: who it belongs to, its content, and a SHA-256 of both. A new one is written beside the old one, forced
- * to the disk and only then put in its place, so that whatever happens there is always a whole one.
+ * A checkpoint on disk: an owner key, the content, and a SHA-256 of both. A new checkpoint is written to a temporary
+ * file, synced and then renamed over the old one, so a crash never leaves a partial checkpoint in its place.
  */
 public final class CheckpointFile {
     private static final String MAGIC = "egoist checkpoint 1";
@@ -30,13 +30,13 @@ public final class CheckpointFile {
     private final Path file;
     private final String owner;
 
-    /** What writes or reads the content. */
+    /** Writes the content to a stream or reads it from one. */
     @FunctionalInterface
     public interface Content<S, R> {
         R pass(S stream) throws IOException;
     }
 
-    /** A file that cannot be used; the message says why. */
+    /** Thrown if a checkpoint is damaged or belongs to another owner. The message gives the cause. */
     public static final class UnusableException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -46,8 +46,8 @@ public final class CheckpointFile {
     }
 
     /**
-     * @param file which need not exist
-     * @param owner what a checkpoint must belong to, to the letter: scenario, cell, version
+     * @param file the checkpoint's path; the file need not exist
+     * @param owner a key that identifies the scenario, cell and version; a checkpoint is read only if its key is equal
      */
     public CheckpointFile(Path file, String owner) {
         this.file = file;
@@ -62,7 +62,7 @@ public final class CheckpointFile {
         return Files.exists(file);
     }
 
-    /** Replaces the checkpoint. If anything goes wrong, the old one stays, and of the new one there is no trace. */
+    /** Replaces the checkpoint. On failure, the old checkpoint remains and the temporary file is deleted. */
     public void write(Content<OutputStream, ?> content) throws IOException {
         Path fresh = file.resolveSibling(file.getFileName() + ".tmp");
         Files.createDirectories(file.toAbsolutePath().getParent());
@@ -88,9 +88,9 @@ public final class CheckpointFile {
     }
 
     /**
-     * Reads the checkpoint, once it is known to be whole and to belong to the same owner.
+     * Verifies the checksum and the owner, then reads the content.
      *
-     * @throws UnusableException if it does not, saying what is wrong
+     * @throws UnusableException if a check fails or the content cannot be read
      */
     public <R> R read(Content<InputStream, R> content) throws IOException {
         checkWhole();
@@ -110,7 +110,7 @@ public final class CheckpointFile {
         }
     }
 
-    /** Renames a checkpoint that cannot be used, so that the next one does not replace it. Returns its new name. */
+    /** Renames an unusable checkpoint so that the next one does not overwrite it, and returns the new path. */
     public Path putAside() throws IOException {
         int number = 1;
         Path aside;
@@ -136,7 +136,7 @@ public final class CheckpointFile {
         }
     }
 
-    /** Removes the checkpoint: what it was of is finished. */
+    /** Deletes the checkpoint, if it exists. */
     public void delete() throws IOException {
         Files.deleteIfExists(file);
     }
@@ -149,7 +149,7 @@ public final class CheckpointFile {
         }
     }
 
-    /** Lets its user write, but not close. */
+    /** An output stream whose {@code close} only flushes. */
     private static final class Unclosed extends FilterOutputStream {
         Unclosed(OutputStream out) {
             super(out);

@@ -13,15 +13,18 @@ import java.util.IdentityHashMap;
 import java.util.List;
 
 /**
- * Writes a graph of objects as bytes and reads it back, every reference to one object again to one object. Only classes of a
- * {@link GraphTypes} are written; objects of the world around are written as their number and replaced by those of the reader.
+ * Serializes an object graph with Kryo, preserving shared references. It writes only the classes listed in a
+ * {@link GraphTypes}. <em>External</em> objects, which the reader can rebuild itself, are written as an index and
+ * replaced by the reader's own instances.
  */
 public final class GraphCodec {
     private static final int BUFFER = 1 << 16;
 
     private final Kryo kryo = new Kryo();
 
-    /** @param world the objects around, in the same order for the writer and the reader */
+    /**
+     * @param world the external objects, in the same order for the writer and the reader
+     */
     public GraphCodec(GraphTypes types, List<?> world) {
         kryo.setRegistrationRequired(true);
         kryo.setReferences(true);
@@ -33,7 +36,7 @@ public final class GraphCodec {
         types.classes().forEach(kryo::register);
     }
 
-    /** Writes {@code root} and all that can be reached from it. */
+    /** Writes {@code root} and all objects reachable from it. */
     public void write(Object root, OutputStream out) throws IOException {
         try {
             Output output = new Output(out, BUFFER);
@@ -45,9 +48,9 @@ public final class GraphCodec {
     }
 
     /**
-     * Reads what {@link #write} wrote.
+     * Reads a graph written by {@link #write}.
      *
-     * @throws IOException if the stream fails, or holds anything else
+     * @throws IOException if reading fails or the data is invalid
      */
     public <T> T read(Class<T> type, InputStream in) throws IOException {
         try {
@@ -57,7 +60,9 @@ public final class GraphCodec {
         }
     }
 
-    /** The library wraps what went wrong with the stream; anything else is a class that it was not told of. */
+    /**
+     * Returns the I/O error that Kryo wrapped. Any other failure means an unregistered class, and is thrown unchecked.
+     */
     private static IOException unwrapped(KryoException e) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
             if (cause instanceof IOException io) {
@@ -68,7 +73,7 @@ public final class GraphCodec {
         throw new IllegalStateException(cause.replaceFirst(".*not registered: (.*)", "$1 cannot be saved"), e);
     }
 
-    /** An object of the world around as its number. */
+    /** Serializes an external object as its index. */
     private static final class WorldSerializer extends Serializer<Object> {
         private final List<?> world;
         private final IdentityHashMap<Object, Integer> numbers = new IdentityHashMap<>();

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The classes a graph of objects can consist of, found by following the types of fields from where the graph begins. A field
- * that is added to any of them is found too; one whose type says nothing about what it holds is refused until {@link #stand}
- * tells.
+ * The classes that an object graph may contain, found by following field types from the root classes. New fields are
+ * therefore picked up automatically. A field whose declared type does not determine its class is rejected unless
+ * {@link #stand} lists the possible classes.
  */
 public final class GraphTypes {
     private final Map<Class<?>, List<Class<?>>> implementations = new HashMap<>();
@@ -27,22 +27,22 @@ public final class GraphTypes {
     private final Set<Class<?>> found = new LinkedHashSet<>();
     private final StringBuilder structure = new StringBuilder();
 
-    /** Says which classes may stand where a field has the type {@code declared}. */
+    /** Declares the classes that a field of type {@code declared} may hold. */
     public GraphTypes stand(Class<?> declared, List<Class<?>> classes) {
         implementations.put(declared, List.copyOf(classes));
         return this;
     }
 
-    /** Says that objects of these types belong to the world around, and are not written. */
+    /** Declares types whose instances are external: the reader supplies them, so they are not written. */
     public GraphTypes outside(Class<?>... types) {
         outside.addAll(List.of(types));
         return this;
     }
 
     /**
-     * Follows the fields of {@code roots}.
+     * Adds all classes reachable through the fields of {@code roots}.
      *
-     * @throws IllegalStateException naming a field that could hold anything
+     * @throws IllegalStateException if the possible classes of a field are unknown; the message names the field
      */
     public GraphTypes from(Class<?>... roots) {
         for (Class<?> root : roots) {
@@ -51,12 +51,15 @@ public final class GraphTypes {
         return this;
     }
 
-    /** All classes found, in an order that depends on nothing but them. */
+    /** Returns all classes found, in a deterministic order. */
     List<Class<?>> classes() {
         return List.copyOf(found);
     }
 
-    /** All classes and fields as text: what another version must agree in to read the same bytes. */
+    /**
+     * Describes all classes and their fields. Versions can read each other's graphs only if their descriptions are
+     * equal.
+     */
     public String structure() {
         return structure.toString();
     }

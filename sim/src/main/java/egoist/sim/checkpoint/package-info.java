@@ -1,7 +1,12 @@
 /**
- * Checkpoints: everything a long simulation is made of, written to a file and read back, without a line about it in the classes
- * written. Start at {@link egoist.sim.checkpoint.GraphCodec}, which writes a graph of objects; {@link
- * egoist.sim.checkpoint.CheckpointFile} keeps it safe on disk.
+ * Saves the state of a long simulation to a file and restores it. The saved classes need no serialization code.
+ *
+ * <p>{@link egoist.sim.checkpoint.GraphTypes} finds the classes of an object graph,
+ * {@link egoist.sim.checkpoint.GraphCodec} converts the graph to and from bytes, and
+ * {@link egoist.sim.checkpoint.CheckpointFile} stores the bytes atomically with a checksum.
+ *
+ * <p>The classes are not thread-safe. The format depends on the fields of the saved classes, so a checkpoint is read
+ * only under the owner key that it was written with.
  */
 @NullMarked
 package egoist.sim.checkpoint;

@@ -3,14 +3,15 @@ package egoist.sim.engine;
 import egoist.sim.churn.ChurnEvent;
 import egoist.sim.random.SeedStreams;
 
-/** When peers come for the first time. */
+/** Schedules each peer's first join. */
 final class Arrivals {
     private Arrivals() {}
 
     /**
-     * Queues the first join of everyone who is not to come later by a churn event.
+     * Queues the first join of each peer at a random time in the join period. Skips peers whose first churn event is a
+     * join, because that event brings them in.
      *
-     * @throws IllegalArgumentException if churn names a peer that does not exist
+     * @throws IllegalArgumentException if a churn event names a peer that does not exist
      */
     static void schedule(EventQueue queue, int peers, SimulatorOptions options, SeedStreams seeds) {
         boolean[] late = new boolean[peers];

@@ -3,38 +3,42 @@ package egoist.sim.engine;
 import java.util.Arrays;
 
 /**
- * A ring of first-in-first-out lists of longs: one list for each of {@value #SIZE} consecutive buckets of time, all of them
- * in chunks of one pool, so that an append is one array store and nothing is allocated once the pool has grown.
+ * A ring of FIFO lists of longs, one list for each of {@value #SIZE} consecutive time buckets. The lists are chains of
+ * fixed-size chunks in one shared array, so an append is a single array store and allocates nothing once that array
+ * has grown.
  *
- * <p>Buckets are named by absolute number; the caller keeps the buckets in use inside a window of {@value #SIZE}.
+ * <p>Callers address buckets by absolute number and must keep all non-empty buckets within a window of {@value #SIZE}.
  */
 final class BucketRing {
-    /** Buckets in the ring. */
+    /** Number of buckets in the ring. */
     static final int SIZE = 4096;
 
     private static final int MASK = SIZE - 1;
     private static final int CHUNK_BITS = 6;
     private static final int CHUNK = 1 << CHUNK_BITS;
     private static final int NONE = -1;
-    /** Room for more when the pool grows, as a share: thousands of peers fill megabytes. */
+    /** The pool grows by 1/{@code SPARE} of its size. Doubling would waste megabytes with thousands of peers. */
     private static final int SPARE = 4;
-    /** Chunks there is room for at least. */
+    /** Minimum capacity of the pool, in chunks. */
     private static final int FEWEST = 16;
 
     /** Chunk c holds values c * CHUNK to (c + 1) * CHUNK - 1. */
     private long[] pool = new long[FEWEST * CHUNK];
-    /** The chunk after each chunk, in its list or in the list of free ones. */
+    /** For each chunk, the next chunk of its bucket's list or of the free list. */
     private int[] following = new int[FEWEST];
 
     private int firstFree = NONE;
     private int chunksFree;
-    /** Chunks that are in a list, be it that of the free ones; no one behind them ever was. */
+    /** Number of chunks allocated so far, including those on the free list. Higher chunks are untouched. */
     private int chunksUsed;
 
     private final int[] firstChunk = new int[SIZE];
-    /** The place of each list's next value; at a multiple of CHUNK it needs a new chunk first. */
+    /**
+     * For each list, the pool index of its next value. A multiple of {@code CHUNK} means that the list needs a new
+     * chunk.
+     */
     private final int[] end = new int[SIZE];
-    /** One bit per list that holds anything. */
+    /** One bit per list, set if the list is not empty. */
     private final long[] occupied = new long[SIZE / Long.SIZE];
 
     private long[] drained = new long[CHUNK];
@@ -43,7 +47,7 @@ final class BucketRing {
         Arrays.fill(firstChunk, NONE);
     }
 
-    /** Adds {@code value} at the end of the list of {@code bucket}. */
+    /** Appends {@code value} to the list of {@code bucket}. */
     void append(long bucket, long value) {
         int list = (int) bucket & MASK;
         int at = end[list];
@@ -54,7 +58,7 @@ final class BucketRing {
         end[list] = at + 1;
     }
 
-    /** The first bucket with a value, from {@code from} on and before {@code limit}; -1 if there is none. */
+    /** Returns the first non-empty bucket from {@code from} (inclusive) to {@code limit} (exclusive), or -1. */
     long next(long from, long limit) {
         for (long bucket = from; bucket < limit; bucket = (bucket | (Long.SIZE - 1)) + 1) {
             long word = occupied[((int) bucket & MASK) >> 6] >>> bucket;
@@ -65,7 +69,7 @@ final class BucketRing {
         return -1;
     }
 
-    /** Empties the list of {@code bucket} into {@link #drained()}; the number of values. */
+    /** Moves the values of {@code bucket} to {@link #drained()} and returns their number. */
     int drain(long bucket) {
         int list = (int) bucket & MASK;
         int chunk = firstChunk[list];
@@ -99,7 +103,10 @@ final class BucketRing {
         return (values + CHUNK - 1) / CHUNK;
     }
 
-    /** Releases most of the room if most is free: joins put several times as many events under way as later traffic. */
+    /**
+     * Shrinks the pool if most of it is free. The initial joins queue several times as many events as later traffic
+     * does.
+     */
     void trim() {
         int needed = chunksUsed - chunksFree;
         int chunks = needed + needed / SPARE + FEWEST;
@@ -135,18 +142,20 @@ final class BucketRing {
         firstFree = NONE;
     }
 
-    /** What {@link #drain} took out last, in the order it was put in; valid until the next drain. */
+    /** Returns the values removed by the last {@link #drain}, in insertion order. The next drain overwrites them. */
     long[] drained() {
         return drained;
     }
 
-    /** Bytes of the arrays. */
+    /** Returns the memory used by the arrays, in bytes. */
     long bytes() {
         return 8L * (pool.length + drained.length + occupied.length)
                 + 4L * (following.length + firstChunk.length + end.length);
     }
 
-    /** Links a chunk to the end of {@code list}, whose values end at {@code at}; the place of its first value. */
+    /**
+     * Adds a chunk to {@code list}, whose values end at pool index {@code at}, and returns the chunk's first index.
+     */
     private int extend(int list, int at) {
         int chunk = allocate();
         if (firstChunk[list] == NONE) {

@@ -1,19 +1,22 @@
 package egoist.sim.engine;
 
-/** An overlay that lives on while messages pass: its links and the fate of each copy. Times asked for never go back. */
+/**
+ * The overlay as an application sees it while sending messages over it: the current links, and the delay or loss of
+ * each message. The overlay may change between calls. The times passed to successive calls must not decrease.
+ */
 public interface Carriage {
-    /** Instead of a delay: the copy does not arrive. */
+    /** Returned in place of a delay if the message is lost. */
     long LOST = Network.LOST;
 
-    /** Number of peer ids. */
+    /** Returns the number of peer ids. */
     int peers();
 
-    /** The earliest time that may be asked for. */
+    /** Returns the earliest time that may be passed to the other methods. */
     long nowMicros();
 
-    /** The peers that a peer's links lead to at that moment; nobody if it is absent. */
+    /** Returns the peers that {@code peer} has links to at the given time; empty if it is offline. */
     int[] partners(int peer, long atMicros);
 
-    /** How long a copy that leaves at that moment is on its way, or {@link #LOST}. */
+    /** Returns the delay of a message sent at the given time, or {@link #LOST}. */
     long delayMicros(int from, int to, long atMicros);
 }

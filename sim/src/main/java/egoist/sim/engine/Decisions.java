@@ -13,21 +13,22 @@ import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rewiring decisions under way. A policy is a pure function, so worker threads may compute decisions while virtual time goes on
- * to the moments they are due; what is not begun by then, the simulation's own thread computes itself. The answers, and so
- * the run, are the same for any number of threads.
+ * Computes pending rewiring decisions, optionally on worker threads. A policy is a pure function, so workers can
+ * compute a decision while virtual time advances to the moment when it is due. If no worker has started by then, the
+ * simulation thread computes it. The results are the same for any number of threads.
  */
 final class Decisions implements AutoCloseable {
     private final WiringPolicy policy;
     private final @Nullable ExecutorService workers;
     private final Tickets tickets;
-    /** By ticket. */
+    /** The task of each pending decision, indexed by ticket; null for a free ticket. */
     private final List<@Nullable FutureTask<Wiring>> tasks = new ArrayList<>();
 
     /**
-     * Begins all that is under way.
+     * Creates the executor and restarts the decisions that are pending in {@code tickets}, as after loading a
+     * checkpoint.
      *
-     * @param threads how many threads compute decisions, the caller's included; 1 for no others
+     * @param threads number of threads that compute decisions, including the caller's; 1 starts no workers
      */
     Decisions(WiringPolicy policy, int threads, Tickets tickets) {
         this.policy = policy;
@@ -53,7 +54,7 @@ final class Decisions implements AutoCloseable {
         return task;
     }
 
-    /** Begins a decision; the ticket to take it with. */
+    /** Submits a decision and returns the ticket to pass to {@link #take}. */
     int begin(WiringProblem problem, int peer, int life) {
         int ticket = tickets.take(problem, peer, life);
         if (ticket == tasks.size()) {
@@ -64,17 +65,17 @@ final class Decisions implements AutoCloseable {
         return ticket;
     }
 
-    /** The peer that waits for the decision. */
+    /** Returns the peer that requested the decision. */
     int peer(int ticket) {
         return tickets.peer(ticket);
     }
 
-    /** Which of its lives waits. */
+    /** Returns the incarnation of the peer that requested the decision. */
     int life(int ticket) {
         return tickets.life(ticket);
     }
 
-    /** The wiring decided, computed here and now if no worker has begun. */
+    /** Returns the decided wiring and frees the ticket. Computes it on this thread if no worker has started it. */
     Wiring take(int ticket) {
         FutureTask<Wiring> task = remove(ticket);
         task.run();
@@ -100,7 +101,7 @@ final class Decisions implements AutoCloseable {
         }
     }
 
-    /** While a worker still computes that decision, this thread takes others that none has begun. */
+    /** Runs other pending decisions on this thread until a worker has finished {@code task}. */
     private void computeOthersUntil(FutureTask<Wiring> task) {
         for (int other = 0; other < tasks.size() && !task.isDone(); other++) {
             FutureTask<Wiring> next = tasks.get(other);
@@ -110,12 +111,12 @@ final class Decisions implements AutoCloseable {
         }
     }
 
-    /** Drops a decision that is obsolete. */
+    /** Cancels a decision that is no longer needed and frees its ticket. */
     void drop(int ticket) {
         remove(ticket).cancel(false);
     }
 
-    /** Decisions begun and not yet taken. */
+    /** Returns the number of decisions submitted and not yet taken. */
     int pending() {
         return tickets.pending();
     }

@@ -3,31 +3,45 @@ package egoist.sim.engine;
 import java.util.Arrays;
 
 /**
- * The pending events of a simulation in the total order (time, urgent before others, order of pushing). An event is a time in
- * integer microseconds and a payload of {@value #PAYLOAD_BITS} bits whose meaning is the caller's.
+ * The pending events of a simulation, ordered by time, then urgent before normal, then by insertion. An event is a
+ * time in integer microseconds and a payload of {@value #PAYLOAD_BITS} bits that the caller interprets.
  *
- * <p>Inside, time has two steps a microsecond, the first for urgent events. A hierarchical wheel without comparisons:
- * <em>near</em> buckets of 1,024 steps hold one long per event (the step inside the bucket and the payload) and are sorted by
- * counting when they open; <em>far</em> buckets of a second and one <em>distant</em> list beyond some 36 to 72 minutes hold two
- * longs and are poured into finer buckets when their time comes near. Every list keeps the order of pushing, and a finer
- * bucket receives what was poured before anything that is pushed directly, so equal times keep the order of pushing without a
- * sequence number being stored.
+ * <p>The queue is a hierarchical timing wheel. It counts time in <em>steps</em>, two per microsecond, the first of
+ * which is for urgent events. It has three levels:
  *
- * <p>A push and a pop cost a few nanoseconds at any number of pending events; nothing is allocated once the arrays have grown.
+ * <ul>
+ *   <li><em>Near</em> buckets span 1,024 steps and store one long per event: the step within the bucket and the
+ *       payload. A bucket is radix-sorted when it becomes the current (<em>open</em>) bucket.
+ *   <li><em>Far</em> buckets span about a second and store two longs per event.
+ *   <li>One <em>distant</em> list holds events more than 36 to 72 minutes ahead.
+ * </ul>
+ *
+ * <p>Events move to the next finer level as their time approaches. Every list keeps insertion order, and a bucket
+ * receives the events of the coarser level before any direct push. Events with equal times therefore stay in insertion
+ * order without a sequence number.
+ *
+ * <p>A push or pop takes a few nanoseconds regardless of the number of pending events, and allocates nothing once the
+ * arrays have grown.
  */
 public final class EventQueue {
-    /** Bits of a payload. */
+    /** Size of a payload, in bits. */
     public static final int PAYLOAD_BITS = 54;
 
     private static final long PAYLOAD_MASK = (1L << PAYLOAD_BITS) - 1;
     private static final int BUCKET_BITS = 10;
-    /** Near buckets in a group (= one far bucket), far buckets in an epoch; a ring holds two of them. */
+    /**
+     * Log2 of the number of near buckets in a <em>group</em> (the span of one far bucket), and of the number of far
+     * buckets in an <em>epoch</em>. The near ring covers two groups and the far ring two epochs.
+     */
     private static final int GROUP_BITS = 11;
 
     private static final int GROUP_SHIFT = BUCKET_BITS + GROUP_BITS;
-    /** Up to here a bucket is cheaper to sort by insertion than by counting. */
+    /** Largest bucket for which insertion sort is faster than radix sort. */
     private static final int INSERTION_SORT = 8;
-    /** A bucket is sorted by two digits of so many bits, since it mostly has far fewer events than steps. */
+    /**
+     * Bits per radix digit. Two small digits beat one large one, because a bucket usually has far fewer events than
+     * steps.
+     */
     private static final int DIGIT_BITS = BUCKET_BITS / 2;
 
     private static final int DIGITS = 1 << DIGIT_BITS;
@@ -37,10 +51,13 @@ public final class EventQueue {
     private long[] distant = new long[64];
     private int distantEnd;
 
-    /** The near ring takes the buckets of this group and the next. */
+    /** The current group. The near ring covers this group and the next. */
     private long group;
 
-    /** The open bucket: sorted events from position to openEnd. */
+    /**
+     * Number of the open bucket. Its remaining events are in {@code open}, sorted, from {@code position} to
+     * {@code openEnd}.
+     */
     private long openBucket;
 
     private long openStep;
@@ -65,7 +82,8 @@ public final class EventQueue {
     }
 
     /**
-     * Adds an event that comes before all others of its microsecond, or next if that has begun.
+     * Adds an event that precedes all normal events of its microsecond. If one of those has been popped already, the
+     * event is ordered like a normal one.
      *
      * @throws IllegalArgumentException if {@code micros} is before {@link #nowMicros()} or the payload does not fit
      */
@@ -94,8 +112,11 @@ public final class EventQueue {
     }
 
     /**
-     * Takes the first event if it is before {@code untilMicros}; its time and payload are then {@link #nowMicros()} and
-     * {@link #payload()}. If it is not, the time becomes {@code untilMicros}; if there is no event at all, nothing changes.
+     * Removes the first event if it is due before {@code untilMicros}. Its time and payload are then available from
+     * {@link #nowMicros()} and {@link #payload()}. If the first event is due later, the clock advances to
+     * {@code untilMicros}. If the queue is empty, nothing changes.
+     *
+     * @return whether an event was removed
      */
     public boolean pop(long untilMicros) {
         long until = untilMicros > Long.MAX_VALUE / 2 ? Long.MAX_VALUE : 2 * untilMicros;
@@ -118,22 +139,24 @@ public final class EventQueue {
         return true;
     }
 
-    /** Time of the event popped last, or the later end of a pop that found nothing before it. */
+    /**
+     * Returns the current time: that of the last event popped, or the limit to which {@link #pop} advanced the clock.
+     */
     public long nowMicros() {
         return now >> 1;
     }
 
-    /** Payload of the event popped last. */
+    /** Returns the payload of the last event popped. */
     public long payload() {
         return payload;
     }
 
-    /** Number of pending events. */
+    /** Returns the number of pending events. */
     public long size() {
         return size;
     }
 
-    /** Bytes of the arrays inside. */
+    /** Returns the memory used by the arrays, in bytes. */
     public long bytes() {
         return near.bytes()
                 + far.bytes()
@@ -155,7 +178,7 @@ public final class EventQueue {
         distant[distantEnd++] = payload;
     }
 
-    /** Puts an event into the open bucket, behind all that are not later; the shorter side makes room. */
+    /** Inserts an event into the open bucket after all events that are not later, shifting the shorter side. */
     private void insert(long event) {
         long step = event >>> PAYLOAD_BITS;
         int low = position;
@@ -182,7 +205,7 @@ public final class EventQueue {
         open[low] = event;
     }
 
-    /** Opens the next bucket that holds an event, if it begins before {@code until}; the open one is exhausted. */
+    /** Opens the next non-empty bucket if it starts before step {@code until}. The open bucket must be exhausted. */
     private boolean openNext(long until) {
         if (size == 0) {
             return false;
@@ -209,7 +232,10 @@ public final class EventQueue {
         return true;
     }
 
-    /** The first group that has events in a far bucket or in the distant list; there is one, as the near ring is empty. */
+    /**
+     * Returns the first group with events in the far ring or the distant list. The near ring must be empty, and the
+     * queue not.
+     */
     private long nextGroup() {
         long found = far.next(group + 2, ((group >> GROUP_BITS) + 2) << GROUP_BITS);
         if (found >= 0) {
@@ -222,7 +248,7 @@ public final class EventQueue {
         return first >> GROUP_SHIFT;
     }
 
-    /** Moves the near window to {@code next} and the group after it, and the far window to their epochs. */
+    /** Makes {@code next} the current group, and moves the events that now fit a finer level to that level. */
     private void enterGroup(long next) {
         near.trim();
         long firstToPour = Math.max(group + 2, next);
@@ -256,7 +282,7 @@ public final class EventQueue {
         distantEnd = kept;
     }
 
-    /** Makes the {@code count} drained events the open ones, stably sorted by their step. */
+    /** Copies the {@code count} drained events into the open bucket, stably sorted by step. */
     private void sort(int count) {
         long[] events = near.drained();
         if (open.length < count) {
@@ -296,7 +322,9 @@ public final class EventQueue {
         return (int) (event >>> (PAYLOAD_BITS + DIGIT_BITS));
     }
 
-    /** Counts for each low digit, and behind them for each high one, the events with a smaller one. */
+    /**
+     * Fills {@code counts} with the radix sort's start offsets: first for each low digit, then for each high digit.
+     */
     private void countDigits(long[] events, int count) {
         Arrays.fill(counts, 0);
         for (int i = 0; i < count; i++) {

@@ -3,25 +3,28 @@ package egoist.sim.engine;
 import egoist.protocol.Timer;
 
 /**
- * What an event is, packed into the queue's payload of 54 bits: a slot of 22 bits and a value of 32. Slots from {@link
- * InFlight#FIRST_SLOT} on are messages that arrive; the few below name everything else.
+ * Packs events into the queue's 54-bit payload, as a 22-bit slot and a 32-bit value. A slot of at least
+ * {@link InFlight#FIRST_SLOT} means that the message stored in that slot arrives. Lower slots identify the other event
+ * types.
  */
 final class Events {
-    /** A wiring is decided; the value is the ticket. Smaller slots are wake-ups, one for each {@link Timer}. */
+    /**
+     * A rewiring decision is due; the value is its ticket. Lower slots are timer events, one for each {@link Timer}.
+     */
     static final int DECIDED = 32;
-    /** A peer arrives for the first time; the value is its id. */
+    /** A peer joins for the first time; the value is its id. */
     static final int FIRST_JOIN = 33;
-    /** A peer comes or goes; the value is the number of the churn event. */
+    /** A churn event is due; the value is its index in the churn list. */
     static final int CHURN = 34;
 
     private Events() {}
 
-    /** A message arrives, ids in 16 bits each. */
+    /** Packs the arrival of a message. Each id takes 16 bits. */
     static long arrival(int slot, int from, int to) {
         return (long) slot << 32 | (long) from << 16 | to;
     }
 
-    /** A peer wakes, in the life with that number, of which 16 bits count. */
+    /** Packs a timer event. Only the low 16 bits of the incarnation number are kept. */
     static long wakeUp(Timer timer, int peer, int life) {
         return of(timer.ordinal(), peer << 16 | (life & 0xFFFF));
     }
@@ -38,12 +41,12 @@ final class Events {
         return (int) event;
     }
 
-    /** The upper half of a value: the sender of a message, or the peer that wakes. */
+    /** Returns the upper half of the value: the sender of a message, or the peer whose timer fires. */
     static int upper(long event) {
         return (int) event >>> 16;
     }
 
-    /** The lower half of a value: the receiver of a message, or the life in which the peer wakes. */
+    /** Returns the lower half of the value: the receiver of a message, or the incarnation that set the timer. */
     static int lower(long event) {
         return (int) event & 0xFFFF;
     }

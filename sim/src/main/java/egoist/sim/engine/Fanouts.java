@@ -2,25 +2,32 @@ package egoist.sim.engine;
 
 import org.jspecify.annotations.Nullable;
 
-/** Where each peer sends news on to, and how long that takes. It is kept here so that news pass a peer without touching it. */
+/**
+ * Caches each peer's <em>fanout</em>: the neighbours it floods announcements to, and the delay to each. The fast path
+ * uses it to forward an announcement without loading the peer's own state. A fanout is a {@code long[]} with a header
+ * followed by one packed link per target.
+ */
 final class Fanouts {
-    /** Instead of a delay that is not known beforehand. */
+    /** Stands for a delay that cannot be predicted. */
     private static final int UNKNOWN = Integer.MAX_VALUE;
 
-    /** Places in a fanout: the longest and the shortest delay, when a target may first come or go, the first link. */
+    /**
+     * Indexes into a fanout: the longest delay, the shortest delay, a time before which no target joins or leaves, and
+     * the first link.
+     */
     static final int LONGEST = 0;
 
     static final int SHORTEST = 1;
     private static final int UNTIL = 2;
     static final int FIRST = 3;
-    /** A link has its target in so many bits, and above them its delay. */
+    /** A packed link holds the target id in this many low bits, and the delay in the bits above. */
     static final int TARGET_BITS = 16;
 
     private final Population population;
     private final Network network;
-    /** Whether peers also send back what they send on. */
+    /** Whether peers also forward an announcement to the neighbour that sent it. */
     private final boolean sentBack;
-    /** Null where it must be looked up. */
+    /** The fanout of each peer, or null if it is not cached. */
     private final long[] @Nullable [] fanouts;
 
     Fanouts(Population population, Network network, boolean sentBack) {
@@ -38,7 +45,7 @@ final class Fanouts {
         return (int) (link >>> TARGET_BITS);
     }
 
-    /** The longest delay to a target but one. */
+    /** Returns the longest delay of a fanout, ignoring the target {@code except}. */
     static int longestMicros(long[] fanout, int except) {
         int longest = 0;
         for (int at = FIRST; at < fanout.length; at++) {
@@ -47,7 +54,7 @@ final class Fanouts {
         return longest;
     }
 
-    /** Whether no target of a fanout comes or goes up to that moment. */
+    /** Returns whether no target of the fanout joins or leaves up to the given time. */
     static boolean stay(long[] fanout, long upToMicros, Stays stays) {
         return upToMicros < fanout[UNTIL] || upToMicros < lookAhead(fanout, stays);
     }
@@ -61,18 +68,21 @@ final class Fanouts {
         return until;
     }
 
-    /** From {@link #FIRST} on the peer's links, with their delays while no fault is in force. */
+    /** Returns a peer's fanout, building it if necessary. Its delays hold only while no fault is active. */
     long[] of(int id) {
         long[] fanout = fanouts[id];
         return fanout == null ? lookUp(id) : fanout;
     }
 
-    /** The same if it needs no look at the peer, which then is present; or null. */
+    /** Returns a peer's cached fanout, or null. A peer with a cached fanout is online. */
     long @Nullable [] known(int id) {
         return fanouts[id];
     }
 
-    /** The target that gets no copy of what came from that peer. */
+    /**
+     * Returns the target to skip when forwarding an announcement received from {@code from}; a non-peer id if none is
+     * skipped.
+     */
     int except(int from) {
         return sentBack ? Post.ROSTER : from;
     }
@@ -92,7 +102,7 @@ final class Fanouts {
         return fanout;
     }
 
-    /** That peer has other targets, or another life. */
+    /** Invalidates a peer's fanout after its flood targets changed or it joined or left. */
     void forget(int id) {
         fanouts[id] = null;
     }

@@ -3,13 +3,16 @@ package egoist.sim.engine;
 import egoist.protocol.message.Announcement;
 import java.util.Arrays;
 
-/** An announcement under way, and what is known of its arrival at each peer. */
+/** An announcement that is being flooded, and what is known about its arrival at each peer. */
 final class Flood {
-    /** Arrivals are kept in 16 bits, in steps of 64 us, so that more floods fit the processor's cache. Copies of one step are all queued. */
+    /**
+     * Arrival times are stored in 16 bits, in steps of 64 microseconds, so that more floods fit the CPU cache. Copies
+     * that arrive within the same step cannot be ordered, so all of them are queued.
+     */
     static final int STEP_BITS = 6;
 
     private static final char UNKNOWN = Character.MAX_VALUE;
-    /** Arrivals so long after the start are not kept. */
+    /** Arrivals this long or longer after the start of the flood are not recorded. */
     static final int MOST_MICROS = UNKNOWN << STEP_BITS;
 
     private static final int[] NOBODY = {};
@@ -17,32 +20,35 @@ final class Flood {
     final Announcement announcement;
     final int origin;
     final long bornMicros;
-    /** When the last copy arrives, queued or not. */
+    /** Arrival time of the last copy, whether queued or skipped. */
     long lastMicros;
-    /** Whether its slot is freed. Its arrays may then belong to another flood. */
+    /** Whether the flood's slot has been freed. Another flood may then be reusing its arrays. */
     boolean ended;
 
-    /** A bit for each peer that has seen it in its present life. */
+    /** One bit per peer, set once its current incarnation has received the announcement. */
     private final long[] seen;
 
-    // The rest is the quick engine's.
+    // Only the fast path uses the remaining fields.
 
-    /** The step in which the first copy arrives at each peer, counted from the start. */
+    /** For each peer, the earliest known arrival, in steps since the start of the flood. */
     final char[] firstStep;
-    /** A bit for each peer that has to see it at once. */
+    /** One bit per peer, set if the peer may react to the announcement and so must receive it without deferral. */
     final long[] alerted;
-    /** Whether there are peers that need not see it at once. */
+    /** Whether delivery may be deferred for peers that are not in {@link #alerted}. */
     boolean notedLater;
-    /** Whether that also holds for peers that have the announcement before it, beside those that have none. */
+    /**
+     * Whether deferral also applies to peers that hold the origin's previous announcement. Otherwise it applies only
+     * to peers that hold none from this origin.
+     */
     boolean renews;
-    /** Whom its origin gave up its link to, ascending. */
+    /** The peers to which this announcement withdraws a link, in ascending order. */
     int[] cut = NOBODY;
 
     Flood(Announcement announcement, long bornMicros, int peers, boolean quick) {
         this(announcement, bornMicros, bits(peers), bits(quick ? peers : 0), new char[quick ? peers : 0]);
     }
 
-    /** A flood that takes over the arrays of an ended one. */
+    /** Creates a flood that reuses the arrays of an ended one. */
     Flood(Announcement announcement, long bornMicros, Flood ended) {
         this(announcement, bornMicros, ended.seen, ended.alerted, ended.firstStep);
     }
@@ -80,7 +86,10 @@ final class Flood {
         alerted[peer >> 6] |= 1L << peer;
     }
 
-    /** Notes an arrival so long after the start, {@link #MOST_MICROS} at most, or returns false if an earlier one is known. */
+    /**
+     * Records an arrival {@code ageMicros} after the start of the flood, at most {@link #MOST_MICROS}. Returns false,
+     * and records nothing, if another copy is known to reach the peer earlier.
+     */
     boolean offer(int peer, int ageMicros) {
         int step = ageMicros >> STEP_BITS;
         if (step > firstStep[peer]) {
@@ -90,7 +99,7 @@ final class Flood {
         return true;
     }
 
-    /** The peer is gone, or begins a new life. */
+    /** Clears what is recorded for a peer that left or rejoined. */
     void forget(int peer) {
         seen[peer >> 6] &= ~(1L << peer);
         if (firstStep.length > 0) {
@@ -98,7 +107,7 @@ final class Flood {
         }
     }
 
-    /** Bytes of the arrays. */
+    /** Returns the memory used by the arrays, in bytes. */
     long bytes() {
         return 8L * (seen.length + alerted.length) + 2L * firstStep.length;
     }

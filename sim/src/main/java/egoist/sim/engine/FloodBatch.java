@@ -5,16 +5,18 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * Takes consecutive arrivals of announcements that need no peer and whose copies have a known fate. They are most events of a large
- * run. The outcome is that of {@link Post#arrive} for each, but that copies not queued are counted at once.
+ * Processes runs of consecutive announcement arrivals, which are most of the events of a large simulation. An arrival
+ * qualifies if it needs no call to the peer and the arrival times of the forwarded copies are predictable. The result
+ * equals that of {@link Post#arrive} for each arrival, except that skipped copies are counted immediately.
  *
- * <p>A batch goes in three loops: the arrivals happen, the copies that may be the first are collected without a branch, and these are
- * queued. So the processor goes on to the next arrival while it waits for the memory of this one. A batch ends before any other event
- * and before its first copy can arrive, which keeps the order of events.
+ * <p>A batch runs three loops: it pops the arrivals, collects without branching the forwarded copies that may be first
+ * to reach their target, and queues those copies. Short loops let the CPU overlap the cache misses of several
+ * arrivals. A batch ends before any other kind of event and before its earliest forwarded copy can arrive, which
+ * preserves the order of events.
  */
 final class FloodBatch {
     private static final int ANNOUNCEMENT = Message.Kind.ANNOUNCEMENT.ordinal();
-    /** A batch ends after so many first arrivals. */
+    /** Maximum number of arrivals in a batch, not counting duplicates. */
     private static final int FULL = 256;
 
     private static final int ARRIVAL_SHIFT = Fanouts.TARGET_BITS + Integer.SIZE;
@@ -28,12 +30,15 @@ final class FloodBatch {
     private final Stays stays;
     private final Traffic traffic;
 
-    /** The first arrivals of this batch, and their times. */
+    /** The non-duplicate arrival events of this batch, and their times. */
     private final long[] arrivals = new long[FULL];
 
     private final long[] arrivalMicros = new long[FULL];
     private int arrivalCount;
-    /** The copies collected: each is a link whose delay counts from the start of its flood, and above that its place in {@link #arrivals}. */
+    /**
+     * The collected copies. Each is a packed link (see {@link Fanouts}) whose delay counts from the start of its
+     * flood; the bits above hold the index in {@link #arrivals} of the arrival that caused it.
+     */
     private long[] copies = new long[4 * FULL];
 
     private long endMicros;
@@ -63,10 +68,10 @@ final class FloodBatch {
     }
 
     /**
-     * Takes one batch.
+     * Processes one batch.
      *
-     * @param calmMicros before this moment no fault is in force and nobody reads the counts
-     * @return whether the event popped last is left to the caller
+     * @param calmMicros time before which no fault is active and the message counts are not read
+     * @return whether the last event popped did not qualify, so that the caller must handle it
      */
     boolean take(long untilMicros, long calmMicros) {
         endMicros = untilMicros;
@@ -109,7 +114,7 @@ final class FloodBatch {
         return true;
     }
 
-    /** Whether the fate of all copies of a fanout is known now. */
+    /** Returns whether the arrival of every copy sent to this fanout can be predicted now. */
     private boolean foreseeable(Flood flood, long[] fanout, long calmMicros) {
         long last = queue.nowMicros() + fanout[Fanouts.LONGEST];
         return last < Math.min(calmMicros, flood.bornMicros + Flood.MOST_MICROS) && Fanouts.stay(fanout, last, stays);
@@ -124,7 +129,10 @@ final class FloodBatch {
         return count;
     }
 
-    /** Adds the copies that may be the first to the {@code collected} ones, and returns how many there are then. */
+    /**
+     * Forwards one arrival. Appends the copies that may be first at their targets to the {@code collected} ones, and
+     * returns the new total.
+     */
     private int sendOn(int arrival, int collected) {
         long event = arrivals[arrival];
         long micros = arrivalMicros[arrival];
@@ -173,22 +181,22 @@ final class FloodBatch {
         }
     }
 
-    /** Events that all batches took. */
+    /** Returns the number of events processed by all batches. */
     long events() {
         return events;
     }
 
-    /** These events, and the copies that were not queued. */
+    /** Returns the number of messages that all batches accounted for: their events plus the skipped copies. */
     long messages() {
         return events + spared;
     }
 
-    /** Those of the {@link #messages} that are repeated copies. */
+    /** Returns how many of the {@link #messages} were duplicates. */
     long repeats() {
         return messages() - firsts - strays;
     }
 
-    /** Those that arrive for an absent peer. */
+    /** Returns how many of the {@link #messages} were addressed to an offline peer. */
     long strays() {
         return strays;
     }

@@ -16,27 +16,28 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * A workload with known counts, for setting simulators side by side: every peer has k = 5 fixed links and announces them every
- * 20 s of virtual time; a peer that sees an announcement for the first time sends it on all its links, also back to where it
- * came from. No loss, no churn, no processing time. The number of messages delivered is the same on every correct simulator.
+ * A flooding benchmark with known message counts, for comparing simulators. Every peer has k = 5 fixed links and
+ * announces them every 20 s of virtual time. A peer that receives an announcement for the first time forwards it on
+ * all its links, including any link back to the sender. There is no loss, churn or processing time, so every correct
+ * simulator delivers the same number of messages.
  *
- * <p>Numbers come from SplitMix64 with state 42, {@code ni(b) = (next >>> 33) % b}: for each peer its phase ni(20000) ms, then k
- * times a neighbour ni(n), drawn again while it is the peer itself or one it has, and the link's latency 1 + ni(200) ms. The
- * form in microseconds adds 7919 * (k i + j) mod 1000 us to the latency of link j of peer i, and 7907 i mod 1000 us to its
- * phase, so that few events share a moment.
+ * <p>Random numbers come from SplitMix64 with state 42, as {@code ni(b) = (next >>> 33) % b}. Each peer draws its
+ * phase, ni(20000) ms. Then, k times, it draws a neighbour ni(n), redrawing itself and duplicates, and that link's
+ * latency, 1 + ni(200) ms. The microsecond variant adds 7919 * (k i + j) mod 1000 us to the latency of link j of peer
+ * i, and 7907 i mod 1000 us to the peer's phase, so that few events are simultaneous.
  */
 public final class FloodWorkload implements Underlay, LinkCosts {
-    /** Links of each peer in the published form. */
+    /** Number of links per peer in the standard workload. */
     public static final int DEGREE = 5;
-    /** State of the generator in the published form. */
+    /** Initial state of the random generator in the standard workload. */
     public static final long STATE = 42;
-    /** Microseconds from one announcement of a peer to its next. */
+    /** Time between two announcements of a peer, in microseconds. */
     public static final long PERIOD_MICROS = 20_000_000;
 
-    /** When the first period begins in the published form. */
+    /** Start of the first period in the standard workload. */
     public static final long START_MICROS = PERIOD_MICROS;
 
-    /** How long all links take to open before the first period. */
+    /** Time needed to open all links before the first period. */
     public static final long OPENING_MICROS = 1_000_000;
 
     private static final int PHASES = 20_000;
@@ -51,20 +52,20 @@ public final class FloodWorkload implements Underlay, LinkCosts {
     private final Setting setting;
 
     /**
-     * The workload as it is published.
+     * Creates the standard workload.
      *
-     * @param fine whether latencies and phases have microseconds or are whole milliseconds
+     * @param fine true for latencies and phases in microseconds, false for whole milliseconds
      */
     public FloodWorkload(int peers, boolean fine) {
         this(peers, DEGREE, STATE, START_MICROS, fine);
     }
 
     /**
-     * The workload with other links.
+     * Creates a variant of the workload.
      *
      * @param degree k, less than the number of peers
-     * @param state the generator's, from which all numbers follow
-     * @param startMicros when the first period begins, {@link #OPENING_MICROS} or later
+     * @param state initial state of the random generator
+     * @param startMicros start of the first period, at least {@link #OPENING_MICROS}
      */
     public FloodWorkload(int peers, int degree, long state, long startMicros, boolean fine) {
         if (peers <= degree) {
@@ -125,47 +126,47 @@ public final class FloodWorkload implements Underlay, LinkCosts {
         return peers;
     }
 
-    /** The {@code index}-th neighbour of a peer, in the order of drawing, index 0 to k - 1. */
+    /** Returns a peer's neighbour number {@code index}, from 0 to k - 1 in the order drawn. */
     public int neighbour(int peer, int index) {
         return neighbours[peer * degree + index];
     }
 
-    /** Latency of the link to the {@code index}-th neighbour. */
+    /** Returns the latency of the link to a peer's neighbour number {@code index}. */
     public int latencyMicros(int peer, int index) {
         return latencyMicros[peer * degree + index];
     }
 
-    /** When a peer announces first, counted from the start of the workload. */
+    /** Returns the time of a peer's first announcement, relative to {@link #startMicros()}. */
     public int phaseMicros(int peer) {
         return phaseMicros[peer];
     }
 
-    /** The neighbours of a peer. */
+    /** Returns the neighbours of a peer. */
     public Wiring wiring(int peer) {
         return Wiring.of(Arrays.copyOfRange(neighbours, peer * degree, (peer + 1) * degree));
     }
 
-    /** k, links of each peer. */
+    /** Returns k, the number of links per peer. */
     public int degree() {
         return degree;
     }
 
-    /** When the first period begins. */
+    /** Returns the start of the first period. */
     public long startMicros() {
         return startMicros;
     }
 
-    /** What a simulation of it with the real peers is made from. */
+    /** Returns the inputs for a {@link Simulator} that runs this workload. */
     public Setting setting() {
         return setting;
     }
 
-    /** The same workload with that engine. */
+    /** Returns a copy of this workload with the fast path turned on or off. */
     public FloodWorkload withQuick(boolean quick) {
         return new FloodWorkload(this, quick);
     }
 
-    /** The workload with the real peers, all there, about to open their links. */
+    /** Returns a simulation of this workload in which all peers have joined and are about to open their links. */
     public Simulator beginning() {
         Simulator simulator = new Simulator(setting);
         simulator.run(1);
@@ -176,8 +177,8 @@ public final class FloodWorkload implements Underlay, LinkCosts {
     }
 
     /**
-     * The workload with the real peers, ready to begin at {@link #startMicros}: every peer is there and has its links open, and
-     * nothing but announcements is to come. What arrives from then on counts.
+     * Returns a simulation of this workload advanced to {@link #startMicros}. All links are open and only
+     * announcements follow. The benchmark counts the messages that arrive from then on.
      */
     public Simulator simulator() {
         Simulator simulator = beginning();
@@ -185,7 +186,7 @@ public final class FloodWorkload implements Underlay, LinkCosts {
         return simulator;
     }
 
-    /** Its peers have no places; delays are those of its links. */
+    /** Returns the workload's link latencies as a placement. The peers have no geographic positions. */
     public Placement placement() {
         return new Placement() {
             @Override
@@ -201,8 +202,8 @@ public final class FloodWorkload implements Underlay, LinkCosts {
     }
 
     /**
-     * Peers that do nothing but announce their links and pass on the announcements of others. They would announce more often than
-     * every 20 s, were it not for {@link #wakeMicros}: so the first period can begin at any time.
+     * Configures peers that only announce their links and forward announcements. The announce period is deliberately
+     * short: {@link #wakeMicros} postpones each timer to the peer's phase, so the first period can start at any time.
      */
     private static PeerConfig config(int degree) {
         Map<String, ?> values = Map.of(
@@ -219,7 +220,7 @@ public final class FloodWorkload implements Underlay, LinkCosts {
         return PeerConfig.from(protocol, degree, new KRandom(), new DelayMetric(), Preference.UNIFORM);
     }
 
-    /** Announcements at the phases of the workload; peers wake for nothing else. */
+    /** Postpones the announce timer to the peer's next phase, and suppresses all other timers. */
     @Override
     public long wakeMicros(int peer, Timer timer, long dueMicros) {
         if (timer != Timer.ANNOUNCE) {
@@ -247,7 +248,7 @@ public final class FloodWorkload implements Underlay, LinkCosts {
         return true;
     }
 
-    /** The latency of the link; a millisecond between peers without one, for messages other than floods. */
+    /** Returns the latency of the link, or 1 ms between peers without a link. Floods never use the latter. */
     @Override
     public int oneWayMicros(int from, int to, long atMicros) {
         int first = from * degree;

@@ -8,8 +8,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The quick engine's short cuts for announcements. Copies that cannot be the first to arrive are counted and not queued. And
- * peers that would only store an announcement and send it on are not called: it is sent on for them, and they note it later.
+ * The fast path for announcements. It makes two savings:
+ *
+ * <ul>
+ *   <li>A copy that cannot be the first to reach its target is counted but not queued.
+ *   <li>A peer that would only store and forward an announcement is not called. The engine forwards the announcement
+ *       on its behalf, and {@link Withheld} notifies the peer later.
+ * </ul>
+ *
+ * <p>A peer that might react to the announcement is <em>alerted</em> and receives it normally. See
+ * {@code sim/docs/fast-path.md}.
  */
 final class Floods {
     private final boolean sentOnAtOnce;
@@ -22,7 +30,7 @@ final class Floods {
     private final SparedCopies repeats = new SparedCopies();
     private final SparedCopies strays = new SparedCopies();
 
-    /** Those whose origin gave up links. */
+    /** Floods that withdraw a link. */
     private final List<Flood> cutting = new ArrayList<>();
 
     Floods(
@@ -42,17 +50,17 @@ final class Floods {
         this.table = withheld.table();
     }
 
-    /** Copies not queued that are dropped on arrival as repeated ones. */
+    /** Returns the number of skipped copies that would have arrived as duplicates by now. */
     long repeats(long nowMicros) {
         return repeats.arrived(nowMicros);
     }
 
-    /** Copies not queued that arrive for an absent peer. */
+    /** Returns the number of skipped messages that would have arrived at an offline peer by now. */
     long strays(long nowMicros) {
         return strays.arrived(nowMicros);
     }
 
-    /** An announcement has a new slot. */
+    /** Registers a new flood, and determines whether its delivery may be deferred and which peers must be alerted. */
     void begin(Flood flood) {
         Announcement announcement = flood.announcement;
         int origin = announcement.origin();
@@ -73,7 +81,11 @@ final class Floods {
         return !announcement.departed() && !announcement.draining();
     }
 
-    /** Who is linked by a peer that lost a link may have to link to it, and so sees at once that the link is gone. */
+    /**
+     * Alerts the peers that may react to a withdrawn link. The link's target may have lost its last in-link, and then
+     * one of the target's own neighbours must link to it. Peers with neither of the target's last two announcements
+     * are alerted too, because they may consider themselves such a neighbour.
+     */
     private void alertThoseWhoCare(Flood flood, Announcement before) {
         int count = 0;
         int[] cut = new int[before.degree()];
@@ -92,14 +104,17 @@ final class Floods {
         }
     }
 
-    /** If it is the newest of its origin, floods that tell of lost links to that origin concern its neighbours too. */
+    /**
+     * Adds an announcement to the table. If an active flood withdraws a link to the announcement's origin, that flood
+     * must now also alert the neighbours listed in this announcement.
+     */
     private void alertOthers(Announcement announcement) {
         int origin = announcement.origin();
         forgetThoseOver();
         for (Flood flood : cutting) {
             if (Arrays.binarySearch(flood.cut, origin) >= 0) {
                 alertNeighbours(flood, announcement);
-                // Who has the one before the last by now will have an older one.
+                // Holders of the previous announcement fall two versions behind.
                 table.addHoldersBefore(origin, flood.alerted);
             }
         }
@@ -118,7 +133,9 @@ final class Floods {
         }
     }
 
-    /** Whether a copy need not be queued, because it cannot be the first to arrive, or nobody is there. */
+    /**
+     * Counts a copy and returns true if it need not be queued: another copy arrives first, or the target is offline.
+     */
     boolean spares(Flood flood, int to, long nowMicros, long atMicros) {
         if (!foreseeable(to, nowMicros, atMicros)) {
             return false;
@@ -134,7 +151,7 @@ final class Floods {
         return false;
     }
 
-    /** Whether a message need not be queued, because nobody will be there. */
+    /** Counts a message and returns true if it need not be queued because its target will be offline. */
     boolean strays(int to, long nowMicros, long atMicros) {
         boolean nobody = !population.present(to) && foreseeable(to, nowMicros, atMicros);
         if (nobody) {
@@ -149,7 +166,10 @@ final class Floods {
                 && network.calm(nowMicros, atMicros);
     }
 
-    /** Whether a peer only has to note the announcement that arrives now; it will, and the announcement is to be sent on for it. */
+    /**
+     * Tries to defer the delivery of an announcement that arrives now. If this returns true, the announcement is in
+     * the peer's store and the caller must forward it on the peer's behalf. Otherwise the caller must deliver it.
+     */
     boolean notedLater(Flood flood, int to) {
         if (!flood.notedLater || withheld.full(to) || !population.honest(to)) {
             return false;
@@ -171,10 +191,10 @@ final class Floods {
         return first;
     }
 
-    /** The peer is gone, or begins a new life. */
+    /** Discards the deferred announcements of a peer that left or rejoined. */
     void forget(int id) {
         withheld.drop(id);
-        // Others may give the next life older announcements than the last one had.
+        // The next incarnation may receive older announcements than the last one held, so alert it.
         forgetThoseOver();
         cutting.forEach(flood -> flood.alert(id));
     }

@@ -10,42 +10,49 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages under way. Each message object is stored once, in a slot, with the number of its copies in flight, so that an
- * event of delivery is only (slot, from, to) and a copy allocates nothing.
+ * The messages in flight. Each message object is stored once, in a numbered slot, with a count of its queued copies.
+ * An arrival event is therefore just (slot, from, to), and sending another copy allocates nothing.
  *
- * <p>While copies of an announcement are under way, one bit per peer tells who has seen it in its present life: repeated
- * copies, four of five at degree 5, are dropped without calling the peer, for which they would be no news. So a slot of an
- * announcement lives to the end of the microsecond in which its last copy arrives, queued or not, and is freed some time later.
+ * <p>The slot of an announcement also has a {@link Flood}, which records the peers that have received it. Duplicates,
+ * four out of five copies at degree 5, are dropped without calling the peer, which would ignore them. Such a slot
+ * stays valid until the end of the microsecond in which its last copy arrives, whether queued or skipped, and is freed
+ * some time later.
  */
 final class InFlight {
-    /** Smaller slot numbers are free for other events. */
+    /** The first message slot. Lower numbers identify other event types; see {@link Events}. */
     static final int FIRST_SLOT = 64;
     /** Slot numbers have 22 bits. */
     private static final int MAX_SLOTS = 1 << 22;
 
     private static final int STRIDE = 4;
     private static final int FACTS = 1;
-    /** Whether the slot waits to be freed. */
+    /** Offset of the flag that is set while the slot is in the {@link #idle} queue. */
     private static final int IDLE = 2;
-    /** Another slot of the same origin, or NONE. */
+    /** Offset of the next older slot with an announcement of the same origin, or {@code NONE}. */
     private static final int OTHER = 3;
-    /** Bytes of a copy on the wire have so many bits, the ordinal of its kind stands above them. */
+    /** A message's wire size in bytes takes this many low bits; the ordinal of its kind takes the bits above. */
     private static final int BYTE_BITS = 26;
 
     private static final int NONE = -1;
-    /** So many ended floods are kept for their arrays. Simultaneous joins need many more than later traffic. */
+    /**
+     * Maximum number of ended floods kept so that their arrays can be reused. Keeping all would waste memory, because
+     * simultaneous joins need many more floods than later traffic does.
+     */
     private static final int SPARE = 64;
 
     private final int peers;
     private final boolean quick;
 
     private @Nullable Message[] messages = new @Nullable Message[1024];
-    /** Of each slot, side by side: the copies under way, what a copy is ({@link #facts}), {@link #IDLE} and {@link #OTHER}. */
+    /**
+     * Four ints per slot: the number of queued copies, kind and size ({@link #facts}), {@link #IDLE} and
+     * {@link #OTHER}.
+     */
     private int[] slots = new int[1024 * STRIDE];
-    /** Null for every message but an announcement. */
+    /** The flood of each slot; null unless the slot holds an announcement. */
     private @Nullable Flood[] floods = new @Nullable Flood[1024];
 
-    /** Copies under way, all together. */
+    /** Total number of queued copies. */
     private long copies;
 
     private int slotsUsed = FIRST_SLOT;
@@ -58,9 +65,12 @@ final class InFlight {
     private int lastSlot;
     private boolean lastIsNew;
     private long lastSentMicros;
-    /** The newest slot of each origin, from which {@link #OTHER} leads to the older ones, or NONE. */
+    /** The newest slot of each origin, or {@code NONE}. {@link #OTHER} chains it to the older ones. */
     private final int[] slotOfOrigin;
-    /** Slots of announcements without queued copies, a ring of which the oldest is at {@code firstIdle}. */
+    /**
+     * Circular queue of announcement slots that have no queued copies and wait to be freed, oldest at
+     * {@code firstIdle}.
+     */
     private int[] idle = new int[64];
 
     private int firstIdle;
@@ -70,7 +80,9 @@ final class InFlight {
         this(peers, false);
     }
 
-    /** @param quick whether floods have room for what the quick engine knows of them */
+    /**
+     * @param quick whether to allocate the per-flood arrays that the fast path needs
+     */
     InFlight(int peers, boolean quick) {
         this.peers = peers;
         this.quick = quick;
@@ -78,7 +90,10 @@ final class InFlight {
         Arrays.fill(slotOfOrigin, NONE);
     }
 
-    /** The slot of a message that is sent now: its own, if a copy of the same object is under way, or a new one without copies. */
+    /**
+     * Returns the slot for a message that is being sent now. Reuses the slot of the same object if it was just sent or
+     * is an announcement still in flight; otherwise allocates a slot with no copies.
+     */
     int slot(Message message, long nowMicros) {
         if (message == last && nowMicros == lastSentMicros && messages[lastSlot] == message) {
             lastIsNew = false;
@@ -114,18 +129,18 @@ final class InFlight {
         return slots[slot * STRIDE] == 0 && Objects.requireNonNull(floods[slot]).lastMicros < nowMicros;
     }
 
-    /** Whether the slot found last is a new one. */
+    /** Returns whether the last call of {@link #slot} allocated a new slot. */
     boolean isNew() {
         return lastIsNew;
     }
 
-    /** The flood in a slot, or null if that holds no announcement. */
+    /** Returns the flood in a slot, or null if the slot holds no announcement. */
     @Nullable
     Flood flood(int slot) {
         return floods[slot];
     }
 
-    /** The message in a slot that has copies under way. */
+    /** Returns the message in a slot that is in use. */
     Message message(int slot) {
         Message message = messages[slot];
         if (message == null) {
@@ -139,13 +154,13 @@ final class InFlight {
         outlast(slot, arrivalMicros);
     }
 
-    /** Adds a copy whose arrival the slot outlasts already. */
+    /** Adds a queued copy whose arrival time has already been passed to {@link #outlast}. */
     void addCopy(int slot) {
         slots[slot * STRIDE]++;
         copies++;
     }
 
-    /** A copy that is not queued would arrive then. */
+    /** Keeps an announcement's slot valid until the given arrival time, even if that copy is not queued. */
     void outlast(int slot, long arrivalMicros) {
         Flood flood = floods[slot];
         if (flood != null) {
@@ -153,7 +168,7 @@ final class InFlight {
         }
     }
 
-    /** A copy has arrived. */
+    /** Records that a queued copy has arrived. */
     void removeCopy(int slot) {
         copies--;
         if (--slots[slot * STRIDE] == 0) {
@@ -161,7 +176,7 @@ final class InFlight {
         }
     }
 
-    /** Frees a slot without copies under way, that of an announcement when its time is over. */
+    /** Frees a slot that has no queued copies. An announcement's slot first waits for its skipped copies to arrive. */
     void freeIfIdle(int slot) {
         int at = slot * STRIDE;
         if (slots[at] > 0 || slots[at + IDLE] != 0) {
@@ -222,13 +237,13 @@ final class InFlight {
         slots[at * STRIDE + OTHER] = next;
     }
 
-    /** Whether this is an announcement that {@code peer} has seen while copies of it were under way. */
+    /** Returns whether the slot holds an announcement that {@code peer} has already received in this flood. */
     boolean seen(int slot, int peer) {
         Flood flood = floods[slot];
         return flood != null && flood.seen(peer);
     }
 
-    /** Notes that {@code peer} sees the message in {@code slot} now, if it is an announcement. */
+    /** Records that {@code peer} has received the message in {@code slot}, if it is an announcement. */
     void markSeen(int slot, int peer) {
         Flood flood = floods[slot];
         if (flood != null) {
@@ -236,7 +251,7 @@ final class InFlight {
         }
     }
 
-    /** A peer begins a new life, in which it has seen nothing. */
+    /** Removes a peer from all floods, because its next incarnation has received nothing. */
     void forgetSeen(int peer) {
         for (int newest : slotOfOrigin) {
             for (int slot = newest; slot != NONE; slot = slots[slot * STRIDE + OTHER]) {
@@ -245,33 +260,33 @@ final class InFlight {
         }
     }
 
-    /** Ordinal of the message's kind. */
+    /** Returns the ordinal of the message's kind. */
     int kind(int slot) {
         return slots[slot * STRIDE + FACTS] >>> BYTE_BITS;
     }
 
-    /** Bits of one copy on the wire. */
+    /** Returns the size of one copy on the wire, in bits. */
     int wireBits(int slot) {
         return (slots[slot * STRIDE + FACTS] & ((1 << BYTE_BITS) - 1)) << 3;
     }
 
-    /** Whether {@code from} forwards another peer's announcement. */
+    /** Returns whether {@code from} would be forwarding another peer's announcement by sending this message. */
     boolean forwards(int slot, int from) {
         Flood flood = floods[slot];
         return flood != null && flood.origin != from;
     }
 
-    /** Number of copies under way. */
+    /** Returns the total number of queued copies. */
     long copies() {
         return copies;
     }
 
-    /** Number of distinct messages under way, and those that arrived last. */
+    /** Returns the number of slots in use, including those that wait to be freed. */
     int size() {
         return slotsUsed - FIRST_SLOT - freeSlotCount;
     }
 
-    /** Bytes of the arrays, without the messages. */
+    /** Returns the memory used by the arrays in bytes, excluding the messages. */
     long bytes() {
         long bytes = ended.stream().mapToLong(Flood::bytes).sum();
         for (Flood flood : floods) {
@@ -298,7 +313,7 @@ final class InFlight {
         return slot;
     }
 
-    /** Length and kind of a message in one number. */
+    /** Packs a message's kind and wire size into one int. */
     private static int facts(Message message) {
         int bytes = MessageCodec.wireBytes(message);
         if (bytes >>> BYTE_BITS != 0) {

@@ -1,11 +1,13 @@
 package egoist.sim.engine;
 
-/** Something that must hold after every event of a simulation; tests check it there. */
+/** A condition that must hold after every event of a simulation. Tests register it with {@link Simulator#check}. */
 @FunctionalInterface
 public interface Invariant {
     /**
-     * @param peer the target of the event: a peer, perhaps absent, or {@link Simulator#MAX_PEERS} for the roster
-     * @throws AssertionError with the violated condition
+     * Checks the condition after an event.
+     *
+     * @param peer the event's target: a peer, possibly offline, or {@link Simulator#MAX_PEERS} for the roster
+     * @throws AssertionError if the condition is violated
      */
     void check(Simulator simulator, int peer);
 }

@@ -14,26 +14,31 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The driver of a peer that misbehaves. The peer itself is like any other and knows the truth; its announcement of its links is
- * changed on the way out, and if it relays nothing, announcements of others stay with it.
+ * Makes a peer misbehave by filtering its outgoing messages. The peer itself runs the normal protocol with true costs.
+ * The filter falsifies the peer's own announcements and, if the peer refuses to relay, drops those of other peers.
  */
 final class Liar {
     private final Claims claims;
     private final int id;
     private final boolean bothEndsSpeak;
-    /** What the peer said last, and what was made of it; one object each, as every copy of an announcement is. */
+    /**
+     * The peer's last true announcement and its falsified version. Cached because the engine recognizes the copies of
+     * an announcement by object identity.
+     */
     private @Nullable Announcement honest;
 
     private @Nullable Announcement told;
 
-    /** @param bothEndsSpeak whether far ends of links are heard; then it speaks so of links to it too */
+    /**
+     * @param bothEndsSpeak whether peers report on their in-links; if so, this peer falsifies those reports too
+     */
     Liar(Claims claims, int id, boolean bothEndsSpeak) {
         this.claims = claims;
         this.id = id;
         this.bothEndsSpeak = bothEndsSpeak;
     }
 
-    /** What is sent instead of a message, or null for nothing. */
+    /** Returns the message to send in place of {@code message}, or null to send nothing. */
     @Nullable
     Message instead(Message message, Peer peer) {
         if (message instanceof Announcement announcement) {
@@ -99,8 +104,8 @@ final class Liar {
     }
 
     /**
-     * Its true objections, and against the links to it that are announced at their true costs the same lie, or that they are
-     * not there.
+     * Returns the objections to announce, by link owner: the true ones, plus false ones that deny an in-link or
+     * distort its cost.
      */
     private Map<Integer, Integer> objections(Announcement truth, Peer peer) {
         Map<Integer, Integer> objections = new TreeMap<>();

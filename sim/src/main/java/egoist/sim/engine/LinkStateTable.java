@@ -7,53 +7,61 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The announcements that all peers have of all origins, in place of a reference for each pair.
+ * The link-state databases of all peers in one compact table, which replaces a reference for each (peer, origin) pair.
  *
- * <p>Nearly everybody has one of the last two announcements of an origin, and two bits tell which. So a peer that gets the latest by
- * {@link #advance} is not touched. What others have is in one of a few places for each origin.
+ * <p>Nearly every peer holds one of an origin's last two announcements, and two bit sets record which.
+ * {@link #advance} can therefore give a peer the latest one without touching the peer's own memory. Older
+ * announcements are shared in a few slots per origin. A four-bit <em>code</em> for each pair selects the case:
+ * {@code NONE}, a slot number, {@code RECENT} or {@code APART}.
  */
 final class LinkStateTable {
     private static final int BITS = 4;
     private static final int MASK = (1 << BITS) - 1;
     private static final int PER_LONG = Long.SIZE / BITS;
 
-    /** What stands for no announcement. */
+    /** Code for no announcement. */
     private static final int NONE = 0;
-    /** What stands for one that found no place, as so many others of its origin are in use. */
+    /** Code for an announcement stored in {@link #apart} because all slots of its origin were in use. */
     private static final int APART = MASK;
-    /** What stands for one of the last two. */
+    /** Code for the latest or previous announcement. */
     private static final int RECENT = MASK - 1;
-    /** Places for older announcements of an origin; the first one's is 1. */
+    /** Number of slots for the older announcements of an origin. Their codes start at 1. */
     private static final int PLACES = RECENT - 1;
 
     private final int peers;
-    /** The last two announcements of every origin. */
+    /** The latest and the previous announcement of each origin. */
     private final @Nullable Announcement[] latest;
 
     private final @Nullable Announcement[] before;
     private final int words;
-    /** A row of bits for each origin: the peers that have its latest announcement, and those that have the one before. */
+    /** One bit set per origin: the peers that hold its latest announcement, and those that hold the previous one. */
     private final long[] haveLatest;
 
     private final long[] haveBefore;
-    /** For each word of these bits a row: the origins where it is not 0. Mostly it is, and a peer's view is read without them. */
+    /**
+     * Whether a word of {@link #haveBefore} is non-zero, indexed by word and then by origin. Most words are zero, so a
+     * peer's database can be scanned without loading the bit sets.
+     */
     private final boolean[] behind;
-    /** The peers that {@link #advance} gave an announcement of that origin in their present generation. */
+    /**
+     * One bit set per origin: the peers for which the fast path stored an announcement in their current aging
+     * generation.
+     */
     private final long[] renewed;
-    /** By how much the latest announcement's digest is greater than that of the one before. */
+    /** For each origin, the digest of its latest announcement minus that of the previous one. */
     private final long[] growth;
-    /** The sum of that over all that a peer was given, and how many these were. */
+    /** For each peer, the total digest change and the number of announcements that the fast path stored for it. */
     private final long[] renewedDigest;
 
     private final long[] renewals;
     private final int longs;
-    /** A row for each peer: the place of each origin's announcement. */
+    /** One row per peer, with the code for each origin. */
     private final long[] rows;
-    /** The older announcements in use, those of one origin side by side. */
+    /** The slots for older announcements, {@code PLACES} per origin. */
     private final @Nullable Announcement[] older;
-    /** How many peers have each of them. */
+    /** Number of peers that hold the announcement in each slot. */
     private final int[] holders;
-    /** Announcements without a place, by peer and origin; null for peers that never had any. */
+    /** Announcements that found no free slot, by peer and origin. A peer's array is null until it needs one. */
     private final @Nullable Announcement[] @Nullable [] apart;
 
     private final AnnouncementColumns columns;
@@ -78,7 +86,7 @@ final class LinkStateTable {
         this.apart = new @Nullable Announcement[peers][];
     }
 
-    /** What that peer has. */
+    /** Returns a view of one peer's announcements. */
     AnnouncementStore row(int peer) {
         return new Row(this, peer);
     }
@@ -93,7 +101,9 @@ final class LinkStateTable {
         return before[origin];
     }
 
-    /** An announcement is sent for the first time. If it is newer than all before it, it is the latest of its origin from now on. */
+    /**
+     * Registers an announcement at the start of its flood. If it is the newest so far, it becomes its origin's latest.
+     */
     void appear(Announcement announcement) {
         int origin = announcement.origin();
         Announcement known = latest[origin];
@@ -121,7 +131,7 @@ final class LinkStateTable {
         }
     }
 
-    /** Gives a peer the latest announcement of an origin if it has the one before, or returns false. */
+    /** Gives a peer an origin's latest announcement if it holds the previous one; otherwise returns false. */
     boolean advance(int peer, int origin) {
         int at = origin * words + (peer >> 6);
         long bit = 1L << peer;
@@ -144,7 +154,7 @@ final class LinkStateTable {
         haveBefore[at] &= ~(1L << peer);
     }
 
-    /** Gives a peer the latest announcement of an origin if it has none, or returns false. */
+    /** Gives a peer an origin's latest announcement if it holds none from that origin; otherwise returns false. */
     boolean introduce(int peer, Announcement announcement) {
         int origin = announcement.origin();
         if (place(peer, origin) != NONE) {
@@ -157,21 +167,21 @@ final class LinkStateTable {
         return true;
     }
 
-    /** Adds to {@code bits} everybody who has none of the last two announcements of that origin. */
+    /** Sets in {@code bits} the peers that hold neither of the origin's last two announcements. */
     void addStrangers(int origin, long[] bits) {
         for (int word = 0; word < words; word++) {
             bits[word] |= ~(haveLatest[origin * words + word] | haveBefore[origin * words + word]);
         }
     }
 
-    /** Adds to {@code bits} everybody who has the announcement before the latest of that origin. */
+    /** Sets in {@code bits} the peers that hold the origin's previous announcement. */
     void addHoldersBefore(int origin, long[] bits) {
         for (int word = 0; word < words; word++) {
             bits[word] |= haveBefore[origin * words + word];
         }
     }
 
-    /** The peer is gone. */
+    /** Clears the database of a peer that left. */
     void forget(int peer) {
         for (int origin = 0; origin < peers; origin++) {
             put(peer, origin, null);
@@ -246,7 +256,7 @@ final class LinkStateTable {
         return origin % PER_LONG * BITS;
     }
 
-    /** Finds the place of an older announcement that one more peer has. */
+    /** Adds a holder to the slot of an older announcement, allocating the slot if necessary, and returns its code. */
     private int take(int origin, Announcement announcement) {
         int free = APART;
         int first = origin * PLACES;
@@ -266,12 +276,12 @@ final class LinkStateTable {
         return free;
     }
 
-    /** Each peer that forgets an origin makes a tombstone of its own. */
+    /** Compares tombstones by value, because each peer that expires an origin creates its own tombstone object. */
     private static boolean isSameTombstone(Announcement other, Announcement put) {
         return put.departed() && other.departed() && put.epoch() == other.epoch() && put.sequence() == other.sequence();
     }
 
-    /** The store of one peer. */
+    /** One peer's view of the table. */
     static final class Row implements AnnouncementStore {
         private final LinkStateTable table;
         private final int peer;

@@ -2,7 +2,7 @@ package egoist.sim.engine;
 
 import egoist.protocol.Peer;
 
-/** The overlay of a simulation that goes on while an application's messages pass. */
+/** Exposes a running simulation's overlay to an application. Each query first advances the simulation to its time. */
 public final class LiveOverlay implements Carriage {
     private final Simulator simulator;
 

@@ -9,28 +9,28 @@ import egoist.sim.fault.Transit;
 import java.util.List;
 
 /**
- * The stage between sending and delivery: what becomes of a message, from the underlay and the faults in force. Its fate is a
- * pure function of (seed, from, to, time), so that no message's fate depends on how many were sent before it.
+ * Computes the delay, loss or duplication of each message from the underlay and the active faults. The outcome is a
+ * pure function of (seed, from, to, time), so it does not depend on how many messages were sent before.
  */
 final class Network {
-    /** Instead of a delay: the message does not arrive. */
+    /** Returned in place of a delay if the message is lost. */
     static final long LOST = -1;
 
     private static final Fault[] NONE = new Fault[0];
     private static final int MILLION = 1_000_000;
-    /** Faults together slow no clock by so much. */
+    /** Exclusive limit on how much all faults together may slow a clock, in parts per million. */
     private static final int MOST_DRIFT_PPM = 900_000;
 
     private final Underlay underlay;
     private final long bootstrapMicros;
     private final List<Fault> faults;
     private final long seed;
-    /** A message is lost by the underlay when the top 53 bits of its hash are below this. */
+    /** The underlay drops a message if its 53-bit {@link #hash} is below this value. */
     private final long lossThreshold;
 
     private final boolean steady;
 
-    /** The faults in force from {@link #lastChange} until {@link #nextChange}. */
+    /** The faults that are active from {@link #lastChange} until {@link #nextChange}. */
     private Fault[] inForce = NONE;
 
     private long lastChange;
@@ -41,7 +41,7 @@ final class Network {
     Network(Underlay underlay, SimulatorOptions options, long seed) {
         this.underlay = underlay;
         this.bootstrapMicros = options.bootstrapMicros();
-        // A scenario without faults has the one called none.
+        // Drop faults with an empty time window, such as the default fault "none".
         this.faults = options.faults().stream()
                 .filter(fault -> fault.fromMicros() < fault.untilMicros())
                 .toList();
@@ -51,7 +51,7 @@ final class Network {
         this.nextChange = faults.isEmpty() ? Long.MAX_VALUE : 0;
     }
 
-    /** Microseconds on the way between two ids, one of which may be {@link Bootstrap#ID}, or {@link #LOST}. */
+    /** Returns the delay of a message in microseconds, or {@link #LOST}. Either id may be {@link Bootstrap#ID}. */
     long delayMicros(int from, int to, long atMicros) {
         long delay = from == Bootstrap.ID || to == Bootstrap.ID
                 ? bootstrapMicros
@@ -63,17 +63,17 @@ final class Network {
         return faulty(atMicros) ? troubled(from, to, atMicros, delay) : delay;
     }
 
-    /** Whether {@link #delayMicros} depends on nothing but the two ids while no fault is in force. */
+    /** Returns whether {@link #delayMicros} depends only on the two ids while no fault is active. */
     boolean steady() {
         return steady;
     }
 
-    /** Whether {@link #delayMicros} never depends on anything but the two ids. */
+    /** Returns whether {@link #delayMicros} depends only on the two ids at all times. */
     boolean constant() {
         return steady && faults.isEmpty();
     }
 
-    /** The delay from one peer to another in a {@link #steady} network without faults, or {@link #LOST}. */
+    /** Returns the delay between two peers in a {@link #steady} network without active faults, or {@link #LOST}. */
     int calmDelayMicros(int from, int to) {
         int delay = underlay.oneWayMicros(from, to, 0);
         return delay == PathAlgebra.NO_LINK ? (int) LOST : delay;
@@ -88,12 +88,17 @@ final class Network {
         return transit.lost() ? LOST : transit.delayMicros();
     }
 
-    /** Microseconds until a second copy of the message asked about last arrives, or {@link #LOST} if there is none. */
+    /**
+     * Returns the delay of a duplicate of the message last passed to {@link #delayMicros}, or {@link #LOST} if it has
+     * none.
+     */
     long repeatMicros() {
         return repeatMicros;
     }
 
-    /** Whether any fault is in force. The quick engine also asks about times to come, and then about the present again. */
+    /**
+     * Returns whether any fault is active. The time may go backwards between calls, because the fast path looks ahead.
+     */
     boolean faulty(long atMicros) {
         if (atMicros >= nextChange || atMicros < lastChange) {
             findInForce(atMicros);
@@ -101,12 +106,12 @@ final class Network {
         return inForce.length > 0;
     }
 
-    /** Whether no fault is in force up to that moment, from the present one on. */
+    /** Returns whether no fault is active from {@code nowMicros} to {@code upToMicros}, inclusive. */
     boolean calm(long nowMicros, long upToMicros) {
         return upToMicros < calmUntilMicros(nowMicros);
     }
 
-    /** The first moment at which a fault is in force, from the present one on. */
+    /** Returns a time, {@code nowMicros} or later, before which no fault is active. */
     long calmUntilMicros(long nowMicros) {
         return faulty(nowMicros) ? nowMicros : nextChange;
     }
@@ -132,7 +137,7 @@ final class Network {
         }
     }
 
-    /** Until when the peer stands still, or 0 if it does not. */
+    /** Returns the time at which a paused peer resumes, or 0 if it is not paused. */
     long pausedUntilMicros(int peer, long atMicros) {
         long until = 0;
         if (faulty(atMicros)) {
@@ -146,9 +151,9 @@ final class Network {
     }
 
     /**
-     * Whether the peer's clock is ever fast or slow.
+     * Returns whether the peer's clock ever runs fast or slow.
      *
-     * @throws IllegalArgumentException if it could stand still, because several faults slow it
+     * @throws IllegalArgumentException if the faults together could almost stop the clock
      */
     boolean drifts(int peer) {
         boolean drifts = false;
@@ -164,7 +169,7 @@ final class Network {
         return drifts;
     }
 
-    /** By how many millionths the peer's clock is fast at that moment. */
+    /** Returns how fast the peer's clock runs at the given time, in parts per million above the true rate. */
     int driftPpm(int peer, long atMicros) {
         int ppm = 0;
         if (faulty(atMicros)) {
@@ -175,7 +180,7 @@ final class Network {
         return ppm;
     }
 
-    /** How far ahead the peer's clock is at that moment: the sum of its drifts. */
+    /** Returns the offset that the peer's clock has accumulated by the given time; negative if it is behind. */
     long aheadMicros(int peer, long atMicros) {
         long ahead = 0;
         for (Fault fault : faults) {
@@ -188,7 +193,7 @@ final class Network {
         return ahead;
     }
 
-    /** When a wake-up due at {@code dueMicros} comes. */
+    /** Returns the time at which a timer due at {@code dueMicros} actually fires. */
     long wakeMicros(int peer, Timer timer, long dueMicros) {
         return underlay.wakeMicros(peer, timer, dueMicros);
     }
@@ -201,7 +206,7 @@ final class Network {
         return underlay.loadThousandths(peer, atMicros);
     }
 
-    /** 53 random bits for one message. */
+    /** Returns 53 pseudo-random bits for one message. */
     private long hash(int from, int to, long atMicros) {
         long pair = (long) from << 32 | (to & 0xFFFFFFFFL);
         return SplitMix64.mix(seed + atMicros * 0x9E3779B97F4A7C15L + pair * 0xD1342543DE82EF95L) >>> 11;

@@ -1,8 +1,8 @@
 package egoist.sim.engine;
 
-/** Looks at a simulation at regular times; it reads and never touches, so a run is the same with or without it. */
+/** Samples a simulation at regular intervals. An observer must only read, so that it does not affect the run. */
 @FunctionalInterface
 public interface Observer {
-    /** Called when everything before {@code nowMicros} has happened. */
+    /** Called after all events before {@code nowMicros} have been processed. */
     void sample(long nowMicros, Simulator simulator);
 }

@@ -12,17 +12,22 @@ import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Who is there: one environment for each id, and in it the peer that lives there now. */
+/**
+ * The simulated peers: one environment per id, holding the id's current incarnation while it is online.
+ *
+ * <p>The {@code peer} methods deliver deferred announcements before they return a peer. This enforces the fast path's
+ * invariant (see {@link Withheld}).
+ */
 final class Population {
     private final PeerConfig config;
     private final SeedStreams seeds;
     private final SimEnvironment[] environments;
-    /** What peers are still to note, or null if they are handed all at once. */
+    /** The announcements whose delivery is deferred, or null without the fast path. */
     private final @Nullable Withheld withheld;
-    /** Where peers keep announcements, or null if each has a store of its own. */
+    /** The shared table of announcements, or null if each peer has its own store. */
     private final @Nullable LinkStateTable table;
 
-    /** Who is there, side by side as every message asks. */
+    /** Whether each peer is online. Kept in a dense array because it is read for every message. */
     private final boolean[] there;
 
     private final boolean[] honest;
@@ -45,17 +50,17 @@ final class Population {
         }
     }
 
-    /** Number of ids. */
+    /** Returns the number of peer ids. */
     int size() {
         return environments.length;
     }
 
-    /** Number of peers there now. */
+    /** Returns the number of peers that are online. */
     int present() {
         return present;
     }
 
-    /** The present life under that id, about to have an input or to be looked at; or null. */
+    /** Returns the peer after delivering its deferred announcements, or null if it is offline. */
     @Nullable
     Peer peer(int id) {
         return upToDate(id, environments[id].peer());
@@ -68,7 +73,10 @@ final class Population {
         return peer;
     }
 
-    /** The present life of a peer that is there, with all that is withheld from it. */
+    /**
+     * Returns an online peer without delivering its deferred announcements. Use it only for state that they cannot
+     * affect.
+     */
     Peer asItIs(int id) {
         return Objects.requireNonNull(environments[id].peer());
     }
@@ -77,18 +85,18 @@ final class Population {
         return there[id];
     }
 
-    /** Whether what that peer sends is what its messages say. */
+    /** Returns whether the peer's messages are sent unaltered, that is, it does not misbehave. */
     boolean honest(int id) {
         return honest[id];
     }
 
-    /** The present life under that id if it has that number, of which 16 bits count; or null. */
+    /** Like {@link #peer(int)}, but returns null unless the low 16 bits of the incarnation number match. */
     @Nullable
     Peer peer(int id, int life) {
         return upToDate(id, environments[id].peerOf(life));
     }
 
-    /** Begins a new life, not yet started; null if there is one. */
+    /** Creates the next incarnation of a peer without starting it. Returns null if the peer is already online. */
     @Nullable
     Peer begin(int id) {
         SimEnvironment environment = environments[id];
@@ -106,13 +114,13 @@ final class Population {
         return peer;
     }
 
-    /** Whether a peer under that id is leaving. */
+    /** Returns whether the peer is online and draining before it leaves. */
     boolean leaves(int id) {
         Peer peer = peer(id);
         return peer != null && peer.leaving();
     }
 
-    /** Tells the present life to leave, or ends it without a word; false if it goes on for a while until others have other ways. */
+    /** Stops the peer, gracefully or by crashing. Returns false if it stays online for now to drain its traffic. */
     boolean depart(int id, boolean gracefully) {
         Peer peer = peer(id);
         if (peer == null) {
@@ -138,7 +146,9 @@ final class Population {
         return peer == null ? Wiring.EMPTY : peer.wiring();
     }
 
-    /** The links from peers that are there to peers that are there, where {@code truth} knows a cost. */
+    /**
+     * Returns the links between online peers at their true costs, omitting links for which {@code truth} has no cost.
+     */
     Overlay overlay(LinkCosts truth, long atMicros) {
         Overlay overlay = new Overlay(environments.length, config.degree());
         for (int from = 0; from < environments.length; from++) {

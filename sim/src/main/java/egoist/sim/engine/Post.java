@@ -12,9 +12,12 @@ import egoist.protocol.message.Pong;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Carries messages: counts them as traffic when sent, queues their arrival, and delivers them to the peer present at that time. */
+/**
+ * Carries messages between peers. It counts a message as traffic when it is sent, queues its arrival, and delivers it
+ * to the incarnation that is online at that time. All fast-path shortcuts for messages start here.
+ */
 final class Post {
-    /** The roster's id as it travels, in 16 bits. */
+    /** The roster's id in events, where ids are unsigned 16-bit numbers. */
     static final int ROSTER = Simulator.MAX_PEERS;
 
     private static final int PING = Message.Kind.PING.ordinal();
@@ -27,17 +30,17 @@ final class Post {
     private final InFlight inFlight;
     private final Traffic traffic = new Traffic();
     private final Bootstrap bootstrap;
-    /** Short cuts for announcements, or null if every copy is queued and handed over. */
+    /** The fast path for announcements; null in the plain engine. */
     private final @Nullable Floods floods;
-    /** A short cut for pings, or null in the plain engine. */
+    /** The fast path for pings; null in the plain engine. */
     private final @Nullable QuietPings pings;
 
     private final @Nullable Stays stays;
 
     private final Fanouts fanouts;
-    /** A short cut for most events, or null in the plain engine and where delays vary. */
+    /** Batch processing of announcements; null in the plain engine and if the underlay has loss or varying delays. */
     private final @Nullable FloodBatch batch;
-    /** Messages that arrive before this moment may be counted at once. */
+    /** The message counts are not read before this time, so earlier arrivals may be counted in advance. */
     private long unreadMicros;
 
     private long messages;
@@ -93,18 +96,21 @@ final class Post {
         return traffic;
     }
 
-    /** What the quick engine knows of comings and goings beforehand; null in the plain one. */
+    /** Returns the fast path's schedule of joins and departures; null in the plain engine. */
     @Nullable
     Stays stays() {
         return stays;
     }
 
-    /** Counts of messages may run ahead until that moment. */
+    /** Allows message counts to include future arrivals until the given time. */
     void countAheadUntil(long micros) {
         unreadMicros = Math.max(unreadMicros, micros - SparedCopies.MICROS_PER_BUCKET);
     }
 
-    /** As {@link EventQueue#pop}, but arrivals that need no peer may happen on the way. */
+    /**
+     * Like {@link EventQueue#pop}, but first processes in batches the announcement arrivals that need no call to a
+     * peer.
+     */
     boolean next(long untilMicros) {
         while (batch != null && queue.size() > 0) {
             long calm = Math.min(unreadMicros, network.calmUntilMicros(queue.nowMicros()));
@@ -119,7 +125,7 @@ final class Post {
         return queue.pop(untilMicros);
     }
 
-    /** Events that happened on the way to the {@link #next} ones. */
+    /** Returns the number of events that {@link #next} processed in batches. */
     long batchedEvents() {
         return batch == null ? 0 : batch.events();
     }
@@ -140,7 +146,7 @@ final class Post {
         return strays + (floods == null ? 0 : floods.strays(queue.nowMicros())) + (batch == null ? 0 : batch.strays());
     }
 
-    /** Sends a message from a peer or the roster, as {@code from} travels, to a peer or {@link Bootstrap#ID}. */
+    /** Sends a message. The roster is {@link #ROSTER} as a sender and {@link Bootstrap#ID} as a receiver. */
     void send(int from, int to, Message message) {
         int slot = inFlight.slot(message, queue.nowMicros());
         Flood flood = inFlight.flood(slot);
@@ -172,7 +178,7 @@ final class Post {
         }
     }
 
-    /** Whether a copy need not be queued. */
+    /** Returns whether the fast path has counted this copy, so that it need not be queued. */
     private boolean spares(Floods quick, int slot, int to, long nowMicros, long atMicros) {
         Flood flood = inFlight.flood(slot);
         if (flood == null) {
@@ -185,18 +191,18 @@ final class Post {
         return spares;
     }
 
-    /** A message that was counted when it was sent is to arrive then. */
+    /** Queues the arrival of a message that has already been counted as traffic. */
     void carry(Message message, int from, int to, long atMicros) {
         int slot = inFlight.slot(message, queue.nowMicros());
         queue(slot, Events.arrival(slot, from, to), atMicros);
     }
 
-    /** Foresees those pings of a peer that need no messages. */
+    /** Predicts those of a peer's pings that need not be sent, and returns their number. */
     int foresee(int id, ForeseenPings wanted) {
         return pings == null ? 0 : pings.foresee(id, wanted, traffic, unreadMicros);
     }
 
-    /** Signs of life of a member change nothing for a peer from now on, or they do. */
+    /** Records whether {@code member} is regular to peer {@code id}; see {@link Regularity}. */
     void regard(int id, int member, boolean regular) {
         if (pings != null && regular) {
             pings.regular(id, member);
@@ -209,7 +215,7 @@ final class Post {
         fanouts.forget(id);
     }
 
-    /** A peer is gone, or begins a new life. */
+    /** Clears the cached state of a peer that left or rejoined. */
     void forget(int id) {
         fanouts.forget(id);
         inFlight.forgetSeen(id);
@@ -219,7 +225,10 @@ final class Post {
         }
     }
 
-    /** Of what arrives in one microsecond, signs of life come first, so that it does not matter when they were queued. */
+    /**
+     * Queues an arrival. Pings and pongs precede other events of the same microsecond, so that their order is the same
+     * if the fast path queues them late.
+     */
     private void queue(int slot, long event, long atMicros) {
         inFlight.addCopy(slot, atMicros);
         if (isPing(slot)) {
@@ -234,7 +243,7 @@ final class Post {
         return kind == PING || kind == PONG;
     }
 
-    /** A copy of the message in a slot arrives. */
+    /** Handles the arrival of one copy of the message in {@code slot}. */
     void arrive(int slot, int from, int to) {
         messages++;
         if (to == ROSTER) {
@@ -259,7 +268,7 @@ final class Post {
         inFlight.removeCopy(slot);
     }
 
-    /** Sends an announcement on as the peer would that has it from another. */
+    /** Forwards an announcement on behalf of peer {@code to}, which received it from {@code from}. */
     private void sendOn(int slot, int from, int to) {
         long[] fanout = fanouts.of(to);
         int except = fanouts.except(from);
@@ -287,12 +296,18 @@ final class Post {
         }
     }
 
-    /** An input enters the fingerprint. Pings, pongs and announcements that are no news do not. */
+    /**
+     * Adds an arrival to the trace hash. Not called for pings and pongs between peers, or for announcements that are
+     * not new to the peer.
+     */
     private void note(int slot, int from, int to) {
         trace.add(queue.nowMicros(), Events.arrival(inFlight.kind(slot), from, to));
     }
 
-    /** The message in a slot as it arrives: a chirp carries what its receiver's driver saw of the bandwidth. */
+    /**
+     * Returns the message to deliver. For a chirp (a bandwidth probe), fills in the bandwidth that the receiver would
+     * measure.
+     */
     private Message content(int slot, int from, int to) {
         Message message = inFlight.message(slot);
         return message instanceof Chirp chirp

@@ -8,13 +8,13 @@ import egoist.protocol.message.Pong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The quick engine's short cut for pings. Where two peers take each other for alive, a ping and its pong only measure the delay,
- * which is known beforehand. So they are counted and not queued. If one of the two thinks otherwise while they would be under way,
- * they become messages after all.
+ * The fast path for pings. Between two peers that are regular to each other (see {@link Regularity}), a ping and its
+ * pong only measure a delay that the engine can predict. They are therefore counted but not queued. If either peer
+ * stops being regular while the exchange would be in flight, the remaining message is queued after all.
  */
 final class QuietPings {
     private final Regularity regularity;
-    /** The last pings of each peer. */
+    /** Each peer's most recent round of predicted pings. */
     private final @Nullable ForeseenPings[] last;
 
     private final Post post;
@@ -22,11 +22,11 @@ final class QuietPings {
     private final Population population;
     private final Network network;
     private final Stays stays;
-    /** Pings, each at its arrival, when its pong is sent. */
+    /** Counts skipped pings by their arrival time, which is also when their pongs are sent. */
     private final SparedCopies pings = new SparedCopies();
-    /** Pongs, each at its arrival. */
+    /** Counts skipped pongs by their arrival time. */
     private final SparedCopies pongs = new SparedCopies();
-    /** Pongs that are in the traffic already. */
+    /** Number of skipped pongs already added to the traffic counters. */
     private long counted;
 
     QuietPings(
@@ -40,12 +40,15 @@ final class QuietPings {
         this.stays = stays;
     }
 
-    /** Signs of life of that member change nothing for a peer. */
+    /** Records that {@code member} is regular to peer {@code id}. */
     void regular(int id, int member) {
         regularity.set(member, id, true);
     }
 
-    /** They do from now on. */
+    /**
+     * Records that {@code member} is no longer regular to peer {@code id}, and queues the predicted pings between
+     * them.
+     */
     void irregular(int id, int member) {
         regularity.doubt(member);
         if (regularity.is(member, id)) {
@@ -56,9 +59,9 @@ final class QuietPings {
     }
 
     /**
-     * Foresees those pings of a peer that need no messages, and counts them.
+     * Predicts and counts those of a peer's pings that need not be sent, and returns their number.
      *
-     * @param unreadMicros what arrives earlier may be counted at once, as nobody reads the counts until then
+     * @param unreadMicros time before which the counts are not read, so that earlier arrivals may be counted at once
      */
     int foresee(int id, ForeseenPings pings, Traffic traffic, long unreadMicros) {
         last[id] = pings;
@@ -108,9 +111,10 @@ final class QuietPings {
     }
 
     /**
-     * If a foreseen ping is under way, it goes on as a message, or its pong does.
+     * Turns a predicted ping that is still in flight, or its pong, into a queued message.
      *
-     * @param byReceiver whether the peer that is pinged has changed its mind, so that a pong does not matter
+     * @param byReceiver whether the change is at the pinged peer; then nothing is needed once the ping has arrived
+     *     there
      */
     private void makeMessage(int from, int to, boolean byReceiver) {
         ForeseenPings pings = last[from];
@@ -121,7 +125,7 @@ final class QuietPings {
         long sent = pings.sentMicros();
         long there = sent + network.delayMicros(from, to, sent);
         long roundTrip = there + network.delayMicros(to, from, there) - sent;
-        // What is due in this microsecond has arrived, as signs of life come first.
+        // Pings and pongs come first within a microsecond, so those due now have already arrived.
         if (now >= sent + roundTrip || (byReceiver && now >= there)) {
             return;
         }
@@ -136,24 +140,24 @@ final class QuietPings {
         }
     }
 
-    /** Whether a peer would do nothing but answer a ping of that member which arrives now. */
+    /** Returns whether peer {@code id} would do nothing but reply to a ping from {@code member} that arrives now. */
     boolean onlyAnswers(int id, int member) {
         return regularity.is(member, id) && population.honest(id) && stays.certain(id, queue.nowMicros());
     }
 
-    /** Adds the pongs that were sent since the last call. */
+    /** Adds to {@code traffic} the skipped pongs sent since the last call. */
     void count(Traffic traffic) {
         long sent = pings.arrived(queue.nowMicros());
         traffic.add(Message.Kind.PONG, MessageCodec.wireBytes(new Pong(0, 0)) * Byte.SIZE, sent - counted);
         counted = sent;
     }
 
-    /** Pings and pongs not queued that have arrived. */
+    /** Returns the number of skipped pings and pongs that would have arrived by now. */
     long arrived() {
         return pings.arrived(queue.nowMicros()) + pongs.arrived(queue.nowMicros());
     }
 
-    /** The peer is gone, or begins a new life. */
+    /** Clears the state of a peer that left or rejoined. */
     void forget(int id) {
         last[id] = null;
         regularity.forget(id);

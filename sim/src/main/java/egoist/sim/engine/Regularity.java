@@ -3,16 +3,19 @@ package egoist.sim.engine;
 import java.util.Arrays;
 
 /**
- * Which peers' signs of life change nothing for whom. Kept by both ends, since pings ask for one peer's view of many, and news for
- * many peers' view of one.
+ * Records which members are <em>regular</em> to which peers. A member is regular to a peer if the peer considers it
+ * alive and awaits nothing from it, so that hearing from it does not change the peer's failure detector.
+ *
+ * <p>The relation is stored twice, by peer and by member. Pings need one peer's view of many members, and floods need
+ * many peers' views of one member.
  */
 final class Regularity {
     private final int words;
-    /** A row of bits for each peer: the members that are regular to it. */
+    /** One bit set per peer: the members that are regular to it. */
     private final long[] members;
-    /** A row of bits for each member: the peers that it is regular to. */
+    /** One bit set per member: the peers to which it is regular. */
     private final long[] peers;
-    /** The members whose signs of life ever mattered to anybody. Without pings there are none. */
+    /** Whether any peer has ever reported the member as irregular. All false if pings are turned off. */
     private final boolean[] doubted;
 
     Regularity(int peers) {
@@ -22,12 +25,12 @@ final class Regularity {
         this.doubted = new boolean[peers];
     }
 
-    /** Signs of life of that member matter to some peer. */
+    /** Records that some peer reported the member as irregular. */
     void doubt(int member) {
         doubted[member] = true;
     }
 
-    /** Whether a peer may take that member for dead, or wait for it. */
+    /** Returns whether the peer may consider the member dead or be waiting to hear from it. */
     boolean mayMiss(int member, int peer) {
         return doubted[member] && !is(member, peer);
     }
@@ -46,12 +49,14 @@ final class Regularity {
         rows[at] = regular ? rows[at] | 1L << column : rows[at] & ~(1L << column);
     }
 
-    /** Those of 64 ids, from 64 times {@code word} on, that are regular to a peer, and it to them. */
+    /**
+     * Returns a mask of the ids that are mutually regular with {@code peer}, for the 64 ids from {@code 64 * word}.
+     */
     long mutual(int peer, int word) {
         return members[peer * words + word] & peers[peer * words + word];
     }
 
-    /** The peer begins a new life, and has met nobody. */
+    /** Clears the view of a peer that left or rejoined. */
     void forget(int peer) {
         Arrays.fill(members, peer * words, (peer + 1) * words, 0);
         long rest = ~(1L << peer);

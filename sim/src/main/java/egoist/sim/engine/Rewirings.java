@@ -3,7 +3,7 @@ package egoist.sim.engine;
 import egoist.protocol.overlay.Wiring;
 import java.util.BitSet;
 
-/** Who changed links by a decision in the present period of observation, and how many. */
+/** Counts the peers that rewired and the links they changed since the last sample. */
 final class Rewirings {
     private final BitSet rewired;
     private long links;

@@ -8,19 +8,22 @@ import egoist.protocol.message.Message;
 import egoist.protocol.policy.WiringProblem;
 import org.jspecify.annotations.Nullable;
 
-/** The world as one peer id sees it, through all its lives: who it is, whether it is there, and the way to the simulator. */
+/**
+ * The {@link Environment} of one peer id, shared by all its incarnations. It passes the peer's requests to the
+ * simulator, and applies clock drift and misbehaviour.
+ */
 final class SimEnvironment implements Environment {
     private static final int MILLION = 1_000_000;
 
     private final Simulator simulator;
     private final int id;
-    /** Knows how fast this peer's clock is; null if it is always right. */
+    /** The source of this peer's clock drift; null if its clock never drifts. */
     private final @Nullable Network clock;
-    /** Changes the peer's announcements; null if it is honest. */
+    /** Falsifies the peer's announcements; null if the peer is honest. */
     private final @Nullable Liar liar;
-    /** The present life, or null while there is none. */
+    /** The current incarnation, or null while the peer is offline. */
     private @Nullable Peer peer;
-    /** Number of lives begun. */
+    /** Number of incarnations so far, which is also the number of the current one. */
     private int lives;
 
     SimEnvironment(Simulator simulator, int id, @Nullable Network clock, @Nullable Liar liar) {
@@ -48,7 +51,7 @@ final class SimEnvironment implements Environment {
         peer = null;
     }
 
-    /** The present life if it is number {@code life} as a wake-up carries it, in 16 bits. */
+    /** Returns the current incarnation if the low 16 bits of its number equal {@code life}; otherwise null. */
     @Nullable
     Peer peerOf(int life) {
         return (lives & 0xFFFF) == life ? peer : null;
@@ -73,7 +76,7 @@ final class SimEnvironment implements Environment {
         simulator.wake(id, lives & 0xFFFF, timer, clock == null ? delayMicros : trueMicros(clock, delayMicros));
     }
 
-    /** How long it really takes until this peer's clock, at its present rate, has gone on by {@code micros}. */
+    /** Converts a duration on this peer's clock to true time, at the clock's current rate. */
     private long trueMicros(Network drift, long micros) {
         int rate = MILLION + drift.driftPpm(id, simulator.nowMicros());
         return (micros * MILLION + rate - 1) / rate;
@@ -84,7 +87,7 @@ final class SimEnvironment implements Environment {
         simulator.solve(id, lives & 0xFFFF, problem);
     }
 
-    /** A peer measures by its own clock, so nobody else knows what one finds whose clock is wrong. */
+    /** Predicts no pings for a peer with a drifting clock, because its measurements differ from the true delays. */
     @Override
     public int foresee(ForeseenPings pings) {
         return clock == null ? simulator.foresee(id, pings) : 0;

@@ -18,14 +18,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A world of virtual peers on a virtual clock: takes the next event, hands it to the peer concerned, and queues what that peer
- * asks for in turn. One thread; two runs of the same arguments are equal event by event ({@link #traceHash}).
+ * A discrete-event simulator that runs {@link Peer}s on a virtual clock. It pops the next event, passes it to the peer
+ * concerned, and queues the events that the peer requests. It is not thread-safe. Two runs with the same arguments are
+ * identical event by event, which {@link #traceHash} can verify.
  *
- * <p>Events: messages arriving, wake-ups, wirings decided, peers coming and going. Wake-ups and decisions carry the life of
- * the peer that asked and are not delivered to another; messages are, as in reality.
+ * <p>Events are message arrivals, timers, completed rewiring decisions, joins and departures. Each join starts a new
+ * <em>incarnation</em> of a peer, with fresh state. Timers and decisions reach only the incarnation that requested
+ * them. Messages reach the incarnation that is online when they arrive, as in a real network.
  */
 public final class Simulator implements AutoCloseable {
-    /** Most peers there can be: ids travel in 16 bits, one of them is the bootstrap's. */
+    /** Maximum number of peers. Events store ids in 16 bits, and one id is reserved for the roster. */
     public static final int MAX_PEERS = 65_535;
 
     private static final Timer[] TIMERS = Timer.values();
@@ -46,12 +48,12 @@ public final class Simulator implements AutoCloseable {
 
     private long events;
 
-    /** A simulation of peers in the world of one replication, the true link costs being those of the peers' metric. */
+    /** Creates a simulation in one replication's world, with true link costs in the peers' metric. */
     public Simulator(PeerConfig config, World world, SeedStreams seeds, SimulatorOptions options) {
         this(Setting.of(config, world, seeds, options));
     }
 
-    /** A simulation of {@code peers} peers. */
+    /** Creates a simulation of {@code peers} peers on the given underlay. */
     public Simulator(
             PeerConfig config,
             int peers,
@@ -63,9 +65,9 @@ public final class Simulator implements AutoCloseable {
     }
 
     /**
-     * A simulation that begins.
+     * Creates a simulation at time 0.
      *
-     * @throws IllegalArgumentException if there are too many peers, or churn names one that does not exist
+     * @throws IllegalArgumentException if there are too many peers, or a churn event names one that does not exist
      */
     public Simulator(Setting setting) {
         this(setting, made -> SimulatorState.fresh(made, setting, made.network));
@@ -74,7 +76,7 @@ public final class Simulator implements AutoCloseable {
         turnover.schedule(0);
     }
 
-    /** A simulation that goes on from a state. */
+    /** Creates a simulation with the state that {@code from} supplies, either fresh or restored from a checkpoint. */
     Simulator(Setting setting, Function<Simulator, SimulatorState> from) {
         if (setting.peers() < 1 || setting.peers() > MAX_PEERS) {
             throw new IllegalArgumentException(setting.peers() + " peers; a simulation takes 1 to " + MAX_PEERS);
@@ -94,17 +96,17 @@ public final class Simulator implements AutoCloseable {
         this.events = state.events();
     }
 
-    /** All that changes as the simulation goes on. */
+    /** Returns all mutable state, for a checkpoint. */
     SimulatorState state() {
         return new SimulatorState(queue, trace, population, post, tickets, rewirings, events);
     }
 
-    /** Decides the fate of messages; follows from the setting. */
+    /** Returns the network model, which is derived from the setting and not saved in checkpoints. */
     Network network() {
         return network;
     }
 
-    /** Makes a peer that is there adopt a wiring it did not ask for. */
+    /** Makes a peer adopt a wiring without consulting its policy. Does nothing if the peer is offline. */
     public void impose(int id, Wiring wiring) {
         Peer peer = population.peer(id);
         if (peer != null) {
@@ -112,14 +114,14 @@ public final class Simulator implements AutoCloseable {
         }
     }
 
-    /** Checks {@code invariant} after every event from now on; for tests. */
+    /** Checks {@code invariant} after every subsequent event. Intended for tests. */
     public void check(Invariant invariant) {
         invariants.add(invariant);
     }
 
     /**
-     * Lets everything before {@code untilMicros} happen, and shows it to {@code observer} at every multiple of {@code
-     * sampleEveryMicros} on the way, {@code untilMicros} included if it is one.
+     * Processes all events before {@code untilMicros}, and calls {@code observer} at every multiple of
+     * {@code sampleEveryMicros} up to and including {@code untilMicros}.
      */
     public void run(long untilMicros, long sampleEveryMicros, Observer observer) {
         if (sampleEveryMicros < 1) {
@@ -135,7 +137,7 @@ public final class Simulator implements AutoCloseable {
         run(untilMicros);
     }
 
-    /** Lets everything before {@code untilMicros} happen. */
+    /** Processes all events before {@code untilMicros}. */
     public void run(long untilMicros) {
         if (invariants.isEmpty()) {
             countAheadUntil(untilMicros);
@@ -154,7 +156,10 @@ public final class Simulator implements AutoCloseable {
         }
     }
 
-    /** Lets {@link #messages} and {@link #traffic} run ahead until that moment, which speeds up many short runs towards it. */
+    /**
+     * Allows {@link #messages} and {@link #traffic} to include future messages until the given time, when they are
+     * exact again. This speeds up a series of short calls of {@link #run(long)} that ends at that time.
+     */
     public void countAheadUntil(long micros) {
         post.countAheadUntil(micros);
     }
@@ -173,7 +178,7 @@ public final class Simulator implements AutoCloseable {
         }
     }
 
-    /** Whether the event concerns a peer that stands still; then it happens when that is over. */
+    /** Requeues an event of a paused peer for the end of the pause, and returns whether it did so. */
     private boolean postpone(long event) {
         int slot = Events.slot(event);
         int peer = concerned(event);
@@ -188,7 +193,7 @@ public final class Simulator implements AutoCloseable {
         return true;
     }
 
-    /** The peer an event is for, or {@link #MAX_PEERS} for the roster. */
+    /** Returns the peer that an event is for, or {@link #MAX_PEERS} for the roster. */
     private int concerned(long event) {
         int slot = Events.slot(event);
         int value = Events.value(event);
@@ -240,7 +245,7 @@ public final class Simulator implements AutoCloseable {
         rewirings.note(id, before, peer.chosen());
     }
 
-    // What peers ask for, through their environments.
+    // Requests from peers, passed on by SimEnvironment.
 
     void send(int from, int to, Message message) {
         post.send(from, to, message);
@@ -275,37 +280,37 @@ public final class Simulator implements AutoCloseable {
         return network.loadThousandths(id, queue.nowMicros()) / 1000.0;
     }
 
-    // What observers read.
+    // Accessors for observers.
 
-    /** Virtual time. */
+    /** Returns the virtual time. */
     public long nowMicros() {
         return queue.nowMicros();
     }
 
-    /** Number of peer ids. */
+    /** Returns the number of peer ids, online or not. */
     public int peers() {
         return population.size();
     }
 
-    /** Number of peers there now. */
+    /** Returns the number of peers that are online. */
     public int presentPeers() {
         return population.present();
     }
 
-    /** Whether the peer is there now. */
+    /** Returns whether the peer is online. */
     public boolean present(int id) {
         return population.present(id);
     }
 
-    /** The peer's present life, to be read only; null while it is away. */
+    /** Returns the peer's current incarnation, or null if it is offline. The caller must not modify it. */
     public @Nullable Peer peer(int id) {
         return population.peer(id);
     }
 
     /**
-     * The present life of a peer that is there, to be read only.
+     * Returns the current incarnation ("life") of an online peer. The caller must not modify it.
      *
-     * @throws IllegalStateException if it is away
+     * @throws IllegalStateException if the peer is offline
      */
     public Peer life(int id) {
         Peer peer = population.peer(id);
@@ -315,86 +320,85 @@ public final class Simulator implements AutoCloseable {
         return peer;
     }
 
-    /** The peer's own report; null while it is away. */
+    /** Returns the peer's status, or null if it is offline. */
     public @Nullable PeerStatus status(int id) {
         Peer peer = population.peer(id);
         return peer == null ? null : peer.status();
     }
 
-    /** The links the peer holds open, {@link Wiring#EMPTY} while it is away. */
+    /** Returns the peer's open links, or {@link Wiring#EMPTY} if it is offline. */
     public Wiring wiring(int id) {
         return population.wiring(id);
     }
 
     /**
-     * The links really there now, from a peer that is there to one that is there, at their true costs of this moment. Links
-     * between pairs that cannot be linked by the true costs are left out.
+     * Returns the current links between online peers, at their true costs. Links that have no true cost are omitted.
      */
     public Overlay overlay() {
         return population.overlay(truth, nowMicros());
     }
 
-    /** Peers that changed a link by a decision of theirs since the last sample. */
+    /** Returns the number of peers whose decisions changed a link since the last sample. */
     public int rewiredPeers() {
         return rewirings.peers();
     }
 
-    /** Links opened by decisions since the last sample. */
+    /** Returns the number of new links that decisions chose since the last sample. */
     public long linksChanged() {
         return rewirings.links();
     }
 
-    /** Bits and messages put on the wire, by kind. */
+    /** Returns the bits and messages sent so far, by message kind. */
     public Traffic traffic() {
         return post.traffic();
     }
 
-    /** Bits put on the wire by messages of a kind, originated and forwarded. */
+    /** Returns the bits sent in messages of one kind, both originated and forwarded. */
     public long bits(Message.Kind kind) {
         return traffic().originatedBits(kind) + traffic().forwardedBits(kind);
     }
 
-    /** Events that happened. */
+    /** Returns the number of events processed. The fast path needs fewer events for the same run. */
     public long events() {
         return events + post.batchedEvents();
     }
 
-    /** Messages that arrived, repeated copies and those to absent peers included. */
+    /** Returns the number of messages that arrived, including duplicates and messages to offline peers. */
     public long messages() {
         return post.messages();
     }
 
-    /** Repeated copies of announcements, dropped on arrival. */
+    /** Returns the number of duplicate announcements dropped on arrival. */
     public long repeats() {
         return post.repeats();
     }
 
-    /** Messages that arrived for an absent peer. */
+    /** Returns the number of messages that arrived at an offline peer. */
     public long strays() {
         return post.strays();
     }
 
-    /** Events to come. */
+    /** Returns the number of queued events. */
     public long pendingEvents() {
         return queue.size();
     }
 
-    /** Copies of messages under way. */
+    /** Returns the number of queued message copies. */
     public long pendingMessages() {
         return post.inFlight().copies();
     }
 
-    /** Different messages under way. */
+    /** Returns the number of distinct messages in flight. */
     public int liveMessages() {
         return post.inFlight().size();
     }
 
-    /** Fingerprint of everything that happened so far. */
+    /** Returns a fingerprint of the run so far; see {@link TraceHash}. */
     public long traceHash() {
         return trace.value();
     }
 
-    /** Ends the threads that compute decisions. */
+    /** Stops the threads that compute decisions. */
     @Override
     public void close() {
         decisions.close();

@@ -6,16 +6,17 @@ import egoist.sim.misbehaviour.Claims;
 import java.util.List;
 
 /**
- * Options of a simulation, beside its peers and their network.
+ * The options of a simulation, apart from its peers and their network.
  *
- * @param joinOverMicros the first joins are spread evenly at random over this time; 0 for all at once
- * @param decisionMicros how long a peer takes to choose a wiring, 0 or more
- * @param bootstrapMicros one-way delay between any peer and the bootstrap, 1 or more
- * @param threads threads that compute decisions, the simulation's own included, 1 or more; the run is the same for any number
- * @param churn joins and departures after the first joins, in order of time
- * @param faults in force, stacked
- * @param claims announcements of misbehaving peers
- * @param quick whether events that change nothing are spared; what happens is the same
+ * @param joinOverMicros period over which the first joins are spread uniformly at random; 0 for all at once
+ * @param decisionMicros virtual time that a peer takes to choose a wiring, 0 or more
+ * @param bootstrapMicros one-way delay between any peer and the roster, 1 or more
+ * @param threads number of threads that compute decisions, including the simulation thread, 1 or more; does not affect
+ *     results
+ * @param churn joins and departures after the first joins, in chronological order
+ * @param faults the faults to inject; their effects combine
+ * @param claims what misbehaving peers announce
+ * @param quick whether to use the fast path, which skips events that have no effect; does not affect results
  */
 public record SimulatorOptions(
         long joinOverMicros,
@@ -26,7 +27,10 @@ public record SimulatorOptions(
         List<Fault> faults,
         Claims claims,
         boolean quick) {
-    /** Joins over one second, decisions in 100 ms, a bootstrap 20 ms away, one thread, no churn, nothing goes wrong. */
+    /**
+     * Joins within one second, decisions in 100 ms, a roster 20 ms away, one thread, the fast path, and no churn or
+     * faults.
+     */
     public static final SimulatorOptions DEFAULT =
             new SimulatorOptions(1_000_000, 100_000, 20_000, 1, List.of(), List.of(), Claims.HONEST, true);
 

@@ -1,6 +1,6 @@
 package egoist.sim.engine;
 
-/** All mutable state of a simulation; everything else follows from its inputs. */
+/** All mutable state of a simulation. Everything else can be rebuilt from its {@link Setting}. */
 record SimulatorState(
         EventQueue queue,
         TraceHash trace,
@@ -10,7 +10,7 @@ record SimulatorState(
         Rewirings rewirings,
         long events) {
 
-    /** The state before anything happened. */
+    /** Returns the initial state. */
     static SimulatorState fresh(Simulator simulator, Setting setting, Network network) {
         EventQueue queue = new EventQueue();
         TraceHash trace = new TraceHash();

@@ -25,10 +25,11 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * A simulation at one moment, with what its observer has seen so far, as bytes. Going on from them gives, event by event, what
- * the simulation itself gives. They can be read where the same scenario, seed and version make the same world around them.
+ * Saves and restores a simulation together with its observations so far. A restored simulation continues exactly as
+ * the original would have. Reading requires the same scenario, seed and version of Egoist, because the objects derived
+ * from the {@link Setting} are not saved.
  *
- * @param <T> class of the observations: a final class of the product
+ * @param <T> type of the observations; a final class that {@link GraphTypes} can traverse
  */
 public final class Snapshot<T> {
     private final Class<T> seenType;
@@ -37,19 +38,21 @@ public final class Snapshot<T> {
     /** A restored simulation and its earlier observations. */
     public record Resumed<T>(Simulator simulator, T seen) {}
 
-    /** The written content: the simulation and its observations. */
+    /** The root of the saved object graph. */
     private record Moment(SimulatorState state, List<Object> seen) {}
 
-    /** @param setting of the simulation to be written, or equal to that of the one to be read */
+    /**
+     * @param setting the setting of the simulation to save, or one equal to that of the simulation to restore
+     */
     public Snapshot(Setting setting, Class<T> seenType) {
         this.setting = setting;
         this.seenType = seenType;
     }
 
     /**
-     * Writes the simulation as it is now; it is not touched.
+     * Writes the current state of a simulation without changing it.
      *
-     * @throws IOException also if the policy remembers something that cannot be saved
+     * @throws IOException if writing fails, or the policy's memory cannot be saved
      */
     public void write(Simulator simulator, T seen, OutputStream out) throws IOException {
         try {
@@ -62,7 +65,7 @@ public final class Snapshot<T> {
         }
     }
 
-    /** Goes on with a simulation that was written. */
+    /** Restores a simulation saved by {@link #write}. */
     public Resumed<T> read(InputStream in) throws IOException {
         List<Object> seen = new ArrayList<>();
         try {
@@ -102,7 +105,10 @@ public final class Snapshot<T> {
                         Memory.NONE));
     }
 
-    /** Every class there is in a simulation. Of a policy's memories, those declared inside the policy are known. */
+    /**
+     * Lists the classes that a saved simulation may contain. A policy's {@link Memory} class must be nested in the
+     * policy.
+     */
     private GraphTypes types() {
         List<Class<?>> memories = new ArrayList<>();
         for (Class<?> inner : unwrapped(setting.config().policy()).getClass().getDeclaredClasses()) {
@@ -134,7 +140,10 @@ public final class Snapshot<T> {
         return policy instanceof CheckedPolicy own ? unwrapped(own.inner()) : policy;
     }
 
-    /** What another version must agree in to read the same bytes. */
+    /**
+     * Describes the saved classes and their fields. Versions can exchange snapshots only if their descriptions are
+     * equal.
+     */
     public String structure() {
         return types().structure();
     }

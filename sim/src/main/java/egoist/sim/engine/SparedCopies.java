@@ -1,8 +1,10 @@
 package egoist.sim.engine;
 
-/** Counts copies of messages that are not queued, each at the millisecond of its arrival. */
+/**
+ * Counts messages that the fast path did not queue. Each is counted once the millisecond of its arrival has passed.
+ */
 final class SparedCopies {
-    /** How far ahead an arrival may be. */
+    /** Maximum time between now and an arrival. */
     static final long MOST_MICROS = 4_000_000;
 
     static final int MICROS_PER_BUCKET = 1000;
@@ -12,7 +14,7 @@ final class SparedCopies {
     private long arrived;
     private long bucket;
 
-    /** A copy arrives at a time that is at most {@link #MOST_MICROS} ahead. */
+    /** Adds a message that arrives at {@code atMicros}, at most {@link #MOST_MICROS} from now. */
     void add(long nowMicros, long atMicros) {
         if (nowMicros >= (bucket + 1) * MICROS_PER_BUCKET) {
             arrived(nowMicros);
@@ -20,18 +22,18 @@ final class SparedCopies {
         coming[(int) (atMicros / MICROS_PER_BUCKET) & (BUCKETS - 1)]++;
     }
 
-    /** So many copies arrive before anybody needs the exact number. */
+    /** Counts messages as arrived immediately. They must arrive before the count is next read. */
     void addAtOnce(int copies) {
         arrived += copies;
     }
 
-    /** One that would arrive then is a message after all. */
+    /** Undoes {@link #add} for a message that is queued after all. */
     void remove(long nowMicros, long atMicros) {
         arrived(nowMicros);
         coming[(int) (atMicros / MICROS_PER_BUCKET) & (BUCKETS - 1)]--;
     }
 
-    /** Copies that arrived in the milliseconds before. */
+    /** Returns the number of messages that arrived before the current millisecond. */
     long arrived(long nowMicros) {
         long now = nowMicros / MICROS_PER_BUCKET;
         for (long end = Math.min(now, bucket + BUCKETS); bucket < end; bucket++) {

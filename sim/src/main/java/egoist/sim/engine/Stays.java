@@ -4,19 +4,25 @@ import egoist.sim.churn.ChurnEvent;
 import java.util.Arrays;
 import java.util.List;
 
-/** Until when it is certain that a peer stays there, or stays away: churn is known beforehand. */
+/**
+ * Each peer's next scheduled join or leave. The churn is known in advance, so the fast path can determine whether a
+ * peer will still be online, or still offline, when a message reaches it.
+ */
 final class Stays {
     private static final int NONE = -1;
 
-    /** When each churn event happens, and which is the next of the same peer. */
+    /** For each churn event, its time and the index of the same peer's next event. */
     private final long[] atMicros;
 
     private final int[] following;
-    /** Of each peer the next churn event, and until when nothing changes; 0 if it may come or go at any moment. */
+    /**
+     * For each peer, its next churn event and the time until which it stays online or offline. The time is 0 while
+     * that is unknown: before the peer's first join, and while it drains.
+     */
     private final int[] next;
 
     private final long[] untilMicros;
-    /** For each 64 ids the least of these times, or an earlier one. */
+    /** For each block of 64 ids, a cached lower bound on their {@code untilMicros}. */
     private final long[] untilOfWord;
 
     Stays(int peers, List<ChurnEvent> churn) {
@@ -37,18 +43,21 @@ final class Stays {
         }
     }
 
-    /** A churn event of that peer begins. */
+    /** Records that a peer's churn event has started. */
     void passed(int event, int peer) {
         next[peer] = following[event];
         untilMicros[peer] = 0;
     }
 
-    /** The peer has come or is gone: it stays so until its next churn event. */
+    /** Records that the peer has joined or finished leaving, so that its state holds until its next churn event. */
     void settled(int peer) {
         untilMicros[peer] = next[peer] == NONE ? Long.MAX_VALUE : atMicros[next[peer]];
     }
 
-    /** Those of these 64 ids, from 64 times {@code word} on, that do neither come nor go up to that moment. */
+    /**
+     * Returns the subset of the mask {@code ids} that neither joins nor leaves up to the given time. The mask covers
+     * the 64 ids from {@code 64 * word}.
+     */
     long certain(int word, long ids, long upToMicros) {
         if (upToMicros < untilOfWord[word]) {
             return ids;
@@ -63,12 +72,12 @@ final class Stays {
         return certain;
     }
 
-    /** When the peer may come or go next. That stays true until then. */
+    /** Returns the earliest time at which the peer may join or leave. The answer stays valid until that time. */
     long untilMicros(int peer) {
         return untilMicros[peer];
     }
 
-    /** Whether the peer does neither come nor go up to that moment. */
+    /** Returns whether the peer neither joins nor leaves up to the given time. */
     boolean certain(int peer, long upToMicros) {
         return upToMicros < untilMicros[peer];
     }

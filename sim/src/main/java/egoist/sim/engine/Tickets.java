@@ -4,7 +4,10 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Which decisions are under way: a numbered place for each, with the problem and the peer that waits. */
+/**
+ * The pending rewiring decisions. Each has a reusable number, its <em>ticket</em>, under which its problem and the
+ * requesting peer are stored. This is separate from {@link Decisions} so that checkpoints can save it.
+ */
 final class Tickets {
     private @Nullable WiringProblem[] problems = new @Nullable WiringProblem[16];
     private int[] peers = new int[16];
@@ -13,7 +16,10 @@ final class Tickets {
     private int[] free = new int[16];
     private int freeCount;
 
-    /** A ticket for a problem of a peer in one of its lives: a free one, or {@link #end()}, which is then one more. */
+    /**
+     * Stores a peer's problem and returns its ticket: a released one if possible, otherwise {@link #end()}, which then
+     * grows.
+     */
     int take(WiringProblem problem, int peer, int life) {
         int ticket = freeCount > 0 ? free[--freeCount] : end++;
         if (ticket == peers.length) {
@@ -27,7 +33,7 @@ final class Tickets {
         return ticket;
     }
 
-    /** The ticket may be taken again. */
+    /** Releases a ticket for reuse. */
     void giveBack(int ticket) {
         problems[ticket] = null;
         if (freeCount == free.length) {
@@ -36,7 +42,7 @@ final class Tickets {
         free[freeCount++] = ticket;
     }
 
-    /** The problem under a ticket, null if it is free. */
+    /** Returns the problem stored under a ticket, or null if the ticket is free. */
     @Nullable
     WiringProblem problem(int ticket) {
         return problems[ticket];
@@ -50,12 +56,12 @@ final class Tickets {
         return lives[ticket];
     }
 
-    /** One more than the greatest ticket ever taken. */
+    /** Returns one more than the highest ticket ever issued. */
     int end() {
         return end;
     }
 
-    /** Number of tickets taken and not given back. */
+    /** Returns the number of tickets in use. */
     int pending() {
         return end - freeCount;
     }

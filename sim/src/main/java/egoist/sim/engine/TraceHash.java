@@ -1,9 +1,9 @@
 package egoist.sim.engine;
 
 /**
- * A 64-bit fingerprint of a run: what happened, in order, enters it by its time and by what happened to whom. Of a simulation
- * that is every input of a peer but pings, pongs and announcements that are no news. Equal hashes mean equal runs; observers,
- * threads and engines leave no trace in it.
+ * A 64-bit fingerprint of a run, computed from the time, type and peers of each event in order. A simulation adds
+ * every input of a peer except pings, pongs and announcements that are not new to the peer. Equal hashes indicate
+ * equal runs. Observers, the number of threads and the fast path do not affect the hash.
  */
 public final class TraceHash {
     private static final long TIME_FACTOR = 0x9E3779B97F4A7C15L;
@@ -16,14 +16,14 @@ public final class TraceHash {
         hash = (Long.rotateLeft(hash, 23) ^ (micros * TIME_FACTOR + what)) * FACTOR;
     }
 
-    /** The fingerprint so far. */
+    /** Returns the fingerprint so far. */
     public long value() {
         long z = hash;
         z = (z ^ (z >>> 32)) * TIME_FACTOR;
         return z ^ (z >>> 29);
     }
 
-    /** Sixteen hexadecimal digits. */
+    /** Returns the fingerprint as 16 hexadecimal digits. */
     @Override
     public String toString() {
         return String.format("%016x", value());

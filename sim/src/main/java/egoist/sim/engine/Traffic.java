@@ -2,28 +2,28 @@ package egoist.sim.engine;
 
 import egoist.protocol.message.Message;
 
-/** Bits and messages sent, by kind of message; originated and forwarded ones apart. */
+/** Counts the bits and messages sent, by message kind, separately for originated and forwarded messages. */
 public final class Traffic {
     private static final int KINDS = Message.Kind.values().length;
 
-    /** Originated at 2 * kind, forwarded at 2 * kind + 1. */
+    /** Index {@code 2 * kind} counts originated messages, and {@code 2 * kind + 1} forwarded ones. */
     private final long[] bits = new long[2 * KINDS];
 
     private final long[] messages = new long[2 * KINDS];
-    /** By kind, messages sent that never arrive, and second copies that the network made. */
+    /** For each kind, the number of messages that the network lost and the number that it duplicated. */
     private final long[] lost = new long[KINDS];
 
     private final long[] repeated = new long[KINDS];
 
-    /** Nothing yet. */
+    /** Creates counters that are all zero. */
     public Traffic() {}
 
-    /** All counts as they are now. */
+    /** Returns a copy of the current counts. */
     public Traffic copy() {
         return new Traffic().plus(this, 1);
     }
 
-    /** What came after {@code earlier}, a copy of this one. */
+    /** Returns the traffic since {@code earlier}, which must be an earlier {@link #copy} of these counters. */
     public Traffic since(Traffic earlier) {
         return copy().plus(earlier, -1);
     }
@@ -39,51 +39,51 @@ public final class Traffic {
         return this;
     }
 
-    /** Counts one message of the kind with that ordinal. */
+    /** Counts one message; {@code kind} is the ordinal of its kind. */
     void add(int kind, boolean forwarded, int wireBits) {
         int index = 2 * kind + (forwarded ? 1 : 0);
         bits[index] += wireBits;
         messages[index]++;
     }
 
-    /** Counts so many messages of the kind with that ordinal that were passed on for others. */
+    /** Counts {@code count} forwarded messages; {@code kind} is the ordinal of their kind. */
     void addForwarded(int kind, int wireBits, int count) {
         bits[2 * kind + 1] += (long) wireBits * count;
         messages[2 * kind + 1] += count;
     }
 
-    /** Counts so many messages of that kind that their senders sent for themselves. */
+    /** Counts {@code count} originated messages. */
     void add(Message.Kind kind, int wireBits, long count) {
         bits[2 * kind.ordinal()] += wireBits * count;
         messages[2 * kind.ordinal()] += count;
     }
 
-    /** Counts one message of the kind with that ordinal that does not arrive. */
+    /** Counts one lost message; {@code kind} is the ordinal of its kind. */
     void addLost(int kind) {
         lost[kind]++;
     }
 
-    /** Counts one message of the kind with that ordinal that arrives twice. */
+    /** Counts one duplicated message; {@code kind} is the ordinal of its kind. */
     void addRepeated(int kind) {
         repeated[kind]++;
     }
 
-    /** Messages of this kind that were sent and lost on their way. */
+    /** Returns the number of messages of this kind that the network lost. */
     public long lostMessages(Message.Kind kind) {
         return lost[kind.ordinal()];
     }
 
-    /** Messages of this kind of which the network delivers a second copy. */
+    /** Returns the number of messages of this kind that the network duplicated. */
     public long repeatedMessages(Message.Kind kind) {
         return repeated[kind.ordinal()];
     }
 
-    /** Bits that senders of this kind put on the wire for themselves. */
+    /** Returns the bits sent in messages of this kind, excluding forwarded ones. */
     public long originatedBits(Message.Kind kind) {
         return bits[2 * kind.ordinal()];
     }
 
-    /** Bits of announcements passed on for their origins; 0 for every other kind. */
+    /** Returns the bits sent in forwarding other peers' announcements; 0 for every other kind. */
     public long forwardedBits(Message.Kind kind) {
         return bits[2 * kind.ordinal() + 1];
     }
@@ -96,7 +96,7 @@ public final class Traffic {
         return messages[2 * kind.ordinal() + 1];
     }
 
-    /** All bits put on the wire. */
+    /** Returns the total number of bits sent. */
     public long bits() {
         long sum = 0;
         for (long each : bits) {
@@ -105,7 +105,7 @@ public final class Traffic {
         return sum;
     }
 
-    /** All messages sent. */
+    /** Returns the total number of messages sent. */
     public long messages() {
         long sum = 0;
         for (long each : messages) {

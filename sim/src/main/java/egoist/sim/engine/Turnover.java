@@ -5,13 +5,13 @@ import egoist.sim.churn.ChurnEvent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Lets peers come and go. */
+/** Executes joins, departures and crashes. */
 final class Turnover {
     private final List<ChurnEvent> churn;
     private final EventQueue queue;
     private final Population population;
     private final Post post;
-    /** What the quick engine knows of it beforehand; null in the plain one. */
+    /** The fast path's schedule, which this class keeps current; null in the plain engine. */
     private final @Nullable Stays stays;
 
     Turnover(List<ChurnEvent> churn, EventQueue queue, Population population, Post post) {
@@ -22,19 +22,19 @@ final class Turnover {
         this.stays = post.stays();
     }
 
-    /** Queues a churn event, if there are so many. */
+    /** Queues churn event number {@code index}, if it exists. */
     void schedule(int index) {
         if (index < churn.size()) {
             queue.push(churn.get(index).atMicros(), Events.of(Events.CHURN, index));
         }
     }
 
-    /** Whom a churn event is about. */
+    /** Returns the peer that a churn event affects. */
     int peer(int index) {
         return churn.get(index).peer();
     }
 
-    /** A churn event happens. */
+    /** Executes a churn event and queues the next one. */
     void happen(int index) {
         ChurnEvent event = churn.get(index);
         if (stays != null) {
@@ -48,7 +48,7 @@ final class Turnover {
         schedule(index + 1);
     }
 
-    /** A peer comes, unless it is there. */
+    /** Starts a new incarnation unless the peer is online. An incarnation that is still draining is stopped first. */
     void join(int id) {
         if (population.leaves(id)) {
             depart(id, false);
@@ -61,7 +61,7 @@ final class Turnover {
         settled(id);
     }
 
-    /** A peer leaves, at once or when it has told the others. */
+    /** Stops a peer: after it has drained if {@code gracefully}, otherwise at once. */
     void depart(int id, boolean gracefully) {
         if (population.depart(id, gracefully)) {
             post.forget(id);

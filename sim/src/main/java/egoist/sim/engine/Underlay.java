@@ -5,41 +5,44 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.sim.network.World;
 
 /**
- * What the engine asks of the physical world, the network and the hosts peers run on. All answers are pure functions of their arguments, so that they do not depend
- * on the order of events.
+ * The engine's model of the physical network and of the hosts that peers run on. Every method must be a pure function
+ * of its arguments, so that its result does not depend on the order of events.
  */
 public interface Underlay {
-    /** Delay of a message sent at {@code atMicros}; {@link PathAlgebra#NO_LINK} if none travels between the two. */
+    /**
+     * Returns the delay of a message sent at {@code atMicros}, or {@link PathAlgebra#NO_LINK} if it cannot be
+     * delivered.
+     */
     int oneWayMicros(int from, int to, long atMicros);
 
-    /** Whether {@link #oneWayMicros} is the same at all times. */
+    /** Returns whether {@link #oneWayMicros} is the same at all times. */
     default boolean steady() {
         return false;
     }
 
-    /** Probability that a message is lost, 0 to 1. */
+    /** Returns the probability that a message is lost, from 0 to 1. */
     default double lossProbability() {
         return 0;
     }
 
-    /** Available bandwidth in kbit/s, or {@link PathAlgebra#NO_LINK}. */
+    /** Returns the available bandwidth in kbit/s, or {@link PathAlgebra#NO_LINK}. */
     default int bandwidthKbps(int from, int to, long atMicros) {
         return PathAlgebra.NO_LINK;
     }
 
-    /** Load of a peer in thousandths. */
+    /** Returns the load of a peer's host, in thousandths. */
     default int loadThousandths(int peer, long atMicros) {
         return 0;
     }
 
     /**
-     * When a wake-up a peer asked for really comes, at {@code dueMicros} or later; {@link Long#MAX_VALUE} for never.
+     * Returns when a timer due at {@code dueMicros} actually fires: then, later, or never ({@link Long#MAX_VALUE}).
      */
     default long wakeMicros(int peer, Timer timer, long dueMicros) {
         return dueMicros;
     }
 
-    /** The network of a world of one replication. */
+    /** Returns the underlay of one replication's world. */
     static Underlay of(World world) {
         return new Underlay() {
             @Override

@@ -3,20 +3,26 @@ package egoist.sim.engine;
 import egoist.protocol.Peer;
 
 /**
- * News that peers are still to note, and the law of the quick engine: an input may be withheld from a peer if the peer would send
- * nothing, decide nothing and arm nothing because of it before its next input. All that is withheld is handed over, in order,
- * before the peer's next input or anybody's look at it.
+ * Queues, for each peer, the announcements that the fast path has stored and forwarded on its behalf but has not yet
+ * reported to it.
  *
- * <p>{@link Population} keeps the law, as no one gets at a peer but through it.
+ * <p><b>Invariant of the fast path:</b> an input may be deferred only if it would not make the peer send a message,
+ * start a decision or set a timer before its next input, apart from what the engine does on its behalf. All deferred
+ * inputs are delivered, in order, before the peer receives another input or is inspected.
+ *
+ * <p>{@link Population} enforces the second part, because all access to peers goes through it.
  */
 final class Withheld {
-    /** News that wait for a peer at most. */
+    /** Maximum number of deferred announcements per peer. */
     private static final int ROOM = 128;
 
-    /** What all peers have, with what waits for them. */
+    /** The link-state databases of all peers. They already contain the deferred announcements. */
     private final LinkStateTable table;
 
-    /** The origins of the announcements that a peer is to note; the complement for the first one of an origin. */
+    /**
+     * The origins of the deferred announcements, {@code ROOM} entries per peer. An entry is {@code ~origin} if the
+     * peer had no earlier announcement from that origin.
+     */
     private final int[] waiting;
 
     private final int[] count;
@@ -31,22 +37,22 @@ final class Withheld {
         return table;
     }
 
-    /** Whether no more can wait for that peer. */
+    /** Returns whether the peer's queue is full. */
     boolean full(int id) {
         return count[id] == ROOM;
     }
 
-    /** The peer is to note the announcement of that origin. */
+    /** Defers an announcement that replaces an earlier one from the same origin. */
     void add(int id, int origin) {
         waiting[id * ROOM + count[id]++] = origin;
     }
 
-    /** The same where the peer had none of that origin. */
+    /** Defers the peer's first announcement from an origin. */
     void addFirst(int id, int origin) {
         add(id, ~origin);
     }
 
-    /** Hands over what waits for a peer that is about to have an input, or to be looked at. */
+    /** Delivers a peer's deferred announcements. Must be called before the peer receives an input or is inspected. */
     void handOver(int id, Peer peer) {
         int end = id * ROOM + count[id];
         count[id] = 0;
@@ -56,7 +62,7 @@ final class Withheld {
         }
     }
 
-    /** The peer is gone. */
+    /** Discards the deferred announcements of a peer that left. */
     void drop(int id) {
         count[id] = 0;
     }

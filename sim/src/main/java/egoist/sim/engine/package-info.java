@@ -1,10 +1,42 @@
 /**
- * The deterministic event engine that carries a world of virtual peers, every message simulated. Start at
- * {@link egoist.sim.engine.Simulator}.
+ * A deterministic discrete-event simulator that runs the real peer code, message by message, on a virtual clock. Start
+ * at {@link egoist.sim.engine.Simulator}.
  *
- * <p>The determinism contract: one seed, one total order of events (time, then order of scheduling), integer microseconds.
- * Two runs of one scenario agree in every event, for any number of threads and observers; {@link egoist.sim.engine.TraceHash}
- * is the proof.
+ * <h2>Classes</h2>
+ *
+ * <ul>
+ *   <li>Inputs: {@code Setting}, {@code SimulatorOptions}, {@code Underlay}.
+ *   <li>Event loop: {@code Simulator}, {@code EventQueue} (built on {@code BucketRing}), {@code Events}.
+ *   <li>Peers: {@code Population} holds them, {@code SimEnvironment} connects each to the simulator, {@code Arrivals}
+ *       and {@code Turnover} start and stop them, {@code Liar} makes them misbehave, and {@code Decisions} (with
+ *       {@code Tickets}) runs their policy.
+ *   <li>Messages: {@code Post} sends and delivers them, {@code Network} delays or drops them, {@code InFlight} and
+ *       {@code Flood} store them.
+ *   <li>Fast path ({@code engine: quick}, explained in {@code sim/docs/fast-path.md}): {@code Floods},
+ *       {@code FloodBatch}, {@code Fanouts}, {@code LinkStateTable} and {@code Withheld} for announcements;
+ *       {@code QuietPings} and {@code Regularity} for pings; {@code Stays} and {@code SparedCopies} for both. The
+ *       <em>plain engine</em> is the same simulator without these classes.
+ *   <li>Outputs: {@code Observer}, {@code Invariant}, {@code Traffic}, {@code Rewirings}, {@code TraceHash}, and
+ *       {@code Carriage} with {@code LiveOverlay} for applications.
+ *   <li>Checkpoints: {@code Snapshot}, {@code SimulatorState}.
+ *   <li>Benchmark: {@code FloodWorkload}.
+ * </ul>
+ *
+ * <h2>Threads</h2>
+ *
+ * <p>One thread runs a simulation, and the classes are not thread-safe. Optional worker threads only compute policy
+ * decisions, on problems that no other thread modifies.
+ *
+ * <h2>Invariants</h2>
+ *
+ * <ul>
+ *   <li>Time is in integer microseconds. Events are totally ordered: by time, then pings and pongs first, then by
+ *       insertion.
+ *   <li>The setting, including its seed, determines the run. Threads, observers, checkpoints and the fast path do not
+ *       change its {@link egoist.sim.engine.TraceHash}.
+ *   <li>The fast path defers an input only if the peer would not react to it, and delivers it before the peer is next
+ *       called or inspected.
+ * </ul>
  */
 @NullMarked
 package egoist.sim.engine;

@@ -1,29 +1,35 @@
 package egoist.sim.fault;
 
 /**
- * Something that goes wrong for a while. Immutable, and a pure function of what it is asked, so that faults stack in any
- * number and a run with them is as repeatable as one without.
+ * A failure injected into a simulation for a period of time. Implementations must be immutable and their methods
+ * deterministic, so that any number of faults can be combined and runs stay reproducible.
  */
 public interface Fault {
-    /** From when on it is in force, in virtual microseconds. */
+    /** Returns the virtual time at which the fault starts, in microseconds. */
     long fromMicros();
 
-    /** Until when, exclusive. */
+    /** Returns the virtual time at which the fault ends (exclusive). */
     long untilMicros();
 
-    /** Changes the fate of a message that is sent while the fault is in force. */
+    /** Drops, delays or duplicates a message that is sent while the fault is active. */
     default void onMessage(Transit transit) {}
 
-    /** Whether the peer stands still while this is in force: nothing reaches it and it does not wake, until the end. */
+    /**
+     * Returns whether the fault pauses the peer. A paused peer's messages and timers are postponed until the fault
+     * ends.
+     */
     default boolean pauses(int peer) {
         return false;
     }
 
-    /** By how many millionths the peer's clock runs fast (or slow, if negative) while this is in force. */
+    /**
+     * Returns how much faster the peer's clock runs while the fault is active, in parts per million; negative for
+     * slower.
+     */
     default int driftPpm(int peer) {
         return 0;
     }
 
-    /** One line a scenario could hold, in YAML's flow form. */
+    /** Returns this fault as it is written in a scenario, as one line of YAML in flow style. */
     String describe();
 }

@@ -7,13 +7,13 @@ import egoist.protocol.parameter.Registry;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The faults a scenario can name. */
+/** The registry of faults that a scenario can use. */
 public final class FaultModels {
     private static final String LATEST = "10000d";
 
     private FaultModels() {}
 
-    /** A fresh registry of all faults; the default comes first. */
+    /** Returns a new registry of all faults. The first entry is the default. */
     public static Registry<Fault> registry() {
         return new Registry<Fault>("fault")
                 .add("none", "nothing goes wrong", List.of(), p -> new None(new Window(0, 0)))
@@ -92,7 +92,7 @@ public final class FaultModels {
         }
     }
 
-    /** When a fault is in force. */
+    /** The period in which a fault is active. */
     private record Window(long fromMicros, long untilMicros) {
         static Window of(Parameters parameters) {
             Window window = new Window(parameters.micros("from"), parameters.micros("until"));
@@ -102,14 +102,14 @@ public final class FaultModels {
             return window;
         }
 
-        /** The line of a scenario for this fault, {@code rest} being its own parameters. */
+        /** Formats a fault as a scenario line; {@code rest} holds the parameters specific to the fault. */
         String line(String name, String rest) {
             return "{fault: " + name + ", from: " + Durations.text(fromMicros) + ", until: "
                     + Durations.text(untilMicros) + ", " + rest + "}";
         }
     }
 
-    /** What all faults have. */
+    /** A fault whose start and end come from a {@link Window}. */
     private interface Timed extends Fault {
         Window window();
 

@@ -6,8 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Some peers, as text: {@code all}, ids and ranges like {@code 3,7,20-29}, or a share like {@code 10%}. Two shares name the
- * same peers, the smaller a part of the larger; {@code 10%/2} names others, drawn with another number.
+ * A set of peers parsed from text: {@code all}, ids and ranges like {@code 3,7,20-29}, or a percentage like
+ * {@code 10%}. A percentage selects a fixed pseudo-random subset, and a smaller percentage selects a subset of a
+ * larger one. A suffix, as in {@code 10%/2}, selects an independent subset.
  */
 public final class PeerSet {
     private static final Pattern SHARE = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,6})?)%(?:/(\\d{1,9}))?");
@@ -15,7 +16,7 @@ public final class PeerSet {
 
     private final String text;
     private final BitSet ids = new BitSet();
-    /** Share of all peers, 0 to 1, when the text is one. */
+    /** The selected fraction of all peers, from 0 to 1; 0 if the text lists ids. */
     private final double share;
 
     private final long draw;
@@ -57,12 +58,19 @@ public final class PeerSet {
         ids.set(first, last + 1);
     }
 
-    /** @throws IllegalArgumentException if the text names no peers; the message lists the allowed forms */
+    /**
+     * Parses a set of peers.
+     *
+     * @throws IllegalArgumentException if the text is invalid; the message lists the allowed formats
+     */
     public static PeerSet of(String text) {
         return new PeerSet(text);
     }
 
-    /** Whether {@code peer} is one of them; the roster, a negative id, only if all are. */
+    /**
+     * Returns whether the set contains {@code peer}. The roster, which has a negative id, is only in the set of all
+     * peers.
+     */
     public boolean contains(int peer) {
         if (share == 0 || peer < 0) {
             return share == 1 || (peer >= 0 && ids.get(peer));
@@ -70,7 +78,7 @@ public final class PeerSet {
         return share == 1 || (SplitMix64.mix(draw * 0x9E3779B97F4A7C15L + peer + 1) >>> 11) * 0x1p-53 < share;
     }
 
-    /** The greatest id named one by one or in a range; -1 if there is none, as with a share. */
+    /** Returns the highest id that the text lists, or -1 for {@code all} or a percentage. */
     public int largestId() {
         return ids.length() - 1;
     }

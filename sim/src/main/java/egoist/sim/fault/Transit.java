@@ -2,7 +2,10 @@ package egoist.sim.fault;
 
 import egoist.protocol.random.SplitMix64;
 
-/** One message between sending and delivery, as faults see and change it. */
+/**
+ * A message in transit, as faults see it: they can drop, delay or duplicate it. One instance is reused for all
+ * messages.
+ */
 public final class Transit {
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
@@ -13,7 +16,7 @@ public final class Transit {
     private long repeatMicros;
     private boolean lost;
 
-    /** Begins with another message, which takes {@code delayMicros} when nothing goes wrong. */
+    /** Resets this object for the next message, whose delay without faults is {@code delayMicros}. */
     public void begin(int from, int to, long atMicros, long delayMicros, long seed) {
         this.from = from;
         this.to = to;
@@ -32,17 +35,17 @@ public final class Transit {
         return to;
     }
 
-    /** Microseconds on the way. */
+    /** Returns the message's delay, including what faults have added so far. */
     public long delayMicros() {
         return delayMicros;
     }
 
-    /** Whether it never arrives. */
+    /** Returns whether a fault has dropped the message. */
     public boolean lost() {
         return lost;
     }
 
-    /** Microseconds until a second copy arrives, or -1 if there is none. */
+    /** Returns the delay of the message's duplicate, or -1 if it has none. */
     public long repeatMicros() {
         return repeatMicros;
     }
@@ -60,12 +63,12 @@ public final class Transit {
         repeatMicros = delayMicros + micros;
     }
 
-    /** True with probability {@code p}: the next number of a stream that belongs to this message alone. */
+    /** Returns true with probability {@code p}, using this message's own random stream. */
     public boolean chance(double p) {
         return (next() >>> 11) * 0x1p-53 < p;
     }
 
-    /** A number from 0 to {@code most}. */
+    /** Returns a random number from 0 to {@code most}, inclusive. */
     public long upTo(long most) {
         return (next() >>> 1) % (most + 1);
     }

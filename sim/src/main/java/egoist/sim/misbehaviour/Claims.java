@@ -6,9 +6,12 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.sim.random.SeedStreams;
 import java.util.BitSet;
 
-/** Peers' announcements of their links, and the others' check of them. */
+/**
+ * Applies a {@link Misbehaviour} to one replication: which peers misbehave, what they announce, and how others audit
+ * it.
+ */
 public final class Claims {
-    /** Every peer announces true costs and relays. */
+    /** The claims if all peers announce true costs and relay traffic. */
     public static final Claims HONEST = new Claims(Misbehaviour.NONE, new BitSet(), new SeedStreams(0));
 
     private static final double MICROS = 1000;
@@ -23,47 +26,50 @@ public final class Claims {
         this.seeds = seeds;
     }
 
-    /** Of the peers of one world. */
+    /** Selects the misbehaving peers of one replication. */
     public static Claims of(Misbehaviour misbehaviour, int peers, SeedStreams seeds) {
         return misbehaviour.happens() ? new Claims(misbehaviour, misbehaviour.peers(peers, seeds), seeds) : HONEST;
     }
 
-    /** Whether no peer misbehaves. */
+    /** Returns whether no peer misbehaves. */
     public boolean honest() {
         return who.isEmpty();
     }
 
-    /** Whether that peer misbehaves. */
+    /** Returns whether the peer misbehaves. */
     public boolean misbehaves(int peer) {
         return who.get(peer);
     }
 
-    /** The peers that relay nothing. */
+    /** Returns the peers that refuse to relay. */
     public BitSet silent() {
         return how.relays() ? new BitSet() : who;
     }
 
-    /** Whether that peer relays the data of others. */
+    /** Returns whether the peer relays other peers' data. */
     public boolean relays(int peer) {
         return how.relays() || !who.get(peer);
     }
 
-    /** Whether costs are announced at a multiple. */
+    /** Returns whether misbehaving peers multiply their announced costs by a factor other than 1. */
     public boolean distorts() {
         return how.costFactor() != 1;
     }
 
-    /** Whether the far end of a link denies that it is there. */
+    /** Returns whether {@code to} denies that the link from {@code from} exists. */
     public boolean denies(int from, int to) {
         return who.get(to) && chosen("denied-links-to-" + to, from, how.denied());
     }
 
-    /** Whether that peer announces to be elsewhere. */
+    /** Returns whether the peer announces a false network coordinate. */
     public boolean displaces(int peer) {
         return who.get(peer) && how.displacedMillis() > 0;
     }
 
-    /** Where a peer announces to be: as far off its own place as this misbehaviour has it, always in the same direction. */
+    /**
+     * Returns the false coordinate that a peer announces: its true one, shifted by the configured distance in a
+     * direction that is fixed for the peer.
+     */
     public Coordinate displaced(int peer, Coordinate place) {
         double angle = 2 * Math.PI * seeds.random("displaced-peers", peer).nextDouble();
         double by = how.displacedMillis() * MICROS;
@@ -74,18 +80,18 @@ public final class Claims {
                 place.errorThousandths());
     }
 
-    /** What announcements are held against. */
+    /** Returns how peers check announced costs. */
     public PeerConfig.Audit audit() {
         return honest() ? PeerConfig.Audit.NONE : how.audit();
     }
 
-    /** By what factor the two may differ. */
+    /** Returns the factor by which an announced cost may differ from the audit's reference value. */
     public double tolerance() {
         return how.tolerance();
     }
 
     /**
-     * The announced cost of a link, or {@link PathAlgebra#NO_LINK} if its owner hides it.
+     * Returns the announced cost of a link, or {@link PathAlgebra#NO_LINK} if its owner hides it.
      *
      * @param cost the true cost
      */
@@ -93,12 +99,15 @@ public final class Claims {
         return who.get(from) && isHidden(from, to) ? PathAlgebra.NO_LINK : told(from, cost);
     }
 
-    /** The cost that the far end of a link reports, if it measured {@code back}. */
+    /** Returns the cost that a link's far end {@code to} reports if it measured {@code back}. */
     public int farEnd(int to, int back) {
         return back == PathAlgebra.NO_LINK ? PathAlgebra.NO_LINK : told(to, back);
     }
 
-    /** The cost that the far end of a link reports, if it is too far from the announced one; else NO_LINK. */
+    /**
+     * Returns the cost that a link's far end reports if that differs from the announced cost by more than the
+     * tolerance; otherwise {@link PathAlgebra#NO_LINK}.
+     */
     public int dispute(int to, int announced, int back) {
         int said = farEnd(to, back);
         return disputed(announced, said) ? Math.max(1, said) : PathAlgebra.NO_LINK;

@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Who does not play by the rules, and how (EGOIST, CoNEXT 2008, sections 3.4 and 4.5): the {@code misbehaviour:} block of a
- * scenario. Those who misbehave are drawn by the seed; a larger share holds all of a smaller one.
+ * The {@code misbehaviour:} block of a scenario: how many peers cheat, and how (EGOIST, CoNEXT 2008, sections 3.4 and
+ * 4.5). The seed selects the misbehaving peers, and a larger share includes all peers of a smaller one.
  *
- * @param share of the peers, 0 to 1
- * @param costFactor by which they multiply the announced costs of their own links
- * @param hidden share of their own links they do not announce
- * @param denied share of the links of others to them that they deny having
- * @param displacedMillis how far from their place in the delay space they announce to be
- * @param relays whether they forward the data of others
- * @param audit the others' check of announced costs
- * @param tolerance factor, either way, within which an announced cost is accepted
+ * @param share fraction of the peers that misbehave, from 0 to 1
+ * @param costFactor factor by which they multiply the announced costs of their own links
+ * @param hidden fraction of their own links that they do not announce
+ * @param denied fraction of their in-links whose existence they deny
+ * @param displacedMillis distance between their true and their announced network coordinates
+ * @param relays whether they forward other peers' data
+ * @param audit how peers check announced costs
+ * @param tolerance factor by which an announced cost may be too high or too low and still pass the audit
  */
 public record Misbehaviour(
         double share,
@@ -32,7 +32,7 @@ public record Misbehaviour(
         boolean relays,
         PeerConfig.Audit audit,
         double tolerance) {
-    /** Everyone plays by the rules. */
+    /** No peer misbehaves. */
     public static final Misbehaviour NONE = new Misbehaviour(0, 1, 0, 0, 0, true, PeerConfig.Audit.NONE, 1.2);
 
     private static final List<Parameter> PARAMETERS = List.of(
@@ -82,22 +82,22 @@ public record Misbehaviour(
                 parameters.number("tolerance"));
     }
 
-    /** The same configuration of peers with this check of announcements. */
+    /** Returns {@code config} with this block's audit, or unchanged if the block has none. */
     public PeerConfig audited(PeerConfig config) {
         return audit == PeerConfig.Audit.NONE ? config : config.withAuditing(new PeerConfig.Auditing(audit, tolerance));
     }
 
-    /** Whether any peer misbehaves. */
+    /** Returns whether the block specifies any misbehaviour. */
     public boolean happens() {
         return share > 0 && (costFactor != 1 || hidden > 0 || !relays || needsMessages());
     }
 
-    /** Whether there is more to it than a game knows. */
+    /** Returns whether the block uses misbehaviour that only {@code mode: protocol} can simulate. */
     public boolean needsMessages() {
         return denied > 0 || displacedMillis > 0;
     }
 
-    /** The ids of the misbehaving peers. */
+    /** Returns the ids of the misbehaving peers. */
     public BitSet peers(int peers, SeedStreams seeds) {
         int[] order = IntStream.range(0, peers).toArray();
         int count = (int) Math.round(share * peers);

@@ -4,10 +4,10 @@ import egoist.protocol.random.SplitMix64;
 import java.util.SplittableRandom;
 
 /**
- * Independent random streams by name. A draw added to one model never shifts another's, and two policies of one replication
- * meet the same world because they ask for the same names (common random numbers).
+ * Independent, named streams of random numbers. An extra draw in one model never changes the numbers of another.
+ * Policies in the same replication face the same world because they request the same names (common random numbers).
  *
- * <p>A stream's seed is a 64-bit mix of the scenario seed, the characters of its name and its index, so it is the same on
+ * <p>A stream's seed is a 64-bit hash of the scenario seed, the stream's name and its index, so it is the same on
  * every machine and JDK.
  */
 public final class SeedStreams {
@@ -17,23 +17,23 @@ public final class SeedStreams {
         this.seed = seed;
     }
 
-    /** The streams of one replication of the scenario. */
+    /** Returns the streams of one replication of the scenario. */
     public SeedStreams replication(int index) {
         return new SeedStreams(mix(seed, "replication", index));
     }
 
-    /** The numbers of a stream that is the only one of its name. */
+    /** Returns a new generator for the stream with this name. */
     public SplitMix64 random(String name) {
         return random(name, -1);
     }
 
-    /** The numbers of one of several streams of a name. */
+    /** Returns a new generator for one of several streams with this name. */
     public SplitMix64 random(String name, long index) {
         return new SplitMix64(seed(name, index));
     }
 
     /**
-     * The same numbers from Java's generator.
+     * Returns the named stream as a JDK generator.
      *
      * @deprecated use {@link #random(String)}
      */
@@ -43,7 +43,7 @@ public final class SeedStreams {
     }
 
     /**
-     * The same numbers from Java's generator.
+     * Returns the named stream as a JDK generator.
      *
      * @deprecated use {@link #random(String, long)}
      */
@@ -53,7 +53,7 @@ public final class SeedStreams {
     }
 
     /**
-     * The same numbers by their former name.
+     * Returns the named stream as a {@link SplitMix}.
      *
      * @deprecated use {@link #random(String, long)}
      */
@@ -62,7 +62,7 @@ public final class SeedStreams {
         return new SplitMix(seed(name, index));
     }
 
-    /** The bare seed of a stream, for things that carry their own. */
+    /** Returns the seed of a stream, for code that has its own generator or hash function. */
     public long seed(String name, long index) {
         return mix(seed, name, index);
     }

@@ -1,4 +1,7 @@
-/** Chance, reproducibly: named streams of random numbers that all follow from one scenario seed. */
+/**
+ * Reproducible randomness. {@link egoist.sim.random.SeedStreams} derives named, independent random streams from the
+ * scenario seed. It is immutable; each generator that it returns must be used by one thread only.
+ */
 @NullMarked
 package egoist.sim.random;
 
