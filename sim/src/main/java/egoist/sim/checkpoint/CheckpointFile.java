@@ -75,7 +75,7 @@ public final class CheckpointFile {
                 header.writeUTF(MAGIC);
                 header.writeUTF(owner);
                 header.flush();
-                content.pass(new Unclosed(out));
+                content.pass(new NonClosingStream(out));
                 out.on(false);
                 out.write(out.getMessageDigest().digest());
                 out.flush();
@@ -93,7 +93,7 @@ public final class CheckpointFile {
      * @throws UnusableException if a check fails or the content cannot be read
      */
     public <R> R read(Content<InputStream, R> content) throws IOException {
-        checkWhole();
+        verifyChecksum();
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             if (!in.readUTF().equals(MAGIC)) {
                 throw new UnusableException(file + " is no checkpoint of this version");
@@ -120,7 +120,7 @@ public final class CheckpointFile {
         return Files.move(file, aside, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private void checkWhole() throws IOException {
+    private void verifyChecksum() throws IOException {
         MessageDigest digest = sha256();
         byte[] block = new byte[1 << 16];
         try (InputStream in = Files.newInputStream(file)) {
@@ -150,8 +150,8 @@ public final class CheckpointFile {
     }
 
     /** An output stream whose {@code close} only flushes. */
-    private static final class Unclosed extends FilterOutputStream {
-        Unclosed(OutputStream out) {
+    private static final class NonClosingStream extends FilterOutputStream {
+        NonClosingStream(OutputStream out) {
             super(out);
         }
 

@@ -23,14 +23,14 @@ public final class GraphCodec {
     private final Kryo kryo = new Kryo();
 
     /**
-     * @param world the external objects, in the same order for the writer and the reader
+     * @param external the external objects, in the same order for the writer and the reader
      */
-    public GraphCodec(GraphTypes types, List<?> world) {
+    public GraphCodec(GraphTypes types, List<?> external) {
         kryo.setRegistrationRequired(true);
         kryo.setReferences(true);
         kryo.setInstantiatorStrategy(new StdInstantiatorStrategy());
-        WorldSerializer outside = new WorldSerializer(world);
-        for (Object object : world) {
+        ExternalSerializer outside = new ExternalSerializer(external);
+        for (Object object : external) {
             kryo.register(object.getClass(), outside);
         }
         types.classes().forEach(kryo::register);
@@ -74,15 +74,15 @@ public final class GraphCodec {
     }
 
     /** Serializes an external object as its index. */
-    private static final class WorldSerializer extends Serializer<Object> {
-        private final List<?> world;
+    private static final class ExternalSerializer extends Serializer<Object> {
+        private final List<?> external;
         private final IdentityHashMap<Object, Integer> numbers = new IdentityHashMap<>();
 
-        WorldSerializer(List<?> world) {
+        ExternalSerializer(List<?> external) {
             super(false, true);
-            this.world = world;
-            for (int i = 0; i < world.size(); i++) {
-                numbers.put(world.get(i), i);
+            this.external = external;
+            for (int i = 0; i < external.size(); i++) {
+                numbers.put(external.get(i), i);
             }
         }
 
@@ -97,7 +97,7 @@ public final class GraphCodec {
 
         @Override
         public Object read(Kryo kryo, Input input, Class<? extends Object> type) {
-            return world.get(input.readVarInt(true));
+            return external.get(input.readVarInt(true));
         }
     }
 }

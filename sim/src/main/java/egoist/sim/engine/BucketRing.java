@@ -17,15 +17,15 @@ final class BucketRing {
     private static final int CHUNK_BITS = 6;
     private static final int CHUNK = 1 << CHUNK_BITS;
     private static final int NONE = -1;
-    /** The pool grows by 1/{@code SPARE} of its size. Doubling would waste megabytes with thousands of peers. */
-    private static final int SPARE = 4;
+    /** The pool grows by 1/{@code GROWTH_DIVISOR} of its size. Doubling would waste megabytes with thousands of peers. */
+    private static final int GROWTH_DIVISOR = 4;
     /** Minimum capacity of the pool, in chunks. */
-    private static final int FEWEST = 16;
+    private static final int MIN_CHUNKS = 16;
 
     /** Chunk c holds values c * CHUNK to (c + 1) * CHUNK - 1. */
-    private long[] pool = new long[FEWEST * CHUNK];
+    private long[] pool = new long[MIN_CHUNKS * CHUNK];
     /** For each chunk, the next chunk of its bucket's list or of the free list. */
-    private int[] following = new int[FEWEST];
+    private int[] following = new int[MIN_CHUNKS];
 
     private int firstFree = NONE;
     private int chunksFree;
@@ -109,7 +109,7 @@ final class BucketRing {
      */
     void trim() {
         int needed = chunksUsed - chunksFree;
-        int chunks = needed + needed / SPARE + FEWEST;
+        int chunks = needed + needed / GROWTH_DIVISOR + MIN_CHUNKS;
         if (following.length <= 2 * chunks) {
             return;
         }
@@ -175,7 +175,7 @@ final class BucketRing {
             return chunk;
         }
         if (chunksUsed == following.length) {
-            int chunks = chunksUsed + chunksUsed / SPARE;
+            int chunks = chunksUsed + chunksUsed / GROWTH_DIVISOR;
             following = Arrays.copyOf(following, chunks);
             pool = Arrays.copyOf(pool, chunks * CHUNK);
         }

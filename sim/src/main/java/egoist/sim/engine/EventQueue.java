@@ -251,13 +251,13 @@ public final class EventQueue {
     /** Makes {@code next} the current group, and moves the events that now fit a finer level to that level. */
     private void enterGroup(long next) {
         near.trim();
-        long firstToPour = Math.max(group + 2, next);
+        long firstToCascade = Math.max(group + 2, next);
         boolean newEpoch = next >> GROUP_BITS != group >> GROUP_BITS;
         group = next;
         if (newEpoch) {
-            pourDistant();
+            cascadeDistant();
         }
-        for (long farBucket = firstToPour; farBucket <= next + 1; farBucket++) {
+        for (long farBucket = firstToCascade; farBucket <= next + 1; farBucket++) {
             int longs = far.drain(farBucket);
             long[] events = far.drained();
             for (int i = 0; i < longs; i += 2) {
@@ -266,7 +266,7 @@ public final class EventQueue {
         }
     }
 
-    private void pourDistant() {
+    private void cascadeDistant() {
         long epoch = group >> GROUP_BITS;
         int kept = 0;
         for (int i = 0; i < distantEnd; i += 2) {
@@ -323,7 +323,7 @@ public final class EventQueue {
     }
 
     /**
-     * Fills {@code counts} with the radix sort's start offsets: first for each low digit, then for each high digit.
+     * Computes the start offsets of the radix sort: first for each low digit, then for each high digit.
      */
     private void countDigits(long[] events, int count) {
         Arrays.fill(counts, 0);

@@ -25,8 +25,8 @@ final class Events {
     }
 
     /** Packs a timer event. Only the low 16 bits of the incarnation number are kept. */
-    static long wakeUp(Timer timer, int peer, int life) {
-        return of(timer.ordinal(), peer << 16 | (life & 0xFFFF));
+    static long wakeUp(Timer timer, int peer, int incarnation) {
+        return of(timer.ordinal(), peer << 16 | (incarnation & 0xFFFF));
     }
 
     static long of(int slot, int value) {

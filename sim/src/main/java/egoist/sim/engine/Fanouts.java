@@ -26,14 +26,14 @@ final class Fanouts {
     private final Population population;
     private final Network network;
     /** Whether peers also forward an announcement to the neighbour that sent it. */
-    private final boolean sentBack;
+    private final boolean forwardsToSender;
     /** The fanout of each peer, or null if it is not cached. */
     private final long[] @Nullable [] fanouts;
 
-    Fanouts(Population population, Network network, boolean sentBack) {
+    Fanouts(Population population, Network network, boolean forwardsToSender) {
         this.population = population;
         this.network = network;
-        this.sentBack = sentBack;
+        this.forwardsToSender = forwardsToSender;
         this.fanouts = new long[population.size()][];
     }
 
@@ -55,14 +55,14 @@ final class Fanouts {
     }
 
     /** Returns whether no target of the fanout joins or leaves up to the given time. */
-    static boolean stay(long[] fanout, long upToMicros, Stays stays) {
-        return upToMicros < fanout[UNTIL] || upToMicros < lookAhead(fanout, stays);
+    static boolean targetsStable(long[] fanout, long upToMicros, ChurnSchedule schedule) {
+        return upToMicros < fanout[UNTIL] || upToMicros < lookAhead(fanout, schedule);
     }
 
-    private static long lookAhead(long[] fanout, Stays stays) {
+    private static long lookAhead(long[] fanout, ChurnSchedule schedule) {
         long until = Long.MAX_VALUE;
         for (int at = FIRST; at < fanout.length; at++) {
-            until = Math.min(until, stays.untilMicros(target(fanout[at])));
+            until = Math.min(until, schedule.untilMicros(target(fanout[at])));
         }
         fanout[UNTIL] = until;
         return until;
@@ -84,16 +84,16 @@ final class Fanouts {
      * skipped.
      */
     int except(int from) {
-        return sentBack ? Post.ROSTER : from;
+        return forwardsToSender ? MessageDelivery.ROSTER : from;
     }
 
     private long[] lookUp(int id) {
-        int[] targets = population.asItIs(id).floodTargets();
+        int[] targets = population.withoutFlush(id).floodTargets();
         long[] fanout = new long[FIRST + targets.length];
         fanout[SHORTEST] = UNKNOWN;
         for (int i = 0; i < targets.length; i++) {
-            int calm = network.steady() ? network.calmDelayMicros(id, targets[i]) : UNKNOWN;
-            long delay = calm == Network.LOST ? UNKNOWN : calm;
+            int baseDelay = network.steady() ? network.faultFreeDelayMicros(id, targets[i]) : UNKNOWN;
+            long delay = baseDelay == Network.LOST ? UNKNOWN : baseDelay;
             fanout[LONGEST] = Math.max(fanout[LONGEST], delay);
             fanout[SHORTEST] = Math.min(fanout[SHORTEST], delay);
             fanout[FIRST + i] = delay << TARGET_BITS | targets[i];

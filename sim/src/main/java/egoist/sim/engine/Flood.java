@@ -13,13 +13,13 @@ final class Flood {
 
     private static final char UNKNOWN = Character.MAX_VALUE;
     /** Arrivals this long or longer after the start of the flood are not recorded. */
-    static final int MOST_MICROS = UNKNOWN << STEP_BITS;
+    static final int MAX_MICROS = UNKNOWN << STEP_BITS;
 
-    private static final int[] NOBODY = {};
+    private static final int[] NO_PEERS = {};
 
     final Announcement announcement;
     final int origin;
-    final long bornMicros;
+    final long startMicros;
     /** Arrival time of the last copy, whether queued or skipped. */
     long lastMicros;
     /** Whether the flood's slot has been freed. Another flood may then be reusing its arrays. */
@@ -35,29 +35,29 @@ final class Flood {
     /** One bit per peer, set if the peer may react to the announcement and so must receive it without deferral. */
     final long[] alerted;
     /** Whether delivery may be deferred for peers that are not in {@link #alerted}. */
-    boolean notedLater;
+    boolean deferrable;
     /**
      * Whether deferral also applies to peers that hold the origin's previous announcement. Otherwise it applies only
      * to peers that hold none from this origin.
      */
-    boolean renews;
+    boolean deferrableUpdate;
     /** The peers to which this announcement withdraws a link, in ascending order. */
-    int[] cut = NOBODY;
+    int[] withdrawnTargets = NO_PEERS;
 
-    Flood(Announcement announcement, long bornMicros, int peers, boolean quick) {
-        this(announcement, bornMicros, bits(peers), bits(quick ? peers : 0), new char[quick ? peers : 0]);
+    Flood(Announcement announcement, long startMicros, int peers, boolean quick) {
+        this(announcement, startMicros, bits(peers), bits(quick ? peers : 0), new char[quick ? peers : 0]);
     }
 
     /** Creates a flood that reuses the arrays of an ended one. */
-    Flood(Announcement announcement, long bornMicros, Flood ended) {
-        this(announcement, bornMicros, ended.seen, ended.alerted, ended.firstStep);
+    Flood(Announcement announcement, long startMicros, Flood ended) {
+        this(announcement, startMicros, ended.seen, ended.alerted, ended.firstStep);
     }
 
-    private Flood(Announcement announcement, long bornMicros, long[] seen, long[] alerted, char[] firstStep) {
+    private Flood(Announcement announcement, long startMicros, long[] seen, long[] alerted, char[] firstStep) {
         this.announcement = announcement;
         this.origin = announcement.origin();
-        this.bornMicros = bornMicros;
-        this.lastMicros = bornMicros;
+        this.startMicros = startMicros;
+        this.lastMicros = startMicros;
         this.seen = seen;
         this.alerted = alerted;
         this.firstStep = firstStep;
@@ -87,7 +87,7 @@ final class Flood {
     }
 
     /**
-     * Records an arrival {@code ageMicros} after the start of the flood, at most {@link #MOST_MICROS}. Returns false,
+     * Records an arrival {@code ageMicros} after the start of the flood, at most {@link #MAX_MICROS}. Returns false,
      * and records nothing, if another copy is known to reach the peer earlier.
      */
     boolean offer(int peer, int ageMicros) {

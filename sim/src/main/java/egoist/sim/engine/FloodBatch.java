@@ -7,7 +7,7 @@ import java.util.Objects;
 /**
  * Processes runs of consecutive announcement arrivals, which are most of the events of a large simulation. An arrival
  * qualifies if it needs no call to the peer and the arrival times of the forwarded copies are predictable. The result
- * equals that of {@link Post#arrive} for each arrival, except that skipped copies are counted immediately.
+ * equals that of {@link MessageDelivery#arrive} for each arrival, except that skipped copies are counted immediately.
  *
  * <p>A batch runs three loops: it pops the arrivals, collects without branching the forwarded copies that may be first
  * to reach their target, and queues those copies. Short loops let the CPU overlap the cache misses of several
@@ -17,7 +17,7 @@ import java.util.Objects;
 final class FloodBatch {
     private static final int ANNOUNCEMENT = Message.Kind.ANNOUNCEMENT.ordinal();
     /** Maximum number of arrivals in a batch, not counting duplicates. */
-    private static final int FULL = 256;
+    private static final int MAX_ARRIVALS = 256;
 
     private static final int ARRIVAL_SHIFT = Fanouts.TARGET_BITS + Integer.SIZE;
 
@@ -25,27 +25,27 @@ final class FloodBatch {
     private final TraceHash trace;
     private final Population population;
     private final InFlight inFlight;
-    private final Floods floods;
+    private final FastPathFlooding floods;
     private final Fanouts fanouts;
-    private final Stays stays;
+    private final ChurnSchedule schedule;
     private final Traffic traffic;
 
     /** The non-duplicate arrival events of this batch, and their times. */
-    private final long[] arrivals = new long[FULL];
+    private final long[] arrivals = new long[MAX_ARRIVALS];
 
-    private final long[] arrivalMicros = new long[FULL];
+    private final long[] arrivalMicros = new long[MAX_ARRIVALS];
     private int arrivalCount;
     /**
      * The collected copies. Each is a packed link (see {@link Fanouts}) whose delay counts from the start of its
      * flood; the bits above hold the index in {@link #arrivals} of the arrival that caused it.
      */
-    private long[] copies = new long[4 * FULL];
+    private long[] copies = new long[4 * MAX_ARRIVALS];
 
     private long endMicros;
 
     private long events;
     private long firsts;
-    private long spared;
+    private long skipped;
     private long strays;
 
     FloodBatch(
@@ -53,9 +53,9 @@ final class FloodBatch {
             TraceHash trace,
             Population population,
             InFlight inFlight,
-            Floods floods,
+            FastPathFlooding floods,
             Fanouts fanouts,
-            Stays stays,
+            ChurnSchedule schedule,
             Traffic traffic) {
         this.queue = queue;
         this.trace = trace;
@@ -63,45 +63,45 @@ final class FloodBatch {
         this.inFlight = inFlight;
         this.floods = floods;
         this.fanouts = fanouts;
-        this.stays = stays;
+        this.schedule = schedule;
         this.traffic = traffic;
     }
 
     /**
      * Processes one batch.
      *
-     * @param calmMicros time before which no fault is active and the message counts are not read
+     * @param safeUntilMicros time before which no fault is active and the message counts are not read
      * @return whether the last event popped did not qualify, so that the caller must handle it
      */
-    boolean take(long untilMicros, long calmMicros) {
+    boolean take(long untilMicros, long safeUntilMicros) {
         endMicros = untilMicros;
         arrivalCount = 0;
-        boolean left = arriveAll(calmMicros);
+        boolean left = arriveAll(safeUntilMicros);
         if (arrivalCount > 0) {
             queueCopies(collectCopies());
         }
         return left;
     }
 
-    private boolean arriveAll(long calmMicros) {
-        while (arrivalCount < FULL && queue.pop(endMicros)) {
-            if (!arrive(queue.payload(), calmMicros)) {
+    private boolean arriveAll(long safeUntilMicros) {
+        while (arrivalCount < MAX_ARRIVALS && queue.pop(endMicros)) {
+            if (!arrive(queue.payload(), safeUntilMicros)) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean arrive(long event, long calmMicros) {
+    private boolean arrive(long event, long safeUntilMicros) {
         int slot = Events.slot(event);
         int to = Events.lower(event);
         Flood flood = inFlight.flood(slot);
-        if (flood == null || to == Post.ROSTER) {
+        if (flood == null || to == MessageDelivery.ROSTER) {
             return false;
         }
         if (!flood.seen(to)) {
             long[] fanout = fanouts.known(to);
-            if (fanout == null || !foreseeable(flood, fanout, calmMicros) || !floods.notedLater(flood, to)) {
+            if (fanout == null || !predictable(flood, fanout, safeUntilMicros) || !floods.tryDefer(flood, to)) {
                 return false;
             }
             flood.markSeen(to);
@@ -115,15 +115,16 @@ final class FloodBatch {
     }
 
     /** Returns whether the arrival of every copy sent to this fanout can be predicted now. */
-    private boolean foreseeable(Flood flood, long[] fanout, long calmMicros) {
+    private boolean predictable(Flood flood, long[] fanout, long safeUntilMicros) {
         long last = queue.nowMicros() + fanout[Fanouts.LONGEST];
-        return last < Math.min(calmMicros, flood.bornMicros + Flood.MOST_MICROS) && Fanouts.stay(fanout, last, stays);
+        return last < Math.min(safeUntilMicros, flood.startMicros + Flood.MAX_MICROS)
+                && Fanouts.targetsStable(fanout, last, schedule);
     }
 
     private int collectCopies() {
         int count = 0;
         for (int arrival = 0; arrival < arrivalCount; arrival++) {
-            count = sendOn(arrival, count);
+            count = forward(arrival, count);
         }
         firsts += arrivalCount;
         return count;
@@ -133,7 +134,7 @@ final class FloodBatch {
      * Forwards one arrival. Appends the copies that may be first at their targets to the {@code collected} ones, and
      * returns the new total.
      */
-    private int sendOn(int arrival, int collected) {
+    private int forward(int arrival, int collected) {
         long event = arrivals[arrival];
         long micros = arrivalMicros[arrival];
         int slot = Events.slot(event);
@@ -142,12 +143,12 @@ final class FloodBatch {
         int except = fanouts.except(Events.upper(event));
         trace.add(micros, Events.of(ANNOUNCEMENT, Events.value(event)));
         if (micros + fanout[Fanouts.LONGEST] > flood.lastMicros) {
-            inFlight.outlast(slot, micros + Fanouts.longestMicros(fanout, except));
+            inFlight.keepUntil(slot, micros + Fanouts.longestMicros(fanout, except));
         }
         if (collected + fanout.length > copies.length) {
             copies = Arrays.copyOf(copies, 2 * (collected + fanout.length));
         }
-        long base = (long) arrival << ARRIVAL_SHIFT | (micros - flood.bornMicros) << Fanouts.TARGET_BITS;
+        long base = (long) arrival << ARRIVAL_SHIFT | (micros - flood.startMicros) << Fanouts.TARGET_BITS;
         int sent = 0;
         int count = collected;
         for (int at = Fanouts.FIRST; at < fanout.length; at++) {
@@ -158,7 +159,7 @@ final class FloodBatch {
             copies[count] = copy;
             count += gets & ~((flood.firstStep[to] - (Fanouts.delayMicros(copy) >> Flood.STEP_BITS)) >> 31);
         }
-        spared += sent;
+        skipped += sent;
         traffic.addForwarded(ANNOUNCEMENT, inFlight.wireBits(slot), sent);
         return count;
     }
@@ -174,9 +175,9 @@ final class FloodBatch {
             if (!population.present(to)) {
                 strays++;
             } else if (flood.offer(to, age)) {
-                spared--;
+                skipped--;
                 inFlight.addCopy(slot);
-                queue.push(flood.bornMicros + age, Events.arrival(slot, Events.lower(cause), to));
+                queue.push(flood.startMicros + age, Events.arrival(slot, Events.lower(cause), to));
             }
         }
     }
@@ -188,7 +189,7 @@ final class FloodBatch {
 
     /** Returns the number of messages that all batches accounted for: their events plus the skipped copies. */
     long messages() {
-        return events + spared;
+        return events + skipped;
     }
 
     /** Returns how many of the {@link #messages} were duplicates. */

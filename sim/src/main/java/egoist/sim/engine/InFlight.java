@@ -25,11 +25,11 @@ final class InFlight {
     private static final int MAX_SLOTS = 1 << 22;
 
     private static final int STRIDE = 4;
-    private static final int FACTS = 1;
+    private static final int KIND_AND_SIZE = 1;
     /** Offset of the flag that is set while the slot is in the {@link #idle} queue. */
     private static final int IDLE = 2;
     /** Offset of the next older slot with an announcement of the same origin, or {@code NONE}. */
-    private static final int OTHER = 3;
+    private static final int OLDER_SLOT = 3;
     /** A message's wire size in bytes takes this many low bits; the ordinal of its kind takes the bits above. */
     private static final int BYTE_BITS = 26;
 
@@ -38,15 +38,15 @@ final class InFlight {
      * Maximum number of ended floods kept so that their arrays can be reused. Keeping all would waste memory, because
      * simultaneous joins need many more floods than later traffic does.
      */
-    private static final int SPARE = 64;
+    private static final int MAX_POOLED_FLOODS = 64;
 
     private final int peers;
     private final boolean quick;
 
     private @Nullable Message[] messages = new @Nullable Message[1024];
     /**
-     * Four ints per slot: the number of queued copies, kind and size ({@link #facts}), {@link #IDLE} and
-     * {@link #OTHER}.
+     * Four ints per slot: the number of queued copies, kind and size ({@link #kindAndSize}), {@link #IDLE} and
+     * {@link #OLDER_SLOT}.
      */
     private int[] slots = new int[1024 * STRIDE];
     /** The flood of each slot; null unless the slot holds an announcement. */
@@ -65,7 +65,7 @@ final class InFlight {
     private int lastSlot;
     private boolean lastIsNew;
     private long lastSentMicros;
-    /** The newest slot of each origin, or {@code NONE}. {@link #OTHER} chains it to the older ones. */
+    /** The newest slot of each origin, or {@code NONE}. {@link #OLDER_SLOT} chains it to the older ones. */
     private final int[] slotOfOrigin;
     /**
      * Circular queue of announcement slots that have no queued copies and wait to be freed, oldest at
@@ -104,8 +104,8 @@ final class InFlight {
         if (message instanceof Announcement announcement) {
             freeIdle(nowMicros);
             slot = slotOfOrigin[announcement.origin()];
-            while (slot != NONE && (messages[slot] != message || isOver(slot, nowMicros))) {
-                slot = slots[slot * STRIDE + OTHER];
+            while (slot != NONE && (messages[slot] != message || hasEnded(slot, nowMicros))) {
+                slot = slots[slot * STRIDE + OLDER_SLOT];
             }
             lastIsNew = slot == NONE;
             if (lastIsNew) {
@@ -113,7 +113,7 @@ final class InFlight {
                 floods[slot] = ended.isEmpty()
                         ? new Flood(announcement, nowMicros, peers, quick)
                         : new Flood(announcement, nowMicros, ended.remove(ended.size() - 1));
-                slots[slot * STRIDE + OTHER] = slotOfOrigin[announcement.origin()];
+                slots[slot * STRIDE + OLDER_SLOT] = slotOfOrigin[announcement.origin()];
                 slotOfOrigin[announcement.origin()] = slot;
             }
         } else {
@@ -125,7 +125,7 @@ final class InFlight {
         return slot;
     }
 
-    private boolean isOver(int slot, long nowMicros) {
+    private boolean hasEnded(int slot, long nowMicros) {
         return slots[slot * STRIDE] == 0 && Objects.requireNonNull(floods[slot]).lastMicros < nowMicros;
     }
 
@@ -151,17 +151,17 @@ final class InFlight {
 
     void addCopy(int slot, long arrivalMicros) {
         addCopy(slot);
-        outlast(slot, arrivalMicros);
+        keepUntil(slot, arrivalMicros);
     }
 
-    /** Adds a queued copy whose arrival time has already been passed to {@link #outlast}. */
+    /** Adds a queued copy whose arrival time has already been passed to {@link #keepUntil}. */
     void addCopy(int slot) {
         slots[slot * STRIDE]++;
         copies++;
     }
 
     /** Keeps an announcement's slot valid until the given arrival time, even if that copy is not queued. */
-    void outlast(int slot, long arrivalMicros) {
+    void keepUntil(int slot, long arrivalMicros) {
         Flood flood = floods[slot];
         if (flood != null) {
             flood.lastMicros = Math.max(flood.lastMicros, arrivalMicros);
@@ -200,7 +200,7 @@ final class InFlight {
     private void freeIdle(long nowMicros) {
         while (idleCount > 0) {
             int slot = idle[firstIdle];
-            boolean over = isOver(slot, nowMicros);
+            boolean over = hasEnded(slot, nowMicros);
             if (!over && slots[slot * STRIDE] == 0) {
                 return;
             }
@@ -218,23 +218,23 @@ final class InFlight {
         Flood flood = Objects.requireNonNull(floods[slot]);
         floods[slot] = null;
         flood.ended = true;
-        if (ended.size() < SPARE) {
+        if (ended.size() < MAX_POOLED_FLOODS) {
             ended.add(flood);
         }
         unchain(slot, flood.origin);
     }
 
     private void unchain(int slot, int origin) {
-        int next = slots[slot * STRIDE + OTHER];
+        int next = slots[slot * STRIDE + OLDER_SLOT];
         int at = slotOfOrigin[origin];
         if (at == slot) {
             slotOfOrigin[origin] = next;
             return;
         }
-        while (slots[at * STRIDE + OTHER] != slot) {
-            at = slots[at * STRIDE + OTHER];
+        while (slots[at * STRIDE + OLDER_SLOT] != slot) {
+            at = slots[at * STRIDE + OLDER_SLOT];
         }
-        slots[at * STRIDE + OTHER] = next;
+        slots[at * STRIDE + OLDER_SLOT] = next;
     }
 
     /** Returns whether the slot holds an announcement that {@code peer} has already received in this flood. */
@@ -254,7 +254,7 @@ final class InFlight {
     /** Removes a peer from all floods, because its next incarnation has received nothing. */
     void forgetSeen(int peer) {
         for (int newest : slotOfOrigin) {
-            for (int slot = newest; slot != NONE; slot = slots[slot * STRIDE + OTHER]) {
+            for (int slot = newest; slot != NONE; slot = slots[slot * STRIDE + OLDER_SLOT]) {
                 Objects.requireNonNull(floods[slot]).forget(peer);
             }
         }
@@ -262,12 +262,12 @@ final class InFlight {
 
     /** Returns the ordinal of the message's kind. */
     int kind(int slot) {
-        return slots[slot * STRIDE + FACTS] >>> BYTE_BITS;
+        return slots[slot * STRIDE + KIND_AND_SIZE] >>> BYTE_BITS;
     }
 
     /** Returns the size of one copy on the wire, in bits. */
     int wireBits(int slot) {
-        return (slots[slot * STRIDE + FACTS] & ((1 << BYTE_BITS) - 1)) << 3;
+        return (slots[slot * STRIDE + KIND_AND_SIZE] & ((1 << BYTE_BITS) - 1)) << 3;
     }
 
     /** Returns whether {@code from} would be forwarding another peer's announcement by sending this message. */
@@ -309,12 +309,12 @@ final class InFlight {
         messages[slot] = message;
         slots[slot * STRIDE] = 0;
         slots[slot * STRIDE + IDLE] = 0;
-        slots[slot * STRIDE + FACTS] = facts(message);
+        slots[slot * STRIDE + KIND_AND_SIZE] = kindAndSize(message);
         return slot;
     }
 
     /** Packs a message's kind and wire size into one int. */
-    private static int facts(Message message) {
+    private static int kindAndSize(Message message) {
         int bytes = MessageCodec.wireBytes(message);
         if (bytes >>> BYTE_BITS != 0) {
             throw new IllegalStateException("a message of " + bytes + " bytes");

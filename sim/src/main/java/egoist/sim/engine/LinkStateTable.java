@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Nearly every peer holds one of an origin's last two announcements, and two bit sets record which.
  * {@link #advance} can therefore give a peer the latest one without touching the peer's own memory. Older
  * announcements are shared in a few slots per origin. A four-bit <em>code</em> for each pair selects the case:
- * {@code NONE}, a slot number, {@code RECENT} or {@code APART}.
+ * {@code NONE}, a slot number, {@code RECENT} or {@code OVERFLOW}.
  */
 final class LinkStateTable {
     private static final int BITS = 4;
@@ -21,25 +21,25 @@ final class LinkStateTable {
 
     /** Code for no announcement. */
     private static final int NONE = 0;
-    /** Code for an announcement stored in {@link #apart} because all slots of its origin were in use. */
-    private static final int APART = MASK;
+    /** Code for an announcement stored in {@link #overflow} because all slots of its origin were in use. */
+    private static final int OVERFLOW = MASK;
     /** Code for the latest or previous announcement. */
     private static final int RECENT = MASK - 1;
     /** Number of slots for the older announcements of an origin. Their codes start at 1. */
-    private static final int PLACES = RECENT - 1;
+    private static final int OLDER_SLOTS = RECENT - 1;
 
     private final int peers;
     /** The latest and the previous announcement of each origin. */
     private final @Nullable Announcement[] latest;
 
-    private final @Nullable Announcement[] before;
+    private final @Nullable Announcement[] previous;
     private final int words;
     /** One bit set per origin: the peers that hold its latest announcement, and those that hold the previous one. */
     private final long[] haveLatest;
 
-    private final long[] haveBefore;
+    private final long[] havePrevious;
     /**
-     * Whether a word of {@link #haveBefore} is non-zero, indexed by word and then by origin. Most words are zero, so a
+     * Whether a word of {@link #havePrevious} is non-zero, indexed by word and then by origin. Most words are zero, so a
      * peer's database can be scanned without loading the bit sets.
      */
     private final boolean[] behind;
@@ -49,7 +49,7 @@ final class LinkStateTable {
      */
     private final long[] renewed;
     /** For each origin, the digest of its latest announcement minus that of the previous one. */
-    private final long[] growth;
+    private final long[] digestDelta;
     /** For each peer, the total digest change and the number of announcements that the fast path stored for it. */
     private final long[] renewedDigest;
 
@@ -57,12 +57,12 @@ final class LinkStateTable {
     private final int longs;
     /** One row per peer, with the code for each origin. */
     private final long[] rows;
-    /** The slots for older announcements, {@code PLACES} per origin. */
+    /** The slots for older announcements, {@code OLDER_SLOTS} per origin. */
     private final @Nullable Announcement[] older;
     /** Number of peers that hold the announcement in each slot. */
     private final int[] holders;
     /** Announcements that found no free slot, by peer and origin. A peer's array is null until it needs one. */
-    private final @Nullable Announcement[] @Nullable [] apart;
+    private final @Nullable Announcement[] @Nullable [] overflow;
 
     private final AnnouncementColumns columns;
 
@@ -70,20 +70,20 @@ final class LinkStateTable {
         this.peers = peers;
         this.columns = new AnnouncementColumns(peers);
         this.latest = new @Nullable Announcement[peers];
-        this.before = new @Nullable Announcement[peers];
+        this.previous = new @Nullable Announcement[peers];
         this.words = (peers + Long.SIZE - 1) / Long.SIZE;
         this.haveLatest = new long[peers * words];
-        this.haveBefore = new long[peers * words];
+        this.havePrevious = new long[peers * words];
         this.behind = new boolean[words * peers];
         this.renewed = new long[peers * words];
-        this.growth = new long[peers];
+        this.digestDelta = new long[peers];
         this.renewedDigest = new long[peers];
         this.renewals = new long[peers];
         this.longs = (peers + PER_LONG - 1) / PER_LONG;
         this.rows = new long[Math.multiplyExact(peers, longs)];
-        this.older = new @Nullable Announcement[peers * PLACES];
-        this.holders = new int[peers * PLACES];
-        this.apart = new @Nullable Announcement[peers][];
+        this.older = new @Nullable Announcement[peers * OLDER_SLOTS];
+        this.holders = new int[peers * OLDER_SLOTS];
+        this.overflow = new @Nullable Announcement[peers][];
     }
 
     /** Returns a view of one peer's announcements. */
@@ -97,8 +97,8 @@ final class LinkStateTable {
     }
 
     @Nullable
-    Announcement before(int origin) {
-        return before[origin];
+    Announcement previous(int origin) {
+        return previous[origin];
     }
 
     /**
@@ -110,22 +110,22 @@ final class LinkStateTable {
         if (known != null && !announcement.isNewerThan(known)) {
             return;
         }
-        Announcement last = before[origin];
+        Announcement last = previous[origin];
         int first = origin * words;
         for (int word = 0; word < words && last != null; word++) {
-            for (long rest = haveBefore[first + word]; rest != 0; rest &= rest - 1) {
+            for (long rest = havePrevious[first + word]; rest != 0; rest &= rest - 1) {
                 int peer = word * Long.SIZE + Long.numberOfTrailingZeros(rest);
-                setPlace(peer, origin, take(origin, last), last);
+                setCode(peer, origin, acquireSlot(origin, last), last);
             }
         }
-        System.arraycopy(haveLatest, first, haveBefore, first, words);
+        System.arraycopy(haveLatest, first, havePrevious, first, words);
         Arrays.fill(haveLatest, first, first + words, 0);
         for (int word = 0; word < words; word++) {
-            behind[word * peers + origin] = haveBefore[first + word] != 0;
+            behind[word * peers + origin] = havePrevious[first + word] != 0;
         }
-        before[origin] = known;
+        previous[origin] = known;
         latest[origin] = announcement;
-        growth[origin] = known == null ? 0 : announcement.digest() - known.digest();
+        digestDelta[origin] = known == null ? 0 : announcement.digest() - known.digest();
         if (get(origin, origin) == announcement) {
             put(origin, origin, announcement);
         }
@@ -135,29 +135,29 @@ final class LinkStateTable {
     boolean advance(int peer, int origin) {
         int at = origin * words + (peer >> 6);
         long bit = 1L << peer;
-        if ((haveBefore[at] & bit) == 0) {
+        if ((havePrevious[at] & bit) == 0) {
             return false;
         }
-        dropBefore(peer, origin);
+        dropPrevious(peer, origin);
         haveLatest[at] |= bit;
         renewed[at] |= bit;
-        renewedDigest[peer] += growth[origin];
+        renewedDigest[peer] += digestDelta[origin];
         renewals[peer]++;
         return true;
     }
 
-    private void dropBefore(int peer, int origin) {
+    private void dropPrevious(int peer, int origin) {
         int at = origin * words + (peer >> 6);
-        if (haveBefore[at] == 1L << peer) {
+        if (havePrevious[at] == 1L << peer) {
             behind[(peer >> 6) * peers + origin] = false;
         }
-        haveBefore[at] &= ~(1L << peer);
+        havePrevious[at] &= ~(1L << peer);
     }
 
     /** Gives a peer an origin's latest announcement if it holds none from that origin; otherwise returns false. */
     boolean introduce(int peer, Announcement announcement) {
         int origin = announcement.origin();
-        if (place(peer, origin) != NONE) {
+        if (code(peer, origin) != NONE) {
             return false;
         }
         put(peer, origin, announcement);
@@ -168,16 +168,16 @@ final class LinkStateTable {
     }
 
     /** Sets in {@code bits} the peers that hold neither of the origin's last two announcements. */
-    void addStrangers(int origin, long[] bits) {
+    void addPeersWithoutRecent(int origin, long[] bits) {
         for (int word = 0; word < words; word++) {
-            bits[word] |= ~(haveLatest[origin * words + word] | haveBefore[origin * words + word]);
+            bits[word] |= ~(haveLatest[origin * words + word] | havePrevious[origin * words + word]);
         }
     }
 
     /** Sets in {@code bits} the peers that hold the origin's previous announcement. */
-    void addHoldersBefore(int origin, long[] bits) {
+    void addHoldersOfPrevious(int origin, long[] bits) {
         for (int word = 0; word < words; word++) {
-            bits[word] |= haveBefore[origin * words + word];
+            bits[word] |= havePrevious[origin * words + word];
         }
     }
 
@@ -186,7 +186,7 @@ final class LinkStateTable {
         for (int origin = 0; origin < peers; origin++) {
             put(peer, origin, null);
         }
-        apart[peer] = null;
+        overflow[peer] = null;
         endGeneration(peer);
         renewedDigest[peer] = 0;
         renewals[peer] = 0;
@@ -200,55 +200,55 @@ final class LinkStateTable {
     }
 
     private @Nullable Announcement get(int peer, int origin) {
-        int place = place(peer, origin);
-        if (place == NONE) {
+        int code = code(peer, origin);
+        if (code == NONE) {
             return null;
         }
-        if (place == RECENT) {
+        if (code == RECENT) {
             boolean last = !behind[(peer >> 6) * peers + origin]
                     || (haveLatest[origin * words + (peer >> 6)] >>> peer & 1) != 0;
-            return last ? latest[origin] : before[origin];
+            return last ? latest[origin] : previous[origin];
         }
-        @Nullable Announcement[] own = place == APART ? apart[peer] : null;
-        return own == null ? older[origin * PLACES + place - 1] : own[origin];
+        @Nullable Announcement[] own = code == OVERFLOW ? overflow[peer] : null;
+        return own == null ? older[origin * OLDER_SLOTS + code - 1] : own[origin];
     }
 
     private void put(int peer, int origin, @Nullable Announcement announcement) {
         int at = origin * words + (peer >> 6);
         long bit = 1L << peer;
-        dropBefore(peer, origin);
+        dropPrevious(peer, origin);
         haveLatest[at] &= ~bit;
-        int place = RECENT;
+        int code = RECENT;
         if (announcement == null) {
-            place = NONE;
+            code = NONE;
         } else if (announcement == latest[origin]) {
             haveLatest[at] |= bit;
-        } else if (announcement == before[origin]) {
-            haveBefore[at] |= bit;
+        } else if (announcement == previous[origin]) {
+            havePrevious[at] |= bit;
             behind[(peer >> 6) * peers + origin] = true;
         } else {
-            place = take(origin, announcement);
+            code = acquireSlot(origin, announcement);
         }
-        setPlace(peer, origin, place, announcement);
+        setCode(peer, origin, code, announcement);
     }
 
-    private void setPlace(int peer, int origin, int place, @Nullable Announcement announcement) {
-        int earlier = place(peer, origin);
-        rows[peer * longs + origin / PER_LONG] ^= (long) (earlier ^ place) << shift(origin);
-        if (earlier != NONE && earlier < RECENT && --holders[origin * PLACES + earlier - 1] == 0) {
-            older[origin * PLACES + earlier - 1] = null;
+    private void setCode(int peer, int origin, int code, @Nullable Announcement announcement) {
+        int earlier = code(peer, origin);
+        rows[peer * longs + origin / PER_LONG] ^= (long) (earlier ^ code) << shift(origin);
+        if (earlier != NONE && earlier < RECENT && --holders[origin * OLDER_SLOTS + earlier - 1] == 0) {
+            older[origin * OLDER_SLOTS + earlier - 1] = null;
         }
-        @Nullable Announcement[] own = apart[peer];
-        if (place == APART && own == null) {
+        @Nullable Announcement[] own = overflow[peer];
+        if (code == OVERFLOW && own == null) {
             own = new @Nullable Announcement[peers];
-            apart[peer] = own;
+            overflow[peer] = own;
         }
         if (own != null) {
-            own[origin] = place == APART ? announcement : null;
+            own[origin] = code == OVERFLOW ? announcement : null;
         }
     }
 
-    private int place(int peer, int origin) {
+    private int code(int peer, int origin) {
         return (int) (rows[peer * longs + origin / PER_LONG] >>> shift(origin)) & MASK;
     }
 
@@ -257,19 +257,19 @@ final class LinkStateTable {
     }
 
     /** Adds a holder to the slot of an older announcement, allocating the slot if necessary, and returns its code. */
-    private int take(int origin, Announcement announcement) {
-        int free = APART;
-        int first = origin * PLACES;
-        for (int place = 1; place <= PLACES; place++) {
-            Announcement other = older[first + place - 1];
+    private int acquireSlot(int origin, Announcement announcement) {
+        int free = OVERFLOW;
+        int first = origin * OLDER_SLOTS;
+        for (int code = 1; code <= OLDER_SLOTS; code++) {
+            Announcement other = older[first + code - 1];
             if (other == null) {
-                free = Math.min(free, place);
+                free = Math.min(free, code);
             } else if (other == announcement || isSameTombstone(other, announcement)) {
-                holders[first + place - 1]++;
-                return place;
+                holders[first + code - 1]++;
+                return code;
             }
         }
-        if (free != APART) {
+        if (free != OVERFLOW) {
             older[first + free - 1] = announcement;
             holders[first + free - 1] = 1;
         }

@@ -23,8 +23,8 @@ public final class LiveOverlay implements Carriage {
     @Override
     public int[] partners(int peer, long atMicros) {
         simulator.run(atMicros);
-        Peer there = simulator.peer(peer);
-        return there == null ? new int[0] : there.carrying().toArray();
+        Peer current = simulator.peer(peer);
+        return current == null ? new int[0] : current.carrying().toArray();
     }
 
     @Override

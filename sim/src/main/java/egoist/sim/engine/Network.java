@@ -19,7 +19,7 @@ final class Network {
     private static final Fault[] NONE = new Fault[0];
     private static final int MILLION = 1_000_000;
     /** Exclusive limit on how much all faults together may slow a clock, in parts per million. */
-    private static final int MOST_DRIFT_PPM = 900_000;
+    private static final int MAX_DRIFT_PPM = 900_000;
 
     private final Underlay underlay;
     private final long bootstrapMicros;
@@ -31,7 +31,7 @@ final class Network {
     private final boolean steady;
 
     /** The faults that are active from {@link #lastChange} until {@link #nextChange}. */
-    private Fault[] inForce = NONE;
+    private Fault[] activeFaults = NONE;
 
     private long lastChange;
     private long nextChange;
@@ -60,7 +60,7 @@ final class Network {
             repeatMicros = LOST;
             return LOST;
         }
-        return faulty(atMicros) ? troubled(from, to, atMicros, delay) : delay;
+        return faultActive(atMicros) ? applyFaults(from, to, atMicros, delay) : delay;
     }
 
     /** Returns whether {@link #delayMicros} depends only on the two ids while no fault is active. */
@@ -74,14 +74,14 @@ final class Network {
     }
 
     /** Returns the delay between two peers in a {@link #steady} network without active faults, or {@link #LOST}. */
-    int calmDelayMicros(int from, int to) {
+    int faultFreeDelayMicros(int from, int to) {
         int delay = underlay.oneWayMicros(from, to, 0);
         return delay == PathAlgebra.NO_LINK ? (int) LOST : delay;
     }
 
-    private long troubled(int from, int to, long atMicros, long delay) {
+    private long applyFaults(int from, int to, long atMicros, long delay) {
         transit.begin(from, to, atMicros, delay, seed);
-        for (Fault fault : inForce) {
+        for (Fault fault : activeFaults) {
             fault.onMessage(transit);
         }
         repeatMicros = transit.lost() ? LOST : transit.repeatMicros();
@@ -99,25 +99,25 @@ final class Network {
     /**
      * Returns whether any fault is active. The time may go backwards between calls, because the fast path looks ahead.
      */
-    boolean faulty(long atMicros) {
+    boolean faultActive(long atMicros) {
         if (atMicros >= nextChange || atMicros < lastChange) {
-            findInForce(atMicros);
+            findActiveFaults(atMicros);
         }
-        return inForce.length > 0;
+        return activeFaults.length > 0;
     }
 
     /** Returns whether no fault is active from {@code nowMicros} to {@code upToMicros}, inclusive. */
-    boolean calm(long nowMicros, long upToMicros) {
-        return upToMicros < calmUntilMicros(nowMicros);
+    boolean faultFree(long nowMicros, long upToMicros) {
+        return upToMicros < faultFreeUntilMicros(nowMicros);
     }
 
     /** Returns a time, {@code nowMicros} or later, before which no fault is active. */
-    long calmUntilMicros(long nowMicros) {
-        return faulty(nowMicros) ? nowMicros : nextChange;
+    long faultFreeUntilMicros(long nowMicros) {
+        return faultActive(nowMicros) ? nowMicros : nextChange;
     }
 
-    private void findInForce(long atMicros) {
-        inForce = faults.stream()
+    private void findActiveFaults(long atMicros) {
+        activeFaults = faults.stream()
                 .filter(fault -> fault.fromMicros() <= atMicros && atMicros < fault.untilMicros())
                 .toArray(Fault[]::new);
         lastChange = 0;
@@ -140,8 +140,8 @@ final class Network {
     /** Returns the time at which a paused peer resumes, or 0 if it is not paused. */
     long pausedUntilMicros(int peer, long atMicros) {
         long until = 0;
-        if (faulty(atMicros)) {
-            for (Fault fault : inForce) {
+        if (faultActive(atMicros)) {
+            for (Fault fault : activeFaults) {
                 if (fault.pauses(peer)) {
                     until = Math.max(until, fault.untilMicros());
                 }
@@ -162,9 +162,9 @@ final class Network {
             drifts |= fault.driftPpm(peer) != 0;
             slowest += Math.min(0, fault.driftPpm(peer));
         }
-        if (slowest <= -MOST_DRIFT_PPM) {
+        if (slowest <= -MAX_DRIFT_PPM) {
             throw new IllegalArgumentException("faults slow the clock of peer " + peer + " by " + -slowest
-                    + " millionths; together they may take less than " + MOST_DRIFT_PPM);
+                    + " millionths; together they may take less than " + MAX_DRIFT_PPM);
         }
         return drifts;
     }
@@ -172,8 +172,8 @@ final class Network {
     /** Returns how fast the peer's clock runs at the given time, in parts per million above the true rate. */
     int driftPpm(int peer, long atMicros) {
         int ppm = 0;
-        if (faulty(atMicros)) {
-            for (Fault fault : inForce) {
+        if (faultActive(atMicros)) {
+            for (Fault fault : activeFaults) {
                 ppm += fault.driftPpm(peer);
             }
         }

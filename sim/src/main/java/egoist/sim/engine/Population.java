@@ -16,37 +16,38 @@ import org.jspecify.annotations.Nullable;
  * The simulated peers: one environment per id, holding the id's current incarnation while it is online.
  *
  * <p>The {@code peer} methods deliver deferred announcements before they return a peer. This enforces the fast path's
- * invariant (see {@link Withheld}).
+ * invariant (see {@link DeferredAnnouncements}).
  */
 final class Population {
     private final PeerConfig config;
     private final SeedStreams seeds;
     private final SimEnvironment[] environments;
     /** The announcements whose delivery is deferred, or null without the fast path. */
-    private final @Nullable Withheld withheld;
+    private final @Nullable DeferredAnnouncements deferred;
     /** The shared table of announcements, or null if each peer has its own store. */
     private final @Nullable LinkStateTable table;
 
     /** Whether each peer is online. Kept in a dense array because it is read for every message. */
-    private final boolean[] there;
+    private final boolean[] online;
 
     private final boolean[] honest;
 
     private int present;
 
-    Population(Simulator simulator, Setting setting, Network network, @Nullable Withheld withheld) {
-        this.withheld = withheld;
-        this.table = withheld == null ? null : withheld.table();
+    Population(Simulator simulator, Setting setting, Network network, @Nullable DeferredAnnouncements deferred) {
+        this.deferred = deferred;
+        this.table = deferred == null ? null : deferred.table();
         this.config = setting.config();
         this.seeds = setting.seeds();
         this.environments = new SimEnvironment[setting.peers()];
-        this.there = new boolean[setting.peers()];
+        this.online = new boolean[setting.peers()];
         this.honest = new boolean[setting.peers()];
         Claims claims = setting.options().claims();
         for (int id = 0; id < environments.length; id++) {
-            Liar liar = claims.misbehaves(id) ? new Liar(claims, id, config.hearsFarEnds()) : null;
-            honest[id] = liar == null;
-            environments[id] = new SimEnvironment(simulator, id, network.drifts(id) ? network : null, liar);
+            MisbehaviourFilter filter =
+                    claims.misbehaves(id) ? new MisbehaviourFilter(claims, id, config.hearsFarEnds()) : null;
+            honest[id] = filter == null;
+            environments[id] = new SimEnvironment(simulator, id, network.drifts(id) ? network : null, filter);
         }
     }
 
@@ -63,12 +64,12 @@ final class Population {
     /** Returns the peer after delivering its deferred announcements, or null if it is offline. */
     @Nullable
     Peer peer(int id) {
-        return upToDate(id, environments[id].peer());
+        return flushed(id, environments[id].peer());
     }
 
-    private @Nullable Peer upToDate(int id, @Nullable Peer peer) {
-        if (withheld != null && peer != null) {
-            withheld.handOver(id, peer);
+    private @Nullable Peer flushed(int id, @Nullable Peer peer) {
+        if (deferred != null && peer != null) {
+            deferred.flush(id, peer);
         }
         return peer;
     }
@@ -77,12 +78,12 @@ final class Population {
      * Returns an online peer without delivering its deferred announcements. Use it only for state that they cannot
      * affect.
      */
-    Peer asItIs(int id) {
+    Peer withoutFlush(int id) {
         return Objects.requireNonNull(environments[id].peer());
     }
 
     boolean present(int id) {
-        return there[id];
+        return online[id];
     }
 
     /** Returns whether the peer's messages are sent unaltered, that is, it does not misbehave. */
@@ -92,8 +93,8 @@ final class Population {
 
     /** Like {@link #peer(int)}, but returns null unless the low 16 bits of the incarnation number match. */
     @Nullable
-    Peer peer(int id, int life) {
-        return upToDate(id, environments[id].peerOf(life));
+    Peer peer(int id, int incarnation) {
+        return flushed(id, environments[id].peerOf(incarnation));
     }
 
     /** Creates the next incarnation of a peer without starting it. Returns null if the peer is already online. */
@@ -103,13 +104,13 @@ final class Population {
         if (environment.peer() != null) {
             return null;
         }
-        long life = (long) environment.lives() * Simulator.MAX_PEERS + id;
-        RandomGenerator random = seeds.random("peer", life);
+        long incarnation = (long) environment.incarnations() * Simulator.MAX_PEERS + id;
+        RandomGenerator random = seeds.random("peer", incarnation);
         Peer peer = table == null
                 ? new Peer(id, config, environment, random)
                 : new Peer(id, config, environment, random, table.row(id));
         environment.begin(peer);
-        there[id] = true;
+        online[id] = true;
         present++;
         return peer;
     }
@@ -133,7 +134,7 @@ final class Population {
             }
         }
         environments[id].end();
-        there[id] = false;
+        online[id] = false;
         if (table != null) {
             table.forget(id);
         }

@@ -20,17 +20,17 @@ final class SimEnvironment implements Environment {
     /** The source of this peer's clock drift; null if its clock never drifts. */
     private final @Nullable Network clock;
     /** Falsifies the peer's announcements; null if the peer is honest. */
-    private final @Nullable Liar liar;
+    private final @Nullable MisbehaviourFilter filter;
     /** The current incarnation, or null while the peer is offline. */
     private @Nullable Peer peer;
     /** Number of incarnations so far, which is also the number of the current one. */
-    private int lives;
+    private int incarnations;
 
-    SimEnvironment(Simulator simulator, int id, @Nullable Network clock, @Nullable Liar liar) {
+    SimEnvironment(Simulator simulator, int id, @Nullable Network clock, @Nullable MisbehaviourFilter filter) {
         this.simulator = simulator;
         this.id = id;
         this.clock = clock;
-        this.liar = liar;
+        this.filter = filter;
     }
 
     @Nullable
@@ -38,23 +38,23 @@ final class SimEnvironment implements Environment {
         return peer;
     }
 
-    int lives() {
-        return lives;
+    int incarnations() {
+        return incarnations;
     }
 
-    void begin(Peer life) {
-        peer = life;
-        lives++;
+    void begin(Peer incarnation) {
+        peer = incarnation;
+        incarnations++;
     }
 
     void end() {
         peer = null;
     }
 
-    /** Returns the current incarnation if the low 16 bits of its number equal {@code life}; otherwise null. */
+    /** Returns the current incarnation if the low 16 bits of its number equal {@code incarnation}; otherwise null. */
     @Nullable
-    Peer peerOf(int life) {
-        return (lives & 0xFFFF) == life ? peer : null;
+    Peer peerOf(int incarnation) {
+        return (incarnations & 0xFFFF) == incarnation ? peer : null;
     }
 
     @Override
@@ -65,15 +65,15 @@ final class SimEnvironment implements Environment {
 
     @Override
     public void send(int to, Message message) {
-        Message said = liar == null || peer == null ? message : liar.instead(message, peer);
-        if (said != null) {
-            simulator.send(id, to, said);
+        Message outgoing = filter == null || peer == null ? message : filter.apply(message, peer);
+        if (outgoing != null) {
+            simulator.send(id, to, outgoing);
         }
     }
 
     @Override
     public void wake(Timer timer, long delayMicros) {
-        simulator.wake(id, lives & 0xFFFF, timer, clock == null ? delayMicros : trueMicros(clock, delayMicros));
+        simulator.wake(id, incarnations & 0xFFFF, timer, clock == null ? delayMicros : trueMicros(clock, delayMicros));
     }
 
     /** Converts a duration on this peer's clock to true time, at the clock's current rate. */
@@ -84,7 +84,7 @@ final class SimEnvironment implements Environment {
 
     @Override
     public void solve(WiringProblem problem) {
-        simulator.solve(id, lives & 0xFFFF, problem);
+        simulator.solve(id, incarnations & 0xFFFF, problem);
     }
 
     /** Predicts no pings for a peer with a drifting clock, because its measurements differ from the true delays. */
@@ -95,12 +95,12 @@ final class SimEnvironment implements Environment {
 
     @Override
     public void regular(int member) {
-        simulator.regard(id, member, true);
+        simulator.setRegular(id, member, true);
     }
 
     @Override
     public void irregular(int member) {
-        simulator.regard(id, member, false);
+        simulator.setRegular(id, member, false);
     }
 
     @Override

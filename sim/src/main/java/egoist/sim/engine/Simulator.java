@@ -39,11 +39,11 @@ public final class Simulator implements AutoCloseable {
     private final EventQueue queue;
     private final TraceHash trace;
     private final Population population;
-    private final Post post;
-    private final Turnover turnover;
-    private final Tickets tickets;
-    private final Decisions decisions;
-    private final Rewirings rewirings;
+    private final MessageDelivery delivery;
+    private final ChurnDriver churnDriver;
+    private final DecisionTickets tickets;
+    private final DecisionExecutor decisions;
+    private final RewiringCounter rewirings;
     private final List<Invariant> invariants = new ArrayList<>();
 
     private long events;
@@ -71,9 +71,9 @@ public final class Simulator implements AutoCloseable {
      */
     public Simulator(Setting setting) {
         this(setting, made -> SimulatorState.fresh(made, setting, made.network));
-        post.bootstrap().start();
-        Arrivals.schedule(queue, setting.peers(), options, setting.seeds());
-        turnover.schedule(0);
+        delivery.bootstrap().start();
+        InitialJoins.schedule(queue, setting.peers(), options, setting.seeds());
+        churnDriver.schedule(0);
     }
 
     /** Creates a simulation with the state that {@code from} supplies, either fresh or restored from a checkpoint. */
@@ -88,17 +88,17 @@ public final class Simulator implements AutoCloseable {
         this.queue = state.queue();
         this.trace = state.trace();
         this.population = state.population();
-        this.post = state.post();
-        this.turnover = new Turnover(options.churn(), queue, population, post);
+        this.delivery = state.delivery();
+        this.churnDriver = new ChurnDriver(options.churn(), queue, population, delivery);
         this.tickets = state.tickets();
-        this.decisions = new Decisions(setting.config().policy(), options.threads(), tickets);
+        this.decisions = new DecisionExecutor(setting.config().policy(), options.threads(), tickets);
         this.rewirings = state.rewirings();
         this.events = state.events();
     }
 
     /** Returns all mutable state, for a checkpoint. */
     SimulatorState state() {
-        return new SimulatorState(queue, trace, population, post, tickets, rewirings, events);
+        return new SimulatorState(queue, trace, population, delivery, tickets, rewirings, events);
     }
 
     /** Returns the network model, which is derived from the setting and not saved in checkpoints. */
@@ -141,14 +141,14 @@ public final class Simulator implements AutoCloseable {
     public void run(long untilMicros) {
         if (invariants.isEmpty()) {
             countAheadUntil(untilMicros);
-            while (post.next(untilMicros)) {
+            while (delivery.next(untilMicros)) {
                 handle(queue.payload());
             }
             return;
         }
         while (queue.pop(untilMicros)) {
             long event = queue.payload();
-            int peer = concerned(event);
+            int peer = targetOf(event);
             handle(event);
             for (Invariant invariant : invariants) {
                 invariant.check(this, peer);
@@ -161,17 +161,17 @@ public final class Simulator implements AutoCloseable {
      * exact again. This speeds up a series of short calls of {@link #run(long)} that ends at that time.
      */
     public void countAheadUntil(long micros) {
-        post.countAheadUntil(micros);
+        delivery.countAheadUntil(micros);
     }
 
     private void handle(long event) {
-        if (network.faulty(queue.nowMicros()) && postpone(event)) {
+        if (network.faultActive(queue.nowMicros()) && postpone(event)) {
             return;
         }
         events++;
         int slot = Events.slot(event);
         if (slot >= InFlight.FIRST_SLOT) {
-            post.arrive(slot, Events.upper(event), Events.lower(event));
+            delivery.arrive(slot, Events.upper(event), Events.lower(event));
         } else {
             trace.add(queue.nowMicros(), event);
             handleControl(slot, event);
@@ -181,8 +181,8 @@ public final class Simulator implements AutoCloseable {
     /** Requeues an event of a paused peer for the end of the pause, and returns whether it did so. */
     private boolean postpone(long event) {
         int slot = Events.slot(event);
-        int peer = concerned(event);
-        if (slot == Events.FIRST_JOIN || slot == Events.CHURN || peer == Post.ROSTER) {
+        int peer = targetOf(event);
+        if (slot == Events.FIRST_JOIN || slot == Events.CHURN || peer == MessageDelivery.ROSTER) {
             return false;
         }
         long until = network.pausedUntilMicros(peer, queue.nowMicros());
@@ -194,7 +194,7 @@ public final class Simulator implements AutoCloseable {
     }
 
     /** Returns the peer that an event is for, or {@link #MAX_PEERS} for the roster. */
-    private int concerned(long event) {
+    private int targetOf(long event) {
         int slot = Events.slot(event);
         int value = Events.value(event);
         if (slot >= InFlight.FIRST_SLOT) {
@@ -203,7 +203,7 @@ public final class Simulator implements AutoCloseable {
         return switch (slot) {
             case Events.DECIDED -> decisions.peer(value);
             case Events.FIRST_JOIN -> value;
-            case Events.CHURN -> turnover.peer(value);
+            case Events.CHURN -> churnDriver.peer(value);
             default -> Events.upper(event);
         };
     }
@@ -212,22 +212,22 @@ public final class Simulator implements AutoCloseable {
         int value = Events.value(event);
         switch (slot) {
             case Events.DECIDED -> decided(value);
-            case Events.FIRST_JOIN -> turnover.join(value);
-            case Events.CHURN -> turnover.happen(value);
+            case Events.FIRST_JOIN -> churnDriver.join(value);
+            case Events.CHURN -> churnDriver.happen(value);
             default -> wakeUp(TIMERS[slot], Events.upper(event), Events.lower(event));
         }
     }
 
-    private void wakeUp(Timer timer, int id, int life) {
-        if (id == Post.ROSTER) {
-            post.bootstrap().expire(timer);
+    private void wakeUp(Timer timer, int id, int incarnation) {
+        if (id == MessageDelivery.ROSTER) {
+            delivery.bootstrap().expire(timer);
             return;
         }
-        Peer peer = population.peer(id, life);
+        Peer peer = population.peer(id, incarnation);
         if (peer != null) {
             peer.expire(timer);
             if (peer.gone()) {
-                turnover.depart(id, false);
+                churnDriver.depart(id, false);
             }
         }
     }
@@ -248,32 +248,32 @@ public final class Simulator implements AutoCloseable {
     // Requests from peers, passed on by SimEnvironment.
 
     void send(int from, int to, Message message) {
-        post.send(from, to, message);
+        delivery.send(from, to, message);
     }
 
-    void wake(int id, int life, Timer timer, long delayMicros) {
+    void wake(int id, int incarnation, Timer timer, long delayMicros) {
         long asked = queue.nowMicros() + delayMicros;
-        long due = id == Post.ROSTER ? asked : network.wakeMicros(id, timer, asked);
+        long due = id == MessageDelivery.ROSTER ? asked : network.wakeMicros(id, timer, asked);
         if (due != Long.MAX_VALUE) {
-            queue.push(due, Events.wakeUp(timer, id, life));
+            queue.push(due, Events.wakeUp(timer, id, incarnation));
         }
     }
 
-    void solve(int id, int life, WiringProblem problem) {
-        int ticket = decisions.begin(problem, id, life);
+    void solve(int id, int incarnation, WiringProblem problem) {
+        int ticket = decisions.begin(problem, id, incarnation);
         queue.push(queue.nowMicros() + options.decisionMicros(), Events.of(Events.DECIDED, ticket));
     }
 
     int foresee(int id, ForeseenPings pings) {
-        return post.foresee(id, pings);
+        return delivery.foresee(id, pings);
     }
 
-    void regard(int id, int member, boolean regular) {
-        post.regard(id, member, regular);
+    void setRegular(int id, int member, boolean regular) {
+        delivery.setRegular(id, member, regular);
     }
 
     void floodTargetsChanged(int id) {
-        post.floodTargetsChanged(id);
+        delivery.floodTargetsChanged(id);
     }
 
     double load(int id) {
@@ -350,7 +350,7 @@ public final class Simulator implements AutoCloseable {
 
     /** Returns the bits and messages sent so far, by message kind. */
     public Traffic traffic() {
-        return post.traffic();
+        return delivery.traffic();
     }
 
     /** Returns the bits sent in messages of one kind, both originated and forwarded. */
@@ -360,22 +360,22 @@ public final class Simulator implements AutoCloseable {
 
     /** Returns the number of events processed. The fast path needs fewer events for the same run. */
     public long events() {
-        return events + post.batchedEvents();
+        return events + delivery.batchedEvents();
     }
 
     /** Returns the number of messages that arrived, including duplicates and messages to offline peers. */
     public long messages() {
-        return post.messages();
+        return delivery.messages();
     }
 
     /** Returns the number of duplicate announcements dropped on arrival. */
     public long repeats() {
-        return post.repeats();
+        return delivery.repeats();
     }
 
     /** Returns the number of messages that arrived at an offline peer. */
     public long strays() {
-        return post.strays();
+        return delivery.strays();
     }
 
     /** Returns the number of queued events. */
@@ -385,12 +385,12 @@ public final class Simulator implements AutoCloseable {
 
     /** Returns the number of queued message copies. */
     public long pendingMessages() {
-        return post.inFlight().copies();
+        return delivery.inFlight().copies();
     }
 
     /** Returns the number of distinct messages in flight. */
     public int liveMessages() {
-        return post.inFlight().size();
+        return delivery.inFlight().size();
     }
 
     /** Returns a fingerprint of the run so far; see {@link TraceHash}. */

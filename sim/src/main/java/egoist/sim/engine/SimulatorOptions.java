@@ -72,8 +72,8 @@ public record SimulatorOptions(
                 joinOverMicros, decisionMicros, bootstrapMicros, threads, churn, faults, others, quick);
     }
 
-    public SimulatorOptions withQuick(boolean spares) {
+    public SimulatorOptions withQuick(boolean fastPath) {
         return new SimulatorOptions(
-                joinOverMicros, decisionMicros, bootstrapMicros, threads, churn, faults, claims, spares);
+                joinOverMicros, decisionMicros, bootstrapMicros, threads, churn, faults, claims, fastPath);
     }
 }

@@ -5,18 +5,19 @@ record SimulatorState(
         EventQueue queue,
         TraceHash trace,
         Population population,
-        Post post,
-        Tickets tickets,
-        Rewirings rewirings,
+        MessageDelivery delivery,
+        DecisionTickets tickets,
+        RewiringCounter rewirings,
         long events) {
 
     /** Returns the initial state. */
     static SimulatorState fresh(Simulator simulator, Setting setting, Network network) {
         EventQueue queue = new EventQueue();
         TraceHash trace = new TraceHash();
-        Withheld withheld = setting.options().quick() ? new Withheld(setting.peers()) : null;
-        Population nobody = new Population(simulator, setting, network, withheld);
-        Post post = new Post(simulator, setting, queue, trace, nobody, network, withheld);
-        return new SimulatorState(queue, trace, nobody, post, new Tickets(), new Rewirings(setting.peers()), 0);
+        DeferredAnnouncements deferred = setting.options().quick() ? new DeferredAnnouncements(setting.peers()) : null;
+        Population population = new Population(simulator, setting, network, deferred);
+        MessageDelivery delivery = new MessageDelivery(simulator, setting, queue, trace, population, network, deferred);
+        return new SimulatorState(
+                queue, trace, population, delivery, new DecisionTickets(), new RewiringCounter(setting.peers()), 0);
     }
 }

@@ -7,16 +7,16 @@
  * <ul>
  *   <li>Inputs: {@code Setting}, {@code SimulatorOptions}, {@code Underlay}.
  *   <li>Event loop: {@code Simulator}, {@code EventQueue} (built on {@code BucketRing}), {@code Events}.
- *   <li>Peers: {@code Population} holds them, {@code SimEnvironment} connects each to the simulator, {@code Arrivals}
- *       and {@code Turnover} start and stop them, {@code Liar} makes them misbehave, and {@code Decisions} (with
- *       {@code Tickets}) runs their policy.
- *   <li>Messages: {@code Post} sends and delivers them, {@code Network} delays or drops them, {@code InFlight} and
+ *   <li>Peers: {@code Population} holds them, {@code SimEnvironment} connects each to the simulator, {@code InitialJoins}
+ *       and {@code ChurnDriver} start and stop them, {@code MisbehaviourFilter} makes them misbehave, and {@code DecisionExecutor} (with
+ *       {@code DecisionTickets}) runs their policy.
+ *   <li>Messages: {@code MessageDelivery} sends and delivers them, {@code Network} delays or drops them, {@code InFlight} and
  *       {@code Flood} store them.
- *   <li>Fast path ({@code engine: quick}, explained in {@code sim/docs/fast-path.md}): {@code Floods},
- *       {@code FloodBatch}, {@code Fanouts}, {@code LinkStateTable} and {@code Withheld} for announcements;
- *       {@code QuietPings} and {@code Regularity} for pings; {@code Stays} and {@code SparedCopies} for both. The
+ *   <li>Fast path ({@code engine: quick}, explained in {@code sim/docs/fast-path.md}): {@code FastPathFlooding},
+ *       {@code FloodBatch}, {@code Fanouts}, {@code LinkStateTable} and {@code DeferredAnnouncements} for announcements;
+ *       {@code FastPathPings} and {@code RegularPairs} for pings; {@code ChurnSchedule} and {@code SkippedMessages} for both. The
  *       <em>plain engine</em> is the same simulator without these classes.
- *   <li>Outputs: {@code Observer}, {@code Invariant}, {@code Traffic}, {@code Rewirings}, {@code TraceHash}, and
+ *   <li>Outputs: {@code Observer}, {@code Invariant}, {@code Traffic}, {@code RewiringCounter}, {@code TraceHash}, and
  *       {@code Carriage} with {@code LiveOverlay} for applications.
  *   <li>Checkpoints: {@code Snapshot}, {@code SimulatorState}.
  *   <li>Benchmark: {@code FloodWorkload}.

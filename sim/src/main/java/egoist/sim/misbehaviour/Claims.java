@@ -16,13 +16,13 @@ public final class Claims {
 
     private static final double MICROS = 1000;
 
-    private final Misbehaviour how;
-    private final BitSet who;
+    private final Misbehaviour misbehaviour;
+    private final BitSet misbehaving;
     private final SeedStreams seeds;
 
-    private Claims(Misbehaviour how, BitSet who, SeedStreams seeds) {
-        this.how = how;
-        this.who = who;
+    private Claims(Misbehaviour misbehaviour, BitSet misbehaving, SeedStreams seeds) {
+        this.misbehaviour = misbehaviour;
+        this.misbehaving = misbehaving;
         this.seeds = seeds;
     }
 
@@ -33,37 +33,37 @@ public final class Claims {
 
     /** Returns whether no peer misbehaves. */
     public boolean honest() {
-        return who.isEmpty();
+        return misbehaving.isEmpty();
     }
 
     /** Returns whether the peer misbehaves. */
     public boolean misbehaves(int peer) {
-        return who.get(peer);
+        return misbehaving.get(peer);
     }
 
     /** Returns the peers that refuse to relay. */
     public BitSet silent() {
-        return how.relays() ? new BitSet() : who;
+        return misbehaviour.relays() ? new BitSet() : misbehaving;
     }
 
     /** Returns whether the peer relays other peers' data. */
     public boolean relays(int peer) {
-        return how.relays() || !who.get(peer);
+        return misbehaviour.relays() || !misbehaving.get(peer);
     }
 
     /** Returns whether misbehaving peers multiply their announced costs by a factor other than 1. */
     public boolean distorts() {
-        return how.costFactor() != 1;
+        return misbehaviour.costFactor() != 1;
     }
 
     /** Returns whether {@code to} denies that the link from {@code from} exists. */
     public boolean denies(int from, int to) {
-        return who.get(to) && chosen("denied-links-to-" + to, from, how.denied());
+        return misbehaving.get(to) && chosen("denied-links-to-" + to, from, misbehaviour.denied());
     }
 
     /** Returns whether the peer announces a false network coordinate. */
     public boolean displaces(int peer) {
-        return who.get(peer) && how.displacedMillis() > 0;
+        return misbehaving.get(peer) && misbehaviour.displacedMillis() > 0;
     }
 
     /**
@@ -72,7 +72,7 @@ public final class Claims {
      */
     public Coordinate displaced(int peer, Coordinate place) {
         double angle = 2 * Math.PI * seeds.random("displaced-peers", peer).nextDouble();
-        double by = how.displacedMillis() * MICROS;
+        double by = misbehaviour.displacedMillis() * MICROS;
         return new Coordinate(
                 (int) Math.round(place.xMicros() + by * StrictMath.cos(angle)),
                 (int) Math.round(place.yMicros() + by * StrictMath.sin(angle)),
@@ -82,12 +82,12 @@ public final class Claims {
 
     /** Returns how peers check announced costs. */
     public PeerConfig.Audit audit() {
-        return honest() ? PeerConfig.Audit.NONE : how.audit();
+        return honest() ? PeerConfig.Audit.NONE : misbehaviour.audit();
     }
 
     /** Returns the factor by which an announced cost may differ from the audit's reference value. */
     public double tolerance() {
-        return how.tolerance();
+        return misbehaviour.tolerance();
     }
 
     /**
@@ -96,12 +96,12 @@ public final class Claims {
      * @param cost the true cost
      */
     public int announced(int from, int to, int cost) {
-        return who.get(from) && isHidden(from, to) ? PathAlgebra.NO_LINK : told(from, cost);
+        return misbehaving.get(from) && isHidden(from, to) ? PathAlgebra.NO_LINK : distorted(from, cost);
     }
 
     /** Returns the cost that a link's far end {@code to} reports if it measured {@code back}. */
     public int farEnd(int to, int back) {
-        return back == PathAlgebra.NO_LINK ? PathAlgebra.NO_LINK : told(to, back);
+        return back == PathAlgebra.NO_LINK ? PathAlgebra.NO_LINK : distorted(to, back);
     }
 
     /**
@@ -109,24 +109,25 @@ public final class Claims {
      * tolerance; otherwise {@link PathAlgebra#NO_LINK}.
      */
     public int dispute(int to, int announced, int back) {
-        int said = farEnd(to, back);
-        return disputed(announced, said) ? Math.max(1, said) : PathAlgebra.NO_LINK;
+        int reported = farEnd(to, back);
+        return disputed(announced, reported) ? Math.max(1, reported) : PathAlgebra.NO_LINK;
     }
 
     private boolean disputed(int announced, int farEnd) {
         return announced != PathAlgebra.NO_LINK
                 && farEnd != PathAlgebra.NO_LINK
-                && (announced > how.tolerance() * farEnd || farEnd > how.tolerance() * announced);
+                && (announced > misbehaviour.tolerance() * farEnd || farEnd > misbehaviour.tolerance() * announced);
     }
 
-    private int told(int peer, int cost) {
-        return who.get(peer)
-                ? (int) Math.min(Math.max(cost, PathAlgebra.MAX_LINK_COST), Math.round(cost * how.costFactor()))
+    private int distorted(int peer, int cost) {
+        return misbehaving.get(peer)
+                ? (int) Math.min(
+                        Math.max(cost, PathAlgebra.MAX_LINK_COST), Math.round(cost * misbehaviour.costFactor()))
                 : cost;
     }
 
     private boolean isHidden(int from, int to) {
-        return chosen("hidden-links-of-" + from, to, how.hidden());
+        return chosen("hidden-links-of-" + from, to, misbehaviour.hidden());
     }
 
     private boolean chosen(String stream, int link, double share) {

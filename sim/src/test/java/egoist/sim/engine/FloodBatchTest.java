@@ -46,7 +46,7 @@ class FloodBatchTest {
             assertEquals(plain.traceHash(), quick.traceHash(), what);
             assertEquals(plain.repeats(), quick.repeats(), what);
             assertEquals(TwoEngines.state(plain), TwoEngines.state(quick), what);
-            assertTrue(4 * quick.state().post().batchedEvents() > quick.events(), "batches took part");
+            assertTrue(4 * quick.state().delivery().batchedEvents() > quick.events(), "batches took part");
         }
     }
 

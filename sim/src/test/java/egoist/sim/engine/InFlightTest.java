@@ -71,7 +71,7 @@ class InFlightTest {
         Announcement announcement = announcement(7, 1);
         int slot = send(announcement);
         inFlight.markSeen(slot, 64);
-        inFlight.outlast(slot, 10);
+        inFlight.keepUntil(slot, 10);
         inFlight.removeCopy(slot);
         now = 10;
         assertEquals(slot, send(announcement));

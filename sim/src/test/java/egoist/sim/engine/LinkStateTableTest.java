@@ -53,7 +53,7 @@ class LinkStateTableTest {
 
     /** Tries to give a peer the latest announcement. Returns whether it was given. */
     private static boolean advance(LinkStateTable table, AnnouncementStore[] own, int peer, int origin) {
-        Announcement before = table.before(origin);
+        Announcement before = table.previous(origin);
         boolean given = table.advance(peer, origin);
         if (given) {
             assertSame(before, own[peer].get(origin));

@@ -218,21 +218,21 @@ class MisbehavingPeersTest {
     @Test
     void whoRelaysNothingKeepsTheAnnouncementsOfOthersToItself() {
         Claims claims = Claims.of(misbehaviour(Map.of("share", 1.0, "relay", false)), PEERS, new SeedStreams(1));
-        Liar liar = new Liar(claims, 3, true);
+        MisbehaviourFilter liar = new MisbehaviourFilter(claims, 3, true);
         try (Simulator simulator = run(setting(1, Map.of(), Map.of()))) {
             Peer peer = simulator.life(3);
             Announcement own = peer.announcement(3);
             Announcement others = peer.announcement(4);
             assertNotNull(own);
             assertNotNull(others);
-            assertNull(liar.instead(others, peer));
-            assertEquals(own.toString(), String.valueOf(liar.instead(own, peer)), "it does not lie");
-            assertSame(liar.instead(own, peer), liar.instead(own, peer), "one object for all copies");
+            assertNull(liar.apply(others, peer));
+            assertEquals(own.toString(), String.valueOf(liar.apply(own, peer)), "it does not lie");
+            assertSame(liar.apply(own, peer), liar.apply(own, peer), "one object for all copies");
             DatabaseSync sync = new DatabaseSync(new Announcement[] {others, own}, false);
-            DatabaseSync sent = (DatabaseSync) liar.instead(sync, peer);
+            DatabaseSync sent = (DatabaseSync) liar.apply(sync, peer);
             assertNotNull(sent);
             assertEquals(1, sent.announcements().length);
-            assertNull(liar.instead(new DatabaseSync(new Announcement[] {others}, false), peer));
+            assertNull(liar.apply(new DatabaseSync(new Announcement[] {others}, false), peer));
         }
     }
 

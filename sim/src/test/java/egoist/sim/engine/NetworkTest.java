@@ -52,15 +52,15 @@ class NetworkTest {
         Fault slow = fault("slow", Map.of("from", "10s", "until", "20s", "by", "1s", "peers", "2"));
         Fault pause = fault("pause", Map.of("from", "15s", "until", "25s", "peers", "3"));
         Network network = network(lossy(0), List.of(slow, pause));
-        assertFalse(network.faulty(10 * SECOND - 1));
+        assertFalse(network.faultActive(10 * SECOND - 1));
         assertEquals(2_003, network.delayMicros(2, 3, 10 * SECOND - 1));
         assertEquals(SECOND + 2_003, network.delayMicros(2, 3, 10 * SECOND));
         assertEquals(0, network.pausedUntilMicros(3, 14 * SECOND));
         assertEquals(25 * SECOND, network.pausedUntilMicros(3, 15 * SECOND));
         assertEquals(0, network.pausedUntilMicros(4, 15 * SECOND));
         assertEquals(2_003, network.delayMicros(2, 3, 20 * SECOND));
-        assertTrue(network.faulty(24 * SECOND));
-        assertFalse(network.faulty(25 * SECOND));
+        assertTrue(network.faultActive(24 * SECOND));
+        assertFalse(network.faultActive(25 * SECOND));
         assertEquals(2_003, network.delayMicros(2, 3, 26 * SECOND));
     }
 

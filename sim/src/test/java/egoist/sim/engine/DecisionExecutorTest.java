@@ -12,12 +12,12 @@ import egoist.protocol.policy.WiringProblem;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class DecisionsTest {
+class DecisionExecutorTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void anyNumberOfThreadsGivesTheSameAnswers(int threads) {
         KRandom policy = new KRandom();
-        try (Decisions decisions = new Decisions(policy, threads, new Tickets())) {
+        try (DecisionExecutor decisions = new DecisionExecutor(policy, threads, new DecisionTickets())) {
             int[] tickets = new int[100];
             for (int round = 0; round < 3; round++) {
                 for (int i = 0; i < tickets.length; i++) {
@@ -53,7 +53,7 @@ class DecisionsTest {
                 return Connectivity.SELFISH;
             }
         };
-        try (Decisions decisions = new Decisions(broken, threads, new Tickets())) {
+        try (DecisionExecutor decisions = new DecisionExecutor(broken, threads, new DecisionTickets())) {
             int ticket = decisions.begin(problem(1), 1, 1);
             Throwable thrown = assertThrows(IllegalStateException.class, () -> decisions.take(ticket));
             assertEquals("no such luck", thrown.getCause().getMessage());

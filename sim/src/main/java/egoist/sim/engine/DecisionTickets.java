@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The pending rewiring decisions. Each has a reusable number, its <em>ticket</em>, under which its problem and the
- * requesting peer are stored. This is separate from {@link Decisions} so that checkpoints can save it.
+ * requesting peer are stored. This is separate from {@link DecisionExecutor} so that checkpoints can save it.
  */
-final class Tickets {
+final class DecisionTickets {
     private @Nullable WiringProblem[] problems = new @Nullable WiringProblem[16];
     private int[] peers = new int[16];
-    private int[] lives = new int[16];
+    private int[] incarnations = new int[16];
     private int end;
     private int[] free = new int[16];
     private int freeCount;
@@ -20,21 +20,21 @@ final class Tickets {
      * Stores a peer's problem and returns its ticket: a released one if possible, otherwise {@link #end()}, which then
      * grows.
      */
-    int take(WiringProblem problem, int peer, int life) {
+    int take(WiringProblem problem, int peer, int incarnation) {
         int ticket = freeCount > 0 ? free[--freeCount] : end++;
         if (ticket == peers.length) {
             problems = Arrays.copyOf(problems, ticket * 2);
             peers = Arrays.copyOf(peers, ticket * 2);
-            lives = Arrays.copyOf(lives, ticket * 2);
+            incarnations = Arrays.copyOf(incarnations, ticket * 2);
         }
         problems[ticket] = problem;
         peers[ticket] = peer;
-        lives[ticket] = life;
+        incarnations[ticket] = incarnation;
         return ticket;
     }
 
     /** Releases a ticket for reuse. */
-    void giveBack(int ticket) {
+    void release(int ticket) {
         problems[ticket] = null;
         if (freeCount == free.length) {
             free = Arrays.copyOf(free, freeCount * 2);
@@ -53,7 +53,7 @@ final class Tickets {
     }
 
     int life(int ticket) {
-        return lives[ticket];
+        return incarnations[ticket];
     }
 
     /** Returns one more than the highest ticket ever issued. */

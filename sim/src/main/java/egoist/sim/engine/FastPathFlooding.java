@@ -13,41 +13,41 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A copy that cannot be the first to reach its target is counted but not queued.
  *   <li>A peer that would only store and forward an announcement is not called. The engine forwards the announcement
- *       on its behalf, and {@link Withheld} notifies the peer later.
+ *       on its behalf, and {@link DeferredAnnouncements} notifies the peer later.
  * </ul>
  *
  * <p>A peer that might react to the announcement is <em>alerted</em> and receives it normally. See
  * {@code sim/docs/fast-path.md}.
  */
-final class Floods {
-    private final boolean sentOnAtOnce;
+final class FastPathFlooding {
+    private final boolean forwardsImmediately;
     private final Network network;
     private final Population population;
-    private final Withheld withheld;
-    private final Stays stays;
-    private final Regularity regularity;
+    private final DeferredAnnouncements deferred;
+    private final ChurnSchedule schedule;
+    private final RegularPairs regularPairs;
     private final LinkStateTable table;
-    private final SparedCopies repeats = new SparedCopies();
-    private final SparedCopies strays = new SparedCopies();
+    private final SkippedMessages repeats = new SkippedMessages();
+    private final SkippedMessages strays = new SkippedMessages();
 
     /** Floods that withdraw a link. */
-    private final List<Flood> cutting = new ArrayList<>();
+    private final List<Flood> withdrawing = new ArrayList<>();
 
-    Floods(
+    FastPathFlooding(
             Setting setting,
             Network network,
             Population population,
-            Withheld withheld,
-            Stays stays,
-            Regularity regularity) {
+            DeferredAnnouncements deferred,
+            ChurnSchedule schedule,
+            RegularPairs regularPairs) {
         PeerConfig.Announcing announcing = setting.config().announcing();
-        this.sentOnAtOnce = announcing.pacingMicros() == 0;
+        this.forwardsImmediately = announcing.pacingMicros() == 0;
         this.network = network;
         this.population = population;
-        this.withheld = withheld;
-        this.stays = stays;
-        this.regularity = regularity;
-        this.table = withheld.table();
+        this.deferred = deferred;
+        this.schedule = schedule;
+        this.regularPairs = regularPairs;
+        this.table = deferred.table();
     }
 
     /** Returns the number of skipped copies that would have arrived as duplicates by now. */
@@ -64,20 +64,20 @@ final class Floods {
     void begin(Flood flood) {
         Announcement announcement = flood.announcement;
         int origin = announcement.origin();
-        alertOthers(announcement);
-        Announcement before = table.before(origin);
-        if (table.latest(origin) == announcement && stays(announcement) && sentOnAtOnce) {
-            flood.notedLater = true;
+        register(announcement);
+        Announcement previous = table.previous(origin);
+        if (table.latest(origin) == announcement && isActive(announcement) && forwardsImmediately) {
+            flood.deferrable = true;
             flood.alert(origin);
             alertNeighbours(flood, announcement);
-            if (before != null && stays(before)) {
-                flood.renews = true;
-                alertThoseWhoCare(flood, before);
+            if (previous != null && isActive(previous)) {
+                flood.deferrableUpdate = true;
+                alertForWithdrawnLinks(flood, previous);
             }
         }
     }
 
-    private static boolean stays(Announcement announcement) {
+    private static boolean isActive(Announcement announcement) {
         return !announcement.departed() && !announcement.draining();
     }
 
@@ -86,21 +86,21 @@ final class Floods {
      * one of the target's own neighbours must link to it. Peers with neither of the target's last two announcements
      * are alerted too, because they may consider themselves such a neighbour.
      */
-    private void alertThoseWhoCare(Flood flood, Announcement before) {
+    private void alertForWithdrawnLinks(Flood flood, Announcement previous) {
         int count = 0;
-        int[] cut = new int[before.degree()];
-        for (int i = 0; i < cut.length; i++) {
-            int id = before.neighbour(i);
+        int[] withdrawnTargets = new int[previous.degree()];
+        for (int i = 0; i < withdrawnTargets.length; i++) {
+            int id = previous.neighbour(i);
             if (id < population.size() && !flood.announcement.linksTo(id)) {
-                cut[count++] = id;
+                withdrawnTargets[count++] = id;
                 alertNeighbours(flood, table.latest(id));
-                alertNeighbours(flood, table.before(id));
-                table.addStrangers(id, flood.alerted);
+                alertNeighbours(flood, table.previous(id));
+                table.addPeersWithoutRecent(id, flood.alerted);
             }
         }
         if (count > 0) {
-            flood.cut = Arrays.copyOf(cut, count);
-            cutting.add(flood);
+            flood.withdrawnTargets = Arrays.copyOf(withdrawnTargets, count);
+            withdrawing.add(flood);
         }
     }
 
@@ -108,21 +108,21 @@ final class Floods {
      * Adds an announcement to the table. If an active flood withdraws a link to the announcement's origin, that flood
      * must now also alert the neighbours listed in this announcement.
      */
-    private void alertOthers(Announcement announcement) {
+    private void register(Announcement announcement) {
         int origin = announcement.origin();
-        forgetThoseOver();
-        for (Flood flood : cutting) {
-            if (Arrays.binarySearch(flood.cut, origin) >= 0) {
+        removeEndedFloods();
+        for (Flood flood : withdrawing) {
+            if (Arrays.binarySearch(flood.withdrawnTargets, origin) >= 0) {
                 alertNeighbours(flood, announcement);
                 // Holders of the previous announcement fall two versions behind.
-                table.addHoldersBefore(origin, flood.alerted);
+                table.addHoldersOfPrevious(origin, flood.alerted);
             }
         }
         table.appear(announcement);
     }
 
-    private void forgetThoseOver() {
-        cutting.removeIf(flood -> flood.ended);
+    private void removeEndedFloods() {
+        withdrawing.removeIf(flood -> flood.ended);
     }
 
     private void alertNeighbours(Flood flood, @Nullable Announcement announcement) {
@@ -136,15 +136,15 @@ final class Floods {
     /**
      * Counts a copy and returns true if it need not be queued: another copy arrives first, or the target is offline.
      */
-    boolean spares(Flood flood, int to, long nowMicros, long atMicros) {
-        if (!foreseeable(to, nowMicros, atMicros)) {
+    boolean trySkip(Flood flood, int to, long nowMicros, long atMicros) {
+        if (!predictable(to, nowMicros, atMicros)) {
             return false;
         }
         if (!population.present(to)) {
             strays.add(nowMicros, atMicros);
             return true;
         }
-        if (flood.seen(to) || !flood.offer(to, (int) Math.min(Flood.MOST_MICROS, atMicros - flood.bornMicros))) {
+        if (flood.seen(to) || !flood.offer(to, (int) Math.min(Flood.MAX_MICROS, atMicros - flood.startMicros))) {
             repeats.add(nowMicros, atMicros);
             return true;
         }
@@ -153,49 +153,49 @@ final class Floods {
 
     /** Counts a message and returns true if it need not be queued because its target will be offline. */
     boolean strays(int to, long nowMicros, long atMicros) {
-        boolean nobody = !population.present(to) && foreseeable(to, nowMicros, atMicros);
-        if (nobody) {
+        boolean offline = !population.present(to) && predictable(to, nowMicros, atMicros);
+        if (offline) {
             strays.add(nowMicros, atMicros);
         }
-        return nobody;
+        return offline;
     }
 
-    private boolean foreseeable(int to, long nowMicros, long atMicros) {
-        return stays.certain(to, atMicros)
-                && atMicros - nowMicros <= SparedCopies.MOST_MICROS
-                && network.calm(nowMicros, atMicros);
+    private boolean predictable(int to, long nowMicros, long atMicros) {
+        return schedule.stable(to, atMicros)
+                && atMicros - nowMicros <= SkippedMessages.MAX_MICROS
+                && network.faultFree(nowMicros, atMicros);
     }
 
     /**
      * Tries to defer the delivery of an announcement that arrives now. If this returns true, the announcement is in
      * the peer's store and the caller must forward it on the peer's behalf. Otherwise the caller must deliver it.
      */
-    boolean notedLater(Flood flood, int to) {
-        if (!flood.notedLater || withheld.full(to) || !population.honest(to)) {
+    boolean tryDefer(Flood flood, int to) {
+        if (!flood.deferrable || deferred.full(to) || !population.honest(to)) {
             return false;
         }
         int origin = flood.origin;
         if (flood.alerted(to) || table.latest(origin) != flood.announcement) {
             return false;
         }
-        if (flood.renews && table.advance(to, origin)) {
-            if (regularity.mayMiss(origin, to)) {
-                withheld.add(to, origin);
+        if (flood.deferrableUpdate && table.advance(to, origin)) {
+            if (regularPairs.maySuspect(origin, to)) {
+                deferred.add(to, origin);
             }
             return true;
         }
         boolean first = table.introduce(to, flood.announcement);
         if (first) {
-            withheld.addFirst(to, origin);
+            deferred.addFirst(to, origin);
         }
         return first;
     }
 
     /** Discards the deferred announcements of a peer that left or rejoined. */
     void forget(int id) {
-        withheld.drop(id);
+        deferred.drop(id);
         // The next incarnation may receive older announcements than the last one held, so alert it.
-        forgetThoseOver();
-        cutting.forEach(flood -> flood.alert(id));
+        removeEndedFloods();
+        withdrawing.forEach(flood -> flood.alert(id));
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
  * Each peer's next scheduled join or leave. The churn is known in advance, so the fast path can determine whether a
  * peer will still be online, or still offline, when a message reaches it.
  */
-final class Stays {
+final class ChurnSchedule {
     private static final int NONE = -1;
 
     /** For each churn event, its time and the index of the same peer's next event. */
@@ -25,7 +25,7 @@ final class Stays {
     /** For each block of 64 ids, a cached lower bound on their {@code untilMicros}. */
     private final long[] untilOfWord;
 
-    Stays(int peers, List<ChurnEvent> churn) {
+    ChurnSchedule(int peers, List<ChurnEvent> churn) {
         this.atMicros = new long[churn.size()];
         this.following = new int[churn.size()];
         this.next = new int[peers];
@@ -58,18 +58,18 @@ final class Stays {
      * Returns the subset of the mask {@code ids} that neither joins nor leaves up to the given time. The mask covers
      * the 64 ids from {@code 64 * word}.
      */
-    long certain(int word, long ids, long upToMicros) {
+    long stable(int word, long ids, long upToMicros) {
         if (upToMicros < untilOfWord[word]) {
             return ids;
         }
-        long certain = ids;
+        long stableIds = ids;
         long least = Long.MAX_VALUE;
         for (int peer = word << 6; peer < Math.min(untilMicros.length, (word + 1) << 6); peer++) {
             least = Math.min(least, untilMicros[peer]);
-            certain &= certain(peer, upToMicros) ? -1L : ~(1L << peer);
+            stableIds &= stable(peer, upToMicros) ? -1L : ~(1L << peer);
         }
         untilOfWord[word] = least;
-        return certain;
+        return stableIds;
     }
 
     /** Returns the earliest time at which the peer may join or leave. The answer stays valid until that time. */
@@ -78,7 +78,7 @@ final class Stays {
     }
 
     /** Returns whether the peer neither joins nor leaves up to the given time. */
-    boolean certain(int peer, long upToMicros) {
+    boolean stable(int peer, long upToMicros) {
         return upToMicros < untilMicros[peer];
     }
 }

@@ -17,62 +17,62 @@ import org.jspecify.annotations.Nullable;
  * Makes a peer misbehave by filtering its outgoing messages. The peer itself runs the normal protocol with true costs.
  * The filter falsifies the peer's own announcements and, if the peer refuses to relay, drops those of other peers.
  */
-final class Liar {
+final class MisbehaviourFilter {
     private final Claims claims;
     private final int id;
-    private final boolean bothEndsSpeak;
+    private final boolean reportsInLinks;
     /**
      * The peer's last true announcement and its falsified version. Cached because the engine recognizes the copies of
      * an announcement by object identity.
      */
     private @Nullable Announcement honest;
 
-    private @Nullable Announcement told;
+    private @Nullable Announcement falsified;
 
     /**
-     * @param bothEndsSpeak whether peers report on their in-links; if so, this peer falsifies those reports too
+     * @param reportsInLinks whether peers report on their in-links; if so, this peer falsifies those reports too
      */
-    Liar(Claims claims, int id, boolean bothEndsSpeak) {
+    MisbehaviourFilter(Claims claims, int id, boolean reportsInLinks) {
         this.claims = claims;
         this.id = id;
-        this.bothEndsSpeak = bothEndsSpeak;
+        this.reportsInLinks = reportsInLinks;
     }
 
     /** Returns the message to send in place of {@code message}, or null to send nothing. */
     @Nullable
-    Message instead(Message message, Peer peer) {
+    Message apply(Message message, Peer peer) {
         if (message instanceof Announcement announcement) {
-            return instead(announcement, peer);
+            return apply(announcement, peer);
         }
         if (message instanceof DatabaseSync sync) {
-            Announcement[] said = new Announcement[sync.announcements().length];
+            Announcement[] outgoing = new Announcement[sync.announcements().length];
             int count = 0;
             for (Announcement announcement : sync.announcements()) {
-                Announcement other = instead(announcement, peer);
+                Announcement other = apply(announcement, peer);
                 if (other != null) {
-                    said[count++] = other;
+                    outgoing[count++] = other;
                 }
             }
-            return count > 0 || sync.last() ? new DatabaseSync(Arrays.copyOf(said, count), sync.last()) : null;
+            return count > 0 || sync.last() ? new DatabaseSync(Arrays.copyOf(outgoing, count), sync.last()) : null;
         }
         return message;
     }
 
-    private @Nullable Announcement instead(Announcement announcement, Peer peer) {
+    private @Nullable Announcement apply(Announcement announcement, Peer peer) {
         if (announcement.origin() != id) {
             return claims.relays(id) ? announcement : null;
         }
         if (announcement.departed()) {
             return announcement;
         }
-        if (announcement != honest || told == null) {
+        if (announcement != honest || falsified == null) {
             honest = announcement;
-            told = lie(announcement, peer);
+            falsified = falsify(announcement, peer);
         }
-        return told;
+        return falsified;
     }
 
-    private Announcement lie(Announcement truth, Peer peer) {
+    private Announcement falsify(Announcement truth, Peer peer) {
         int[] neighbours = new int[truth.degree()];
         int[] costs = new int[neighbours.length];
         boolean[] donated = new boolean[neighbours.length];
@@ -96,10 +96,10 @@ final class Liar {
                         Arrays.copyOf(donated, count),
                         objections.keySet().stream().mapToInt(Integer::intValue).toArray(),
                         objections.values().stream().mapToInt(Integer::intValue).toArray())
-                .at(place(truth.coordinate()));
+                .at(announcedCoordinate(truth.coordinate()));
     }
 
-    private @Nullable Coordinate place(@Nullable Coordinate truth) {
+    private @Nullable Coordinate announcedCoordinate(@Nullable Coordinate truth) {
         return truth == null || !claims.displaces(id) ? truth : claims.displaced(id, truth);
     }
 
@@ -112,7 +112,7 @@ final class Liar {
         for (int i = 0; i < truth.objections(); i++) {
             objections.put(truth.objectedOwner(i), truth.objectedCost(i));
         }
-        if (!bothEndsSpeak) {
+        if (!reportsInLinks) {
             return objections;
         }
         for (int owner : peer.status().inLinks()) {

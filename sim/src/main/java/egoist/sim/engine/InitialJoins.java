@@ -4,8 +4,8 @@ import egoist.sim.churn.ChurnEvent;
 import egoist.sim.random.SeedStreams;
 
 /** Schedules each peer's first join. */
-final class Arrivals {
-    private Arrivals() {}
+final class InitialJoins {
+    private InitialJoins() {}
 
     /**
      * Queues the first join of each peer at a random time in the join period. Skips peers whose first churn event is a

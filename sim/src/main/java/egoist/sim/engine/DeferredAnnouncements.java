@@ -12,24 +12,24 @@ import egoist.protocol.Peer;
  *
  * <p>{@link Population} enforces the second part, because all access to peers goes through it.
  */
-final class Withheld {
+final class DeferredAnnouncements {
     /** Maximum number of deferred announcements per peer. */
-    private static final int ROOM = 128;
+    private static final int CAPACITY = 128;
 
     /** The link-state databases of all peers. They already contain the deferred announcements. */
     private final LinkStateTable table;
 
     /**
-     * The origins of the deferred announcements, {@code ROOM} entries per peer. An entry is {@code ~origin} if the
+     * The origins of the deferred announcements, {@code CAPACITY} entries per peer. An entry is {@code ~origin} if the
      * peer had no earlier announcement from that origin.
      */
     private final int[] waiting;
 
     private final int[] count;
 
-    Withheld(int peers) {
+    DeferredAnnouncements(int peers) {
         this.table = new LinkStateTable(peers);
-        this.waiting = new int[peers * ROOM];
+        this.waiting = new int[peers * CAPACITY];
         this.count = new int[peers];
     }
 
@@ -39,12 +39,12 @@ final class Withheld {
 
     /** Returns whether the peer's queue is full. */
     boolean full(int id) {
-        return count[id] == ROOM;
+        return count[id] == CAPACITY;
     }
 
     /** Defers an announcement that replaces an earlier one from the same origin. */
     void add(int id, int origin) {
-        waiting[id * ROOM + count[id]++] = origin;
+        waiting[id * CAPACITY + count[id]++] = origin;
     }
 
     /** Defers the peer's first announcement from an origin. */
@@ -53,10 +53,10 @@ final class Withheld {
     }
 
     /** Delivers a peer's deferred announcements. Must be called before the peer receives an input or is inspected. */
-    void handOver(int id, Peer peer) {
-        int end = id * ROOM + count[id];
+    void flush(int id, Peer peer) {
+        int end = id * CAPACITY + count[id];
         count[id] = 0;
-        for (int i = id * ROOM; i < end; i++) {
+        for (int i = id * CAPACITY; i < end; i++) {
             boolean first = waiting[i] < 0;
             peer.note(first ? ~waiting[i] : waiting[i], first);
         }

@@ -6,20 +6,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Executes joins, departures and crashes. */
-final class Turnover {
+final class ChurnDriver {
     private final List<ChurnEvent> churn;
     private final EventQueue queue;
     private final Population population;
-    private final Post post;
+    private final MessageDelivery delivery;
     /** The fast path's schedule, which this class keeps current; null in the plain engine. */
-    private final @Nullable Stays stays;
+    private final @Nullable ChurnSchedule schedule;
 
-    Turnover(List<ChurnEvent> churn, EventQueue queue, Population population, Post post) {
+    ChurnDriver(List<ChurnEvent> churn, EventQueue queue, Population population, MessageDelivery delivery) {
         this.churn = churn;
         this.queue = queue;
         this.population = population;
-        this.post = post;
-        this.stays = post.stays();
+        this.delivery = delivery;
+        this.schedule = delivery.stays();
     }
 
     /** Queues churn event number {@code index}, if it exists. */
@@ -37,8 +37,8 @@ final class Turnover {
     /** Executes a churn event and queues the next one. */
     void happen(int index) {
         ChurnEvent event = churn.get(index);
-        if (stays != null) {
-            stays.passed(index, event.peer());
+        if (schedule != null) {
+            schedule.passed(index, event.peer());
         }
         switch (event.kind()) {
             case JOIN -> join(event.peer());
@@ -55,7 +55,7 @@ final class Turnover {
         }
         Peer peer = population.begin(id);
         if (peer != null) {
-            post.forget(id);
+            delivery.forget(id);
             peer.start();
         }
         settled(id);
@@ -64,14 +64,14 @@ final class Turnover {
     /** Stops a peer: after it has drained if {@code gracefully}, otherwise at once. */
     void depart(int id, boolean gracefully) {
         if (population.depart(id, gracefully)) {
-            post.forget(id);
+            delivery.forget(id);
             settled(id);
         }
     }
 
     private void settled(int id) {
-        if (stays != null) {
-            stays.settled(id);
+        if (schedule != null) {
+            schedule.settled(id);
         }
     }
 }

@@ -9,30 +9,30 @@ import java.util.Arrays;
  * <p>The relation is stored twice, by peer and by member. Pings need one peer's view of many members, and floods need
  * many peers' views of one member.
  */
-final class Regularity {
+final class RegularPairs {
     private final int words;
     /** One bit set per peer: the members that are regular to it. */
     private final long[] members;
     /** One bit set per member: the peers to which it is regular. */
     private final long[] peers;
     /** Whether any peer has ever reported the member as irregular. All false if pings are turned off. */
-    private final boolean[] doubted;
+    private final boolean[] everIrregular;
 
-    Regularity(int peers) {
+    RegularPairs(int peers) {
         this.words = (peers + Long.SIZE - 1) / Long.SIZE;
         this.members = new long[peers * words];
         this.peers = new long[peers * words];
-        this.doubted = new boolean[peers];
+        this.everIrregular = new boolean[peers];
     }
 
     /** Records that some peer reported the member as irregular. */
-    void doubt(int member) {
-        doubted[member] = true;
+    void markIrregular(int member) {
+        everIrregular[member] = true;
     }
 
     /** Returns whether the peer may consider the member dead or be waiting to hear from it. */
-    boolean mayMiss(int member, int peer) {
-        return doubted[member] && !is(member, peer);
+    boolean maySuspect(int member, int peer) {
+        return everIrregular[member] && !is(member, peer);
     }
 
     boolean is(int member, int peer) {

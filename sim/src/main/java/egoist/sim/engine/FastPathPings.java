@@ -8,41 +8,46 @@ import egoist.protocol.message.Pong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fast path for pings. Between two peers that are regular to each other (see {@link Regularity}), a ping and its
+ * The fast path for pings. Between two peers that are regular to each other (see {@link RegularPairs}), a ping and its
  * pong only measure a delay that the engine can predict. They are therefore counted but not queued. If either peer
  * stops being regular while the exchange would be in flight, the remaining message is queued after all.
  */
-final class QuietPings {
-    private final Regularity regularity;
+final class FastPathPings {
+    private final RegularPairs regularPairs;
     /** Each peer's most recent round of predicted pings. */
     private final @Nullable ForeseenPings[] last;
 
-    private final Post post;
+    private final MessageDelivery delivery;
     private final EventQueue queue;
     private final Population population;
     private final Network network;
-    private final Stays stays;
+    private final ChurnSchedule schedule;
     /** Counts skipped pings by their arrival time, which is also when their pongs are sent. */
-    private final SparedCopies pings = new SparedCopies();
+    private final SkippedMessages pings = new SkippedMessages();
     /** Counts skipped pongs by their arrival time. */
-    private final SparedCopies pongs = new SparedCopies();
+    private final SkippedMessages pongs = new SkippedMessages();
     /** Number of skipped pongs already added to the traffic counters. */
     private long counted;
 
-    QuietPings(
-            Post post, EventQueue queue, Population population, Network network, Stays stays, Regularity regularity) {
-        this.regularity = regularity;
+    FastPathPings(
+            MessageDelivery delivery,
+            EventQueue queue,
+            Population population,
+            Network network,
+            ChurnSchedule schedule,
+            RegularPairs regularPairs) {
+        this.regularPairs = regularPairs;
         this.last = new @Nullable ForeseenPings[population.size()];
-        this.post = post;
+        this.delivery = delivery;
         this.queue = queue;
         this.population = population;
         this.network = network;
-        this.stays = stays;
+        this.schedule = schedule;
     }
 
     /** Records that {@code member} is regular to peer {@code id}. */
     void regular(int id, int member) {
-        regularity.set(member, id, true);
+        regularPairs.set(member, id, true);
     }
 
     /**
@@ -50,30 +55,30 @@ final class QuietPings {
      * them.
      */
     void irregular(int id, int member) {
-        regularity.doubt(member);
-        if (regularity.is(member, id)) {
-            regularity.set(member, id, false);
-            makeMessage(id, member, false);
-            makeMessage(member, id, true);
+        regularPairs.markIrregular(member);
+        if (regularPairs.is(member, id)) {
+            regularPairs.set(member, id, false);
+            materialize(id, member, false);
+            materialize(member, id, true);
         }
     }
 
     /**
      * Predicts and counts those of a peer's pings that need not be sent, and returns their number.
      *
-     * @param unreadMicros time before which the counts are not read, so that earlier arrivals may be counted at once
+     * @param nextReadMicros time before which the counts are not read, so that earlier arrivals may be counted at once
      */
-    int foresee(int id, ForeseenPings pings, Traffic traffic, long unreadMicros) {
+    int foresee(int id, ForeseenPings pings, Traffic traffic, long nextReadMicros) {
         last[id] = pings;
         long now = queue.nowMicros();
         long end = now + pings.mostMicros();
-        if (!stays.certain(id, end) || !network.calm(now, end)) {
+        if (!schedule.stable(id, end) || !network.faultFree(now, end)) {
             return 0;
         }
-        boolean unchanged = network.constant() && end < unreadMicros;
+        boolean unchanged = network.constant() && end < nextReadMicros;
         int count = 0;
         for (int word = pings.first() >> 6; word << 6 < pings.end(); word++) {
-            long members = stays.certain(word, regularity.mutual(id, word) & inTurn(word, pings), end);
+            long members = schedule.stable(word, regularPairs.mutual(id, word) & sliceMask(word, pings), end);
             if (unchanged) {
                 pings.foreseeUnchanged(word, members);
                 count += Long.bitCount(members);
@@ -91,21 +96,21 @@ final class QuietPings {
         return count;
     }
 
-    private static long inTurn(int word, ForeseenPings pings) {
+    private static long sliceMask(int word, ForeseenPings pings) {
         long from = word == pings.first() >> 6 ? -1L << pings.first() : -1L;
         return word == pings.end() >> 6 ? from & ~(-1L << pings.end()) : from;
     }
 
     private boolean foresee(int from, int to, ForeseenPings pings) {
         long now = queue.nowMicros();
-        long there = network.delayMicros(from, to, now);
-        long back = there == Network.LOST ? Network.LOST : network.delayMicros(to, from, now + there);
-        long roundTrip = there + back;
+        long outbound = network.delayMicros(from, to, now);
+        long back = outbound == Network.LOST ? Network.LOST : network.delayMicros(to, from, now + outbound);
+        long roundTrip = outbound + back;
         if (back == Network.LOST || !pings.allows(roundTrip)) {
             return false;
         }
         pings.foresee(to, (int) roundTrip);
-        this.pings.add(now, now + there);
+        this.pings.add(now, now + outbound);
         pongs.add(now, now + roundTrip);
         return true;
     }
@@ -116,33 +121,33 @@ final class QuietPings {
      * @param byReceiver whether the change is at the pinged peer; then nothing is needed once the ping has arrived
      *     there
      */
-    private void makeMessage(int from, int to, boolean byReceiver) {
+    private void materialize(int from, int to, boolean byReceiver) {
         ForeseenPings pings = last[from];
         if (pings == null || !pings.has(to)) {
             return;
         }
         long now = queue.nowMicros();
         long sent = pings.sentMicros();
-        long there = sent + network.delayMicros(from, to, sent);
-        long roundTrip = there + network.delayMicros(to, from, there) - sent;
+        long pingArrival = sent + network.delayMicros(from, to, sent);
+        long roundTrip = pingArrival + network.delayMicros(to, from, pingArrival) - sent;
         // Pings and pongs come first within a microsecond, so those due now have already arrived.
-        if (now >= sent + roundTrip || (byReceiver && now >= there)) {
+        if (now >= sent + roundTrip || (byReceiver && now >= pingArrival)) {
             return;
         }
         pings.forget(to);
-        population.asItIs(from).expectAnswer(to);
+        population.withoutFlush(from).expectAnswer(to);
         pongs.remove(now, sent + roundTrip);
-        if (now >= there) {
-            post.carry(new Pong(sent, 0), to, from, sent + roundTrip);
+        if (now >= pingArrival) {
+            delivery.queueCounted(new Pong(sent, 0), to, from, sent + roundTrip);
         } else {
-            this.pings.remove(now, there);
-            post.carry(new Ping(sent), from, to, there);
+            this.pings.remove(now, pingArrival);
+            delivery.queueCounted(new Ping(sent), from, to, pingArrival);
         }
     }
 
     /** Returns whether peer {@code id} would do nothing but reply to a ping from {@code member} that arrives now. */
-    boolean onlyAnswers(int id, int member) {
-        return regularity.is(member, id) && population.honest(id) && stays.certain(id, queue.nowMicros());
+    boolean onlyReplies(int id, int member) {
+        return regularPairs.is(member, id) && population.honest(id) && schedule.stable(id, queue.nowMicros());
     }
 
     /** Adds to {@code traffic} the skipped pongs sent since the last call. */
@@ -160,6 +165,6 @@ final class QuietPings {
     /** Clears the state of a peer that left or rejoined. */
     void forget(int id) {
         last[id] = null;
-        regularity.forget(id);
+        regularPairs.forget(id);
     }
 }

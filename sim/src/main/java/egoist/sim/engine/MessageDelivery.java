@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Carries messages between peers. It counts a message as traffic when it is sent, queues its arrival, and delivers it
  * to the incarnation that is online at that time. All fast-path shortcuts for messages start here.
  */
-final class Post {
+final class MessageDelivery {
     /** The roster's id in events, where ids are unsigned 16-bit numbers. */
     static final int ROSTER = Simulator.MAX_PEERS;
 
@@ -31,49 +31,49 @@ final class Post {
     private final Traffic traffic = new Traffic();
     private final Bootstrap bootstrap;
     /** The fast path for announcements; null in the plain engine. */
-    private final @Nullable Floods floods;
+    private final @Nullable FastPathFlooding floods;
     /** The fast path for pings; null in the plain engine. */
-    private final @Nullable QuietPings pings;
+    private final @Nullable FastPathPings pings;
 
-    private final @Nullable Stays stays;
+    private final @Nullable ChurnSchedule schedule;
 
     private final Fanouts fanouts;
     /** Batch processing of announcements; null in the plain engine and if the underlay has loss or varying delays. */
     private final @Nullable FloodBatch batch;
     /** The message counts are not read before this time, so earlier arrivals may be counted in advance. */
-    private long unreadMicros;
+    private long nextReadMicros;
 
     private long messages;
     private long repeats;
     private long strays;
 
-    Post(
+    MessageDelivery(
             Simulator simulator,
             Setting setting,
             EventQueue queue,
             TraceHash trace,
             Population population,
             Network network,
-            @Nullable Withheld withheld) {
+            @Nullable DeferredAnnouncements deferred) {
         this.queue = queue;
         this.trace = trace;
         this.population = population;
         this.network = network;
         this.fanouts =
                 new Fanouts(population, network, setting.config().announcing().flooding() == PeerConfig.Flooding.OUT);
-        this.inFlight = new InFlight(population.size(), withheld != null);
-        if (withheld == null) {
-            this.stays = null;
+        this.inFlight = new InFlight(population.size(), deferred != null);
+        if (deferred == null) {
+            this.schedule = null;
             this.floods = null;
             this.pings = null;
             this.batch = null;
         } else {
-            this.stays = new Stays(setting.peers(), setting.options().churn());
-            Regularity regularity = new Regularity(setting.peers());
-            this.floods = new Floods(setting, network, population, withheld, stays, regularity);
-            this.pings = new QuietPings(this, queue, population, network, stays, regularity);
+            this.schedule = new ChurnSchedule(setting.peers(), setting.options().churn());
+            RegularPairs regularPairs = new RegularPairs(setting.peers());
+            this.floods = new FastPathFlooding(setting, network, population, deferred, schedule, regularPairs);
+            this.pings = new FastPathPings(this, queue, population, network, schedule, regularPairs);
             this.batch = network.steady()
-                    ? new FloodBatch(queue, trace, population, inFlight, floods, fanouts, stays, traffic)
+                    ? new FloodBatch(queue, trace, population, inFlight, floods, fanouts, schedule, traffic)
                     : null;
         }
         this.bootstrap = new Bootstrap(
@@ -98,13 +98,13 @@ final class Post {
 
     /** Returns the fast path's schedule of joins and departures; null in the plain engine. */
     @Nullable
-    Stays stays() {
-        return stays;
+    ChurnSchedule stays() {
+        return schedule;
     }
 
     /** Allows message counts to include future arrivals until the given time. */
     void countAheadUntil(long micros) {
-        unreadMicros = Math.max(unreadMicros, micros - SparedCopies.MICROS_PER_BUCKET);
+        nextReadMicros = Math.max(nextReadMicros, micros - SkippedMessages.MICROS_PER_BUCKET);
     }
 
     /**
@@ -113,12 +113,12 @@ final class Post {
      */
     boolean next(long untilMicros) {
         while (batch != null && queue.size() > 0) {
-            long calm = Math.min(unreadMicros, network.calmUntilMicros(queue.nowMicros()));
-            long until = Math.min(untilMicros, calm);
+            long safeUntil = Math.min(nextReadMicros, network.faultFreeUntilMicros(queue.nowMicros()));
+            long until = Math.min(untilMicros, safeUntil);
             if (queue.nowMicros() >= until) {
                 break;
             }
-            if (batch.take(until, calm)) {
+            if (batch.take(until, safeUntil)) {
                 return true;
             }
         }
@@ -132,8 +132,8 @@ final class Post {
 
     long messages() {
         long now = queue.nowMicros();
-        long spared = floods == null ? 0 : floods.repeats(now) + floods.strays(now);
-        return messages + spared + (pings == null ? 0 : pings.arrived()) + (batch == null ? 0 : batch.messages());
+        long skipped = floods == null ? 0 : floods.repeats(now) + floods.strays(now);
+        return messages + skipped + (pings == null ? 0 : pings.arrived()) + (batch == null ? 0 : batch.messages());
     }
 
     long repeats() {
@@ -165,7 +165,7 @@ final class Post {
             inFlight.freeIfIdle(slot);
             return;
         }
-        if (floods != null && to != Bootstrap.ID && spares(floods, slot, to, now, now + delay)) {
+        if (floods != null && to != Bootstrap.ID && trySkip(floods, slot, to, now, now + delay)) {
             inFlight.freeIfIdle(slot);
             return;
         }
@@ -179,31 +179,31 @@ final class Post {
     }
 
     /** Returns whether the fast path has counted this copy, so that it need not be queued. */
-    private boolean spares(Floods quick, int slot, int to, long nowMicros, long atMicros) {
+    private boolean trySkip(FastPathFlooding quick, int slot, int to, long nowMicros, long atMicros) {
         Flood flood = inFlight.flood(slot);
         if (flood == null) {
             return quick.strays(to, nowMicros, atMicros);
         }
-        boolean spares = quick.spares(flood, to, nowMicros, atMicros);
-        if (spares) {
-            inFlight.outlast(slot, atMicros);
+        boolean skipped = quick.trySkip(flood, to, nowMicros, atMicros);
+        if (skipped) {
+            inFlight.keepUntil(slot, atMicros);
         }
-        return spares;
+        return skipped;
     }
 
     /** Queues the arrival of a message that has already been counted as traffic. */
-    void carry(Message message, int from, int to, long atMicros) {
+    void queueCounted(Message message, int from, int to, long atMicros) {
         int slot = inFlight.slot(message, queue.nowMicros());
         queue(slot, Events.arrival(slot, from, to), atMicros);
     }
 
     /** Predicts those of a peer's pings that need not be sent, and returns their number. */
     int foresee(int id, ForeseenPings wanted) {
-        return pings == null ? 0 : pings.foresee(id, wanted, traffic, unreadMicros);
+        return pings == null ? 0 : pings.foresee(id, wanted, traffic, nextReadMicros);
     }
 
-    /** Records whether {@code member} is regular to peer {@code id}; see {@link Regularity}. */
-    void regard(int id, int member, boolean regular) {
+    /** Records whether {@code member} is regular to peer {@code id}; see {@link RegularPairs}. */
+    void setRegular(int id, int member, boolean regular) {
         if (pings != null && regular) {
             pings.regular(id, member);
         } else if (pings != null) {
@@ -247,7 +247,7 @@ final class Post {
     void arrive(int slot, int from, int to) {
         messages++;
         if (to == ROSTER) {
-            note(slot, from, to);
+            addToTrace(slot, from, to);
             bootstrap.receive(from, inFlight.message(slot));
         } else if (inFlight.seen(slot, to)) {
             repeats++;
@@ -256,20 +256,20 @@ final class Post {
         } else {
             inFlight.markSeen(slot, to);
             Flood flood = inFlight.flood(slot);
-            if (floods != null && flood != null && floods.notedLater(flood, to)) {
-                note(slot, from, to);
-                sendOn(slot, from, to);
-            } else if (pings != null && inFlight.kind(slot) == PING && from != ROSTER && pings.onlyAnswers(to, from)) {
+            if (floods != null && flood != null && floods.tryDefer(flood, to)) {
+                addToTrace(slot, from, to);
+                forward(slot, from, to);
+            } else if (pings != null && inFlight.kind(slot) == PING && from != ROSTER && pings.onlyReplies(to, from)) {
                 send(to, from, new Pong(((Ping) inFlight.message(slot)).sentMicros(), 0));
             } else {
-                hand(slot, from, to);
+                deliver(slot, from, to);
             }
         }
         inFlight.removeCopy(slot);
     }
 
     /** Forwards an announcement on behalf of peer {@code to}, which received it from {@code from}. */
-    private void sendOn(int slot, int from, int to) {
+    private void forward(int slot, int from, int to) {
         long[] fanout = fanouts.of(to);
         int except = fanouts.except(from);
         for (int at = Fanouts.FIRST; at < fanout.length; at++) {
@@ -280,17 +280,17 @@ final class Post {
         }
     }
 
-    private void hand(int slot, int from, int to) {
+    private void deliver(int slot, int from, int to) {
         Peer peer = Objects.requireNonNull(population.peer(to));
         if (inFlight.message(slot) instanceof Announcement announcement) {
             boolean known = peer.announcement(announcement.origin()) == announcement;
             peer.receive(from, announcement);
             if (!known && peer.announcement(announcement.origin()) == announcement) {
-                note(slot, from, to);
+                addToTrace(slot, from, to);
             }
         } else {
             if (!isPing(slot)) {
-                note(slot, from, to);
+                addToTrace(slot, from, to);
             }
             peer.receive(from == ROSTER ? Bootstrap.ID : from, content(slot, from, to));
         }
@@ -300,7 +300,7 @@ final class Post {
      * Adds an arrival to the trace hash. Not called for pings and pongs between peers, or for announcements that are
      * not new to the peer.
      */
-    private void note(int slot, int from, int to) {
+    private void addToTrace(int slot, int from, int to) {
         trace.add(queue.nowMicros(), Events.arrival(inFlight.kind(slot), from, to));
     }
 

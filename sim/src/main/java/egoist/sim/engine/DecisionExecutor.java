@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * compute a decision while virtual time advances to the moment when it is due. If no worker has started by then, the
  * simulation thread computes it. The results are the same for any number of threads.
  */
-final class Decisions implements AutoCloseable {
+final class DecisionExecutor implements AutoCloseable {
     private final WiringPolicy policy;
     private final @Nullable ExecutorService workers;
-    private final Tickets tickets;
+    private final DecisionTickets tickets;
     /** The task of each pending decision, indexed by ticket; null for a free ticket. */
     private final List<@Nullable FutureTask<Wiring>> tasks = new ArrayList<>();
 
@@ -30,7 +30,7 @@ final class Decisions implements AutoCloseable {
      *
      * @param threads number of threads that compute decisions, including the caller's; 1 starts no workers
      */
-    Decisions(WiringPolicy policy, int threads, Tickets tickets) {
+    DecisionExecutor(WiringPolicy policy, int threads, DecisionTickets tickets) {
         this.policy = policy;
         this.tickets = tickets;
         this.workers = threads == 1
@@ -55,8 +55,8 @@ final class Decisions implements AutoCloseable {
     }
 
     /** Submits a decision and returns the ticket to pass to {@link #take}. */
-    int begin(WiringProblem problem, int peer, int life) {
-        int ticket = tickets.take(problem, peer, life);
+    int begin(WiringProblem problem, int peer, int incarnation) {
+        int ticket = tickets.take(problem, peer, incarnation);
         if (ticket == tasks.size()) {
             tasks.add(task(problem));
         } else {
@@ -133,7 +133,7 @@ final class Decisions implements AutoCloseable {
         if (task == null) {
             throw new IllegalStateException("decision " + ticket + " is not under way");
         }
-        tickets.giveBack(ticket);
+        tickets.release(ticket);
         return task;
     }
 }

@@ -3,9 +3,9 @@ package egoist.sim.engine;
 /**
  * Counts messages that the fast path did not queue. Each is counted once the millisecond of its arrival has passed.
  */
-final class SparedCopies {
+final class SkippedMessages {
     /** Maximum time between now and an arrival. */
-    static final long MOST_MICROS = 4_000_000;
+    static final long MAX_MICROS = 4_000_000;
 
     static final int MICROS_PER_BUCKET = 1000;
     private static final int BUCKETS = 1 << 12;
@@ -14,7 +14,7 @@ final class SparedCopies {
     private long arrived;
     private long bucket;
 
-    /** Adds a message that arrives at {@code atMicros}, at most {@link #MOST_MICROS} from now. */
+    /** Adds a message that arrives at {@code atMicros}, at most {@link #MAX_MICROS} from now. */
     void add(long nowMicros, long atMicros) {
         if (nowMicros >= (bucket + 1) * MICROS_PER_BUCKET) {
             arrived(nowMicros);

@@ -4,11 +4,11 @@ import egoist.protocol.overlay.Wiring;
 import java.util.BitSet;
 
 /** Counts the peers that rewired and the links they changed since the last sample. */
-final class Rewirings {
+final class RewiringCounter {
     private final BitSet rewired;
     private long links;
 
-    Rewirings(int peers) {
+    RewiringCounter(int peers) {
         this.rewired = new BitSet(peers);
     }
 
