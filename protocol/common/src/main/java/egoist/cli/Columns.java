@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Text in columns that are at least two blanks apart, so that other programs can split it. Numbers are aligned to the right.
- */
+/** A plain-text table whose columns are at least two spaces apart, so that other programs can split it. */
 public final class Columns {
     private final String[] titles;
     private final List<String[]> rows = new ArrayList<>();
@@ -22,7 +20,7 @@ public final class Columns {
         rows.add(cells.clone());
     }
 
-    /** The titles, and a line for each row. */
+    /** Prints the titles and then one line for each row. */
     public void print(PrintWriter out) {
         String[] head = new String[titles.length];
         Arrays.setAll(head, this::title);
@@ -31,7 +29,7 @@ public final class Columns {
         rows.remove(0);
     }
 
-    /** A line for each row, without titles. */
+    /** Returns one line for each row, without the titles. */
     public List<String> lines() {
         int[] widths = new int[titles.length];
         for (String[] row : rows) {

@@ -10,7 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim explain} and {@code egoist node explain}: explain an error at more length than its message does. */
+/** {@code egoist sim explain} and {@code egoist node explain}: print the long explanation of an error code. */
 @Command(
         name = "explain",
         description = "Explains the code of an error; without one, lists all codes.",
@@ -28,7 +28,9 @@ public final class ExplainCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    /** @param codes the codes in the messages of the program */
+    /**
+     * @param codes the error codes that the program can report
+     */
     public ExplainCommand(List<Code> codes) {
         this.codes = List.copyOf(codes);
     }

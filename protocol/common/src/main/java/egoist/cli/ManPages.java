@@ -14,12 +14,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Writes manual pages in roff's man macros, from the same model of commands as {@code --help}. */
+/** Writes manual pages in roff format, from the same picocli model that {@code --help} uses. */
 public final class ManPages {
     private ManPages() {}
 
     /**
-     * The pages of a command and of all visible commands below it.
+     * Returns the pages of a command and of all its visible subcommands.
      *
      * @param version shown in the footer of each page
      * @return pages by file name, such as {@code egoist-sim-run.1}
@@ -66,7 +66,7 @@ public final class ManPages {
         return roff.toString();
     }
 
-    /** The synopsis of the help in one line, with the name of the command in bold. */
+    /** Returns the usage synopsis on one line, with the command name in bold. */
     private static String synopsis(CommandSpec spec) {
         String synopsis = new Help(spec, Help.defaultColorScheme(Help.Ansi.OFF))
                 .synopsis(0)
@@ -106,7 +106,7 @@ public final class ManPages {
                         .collect(Collectors.joining("", ".SH EXIT STATUS\n", ""));
     }
 
-    /** The footer of the help, unchanged, so that its examples can be copied. */
+    /** Returns the help footer without line filling, so that its examples can be copied. */
     private static String examples(CommandSpec spec) {
         String[] footer = spec.usageMessage().footer();
         return footer.length == 0
@@ -130,7 +130,7 @@ public final class ManPages {
         return Stream.of(lines).map(ManPages::plain).collect(Collectors.joining(" "));
     }
 
-    /** The text as the help prints it: formatted, or unchanged if a per cent sign in it is literal. */
+    /** Expands format specifiers as picocli does. Text with a literal per cent sign is left unchanged. */
     private static String plain(String words) {
         try {
             return String.format(Locale.ROOT, words).strip();

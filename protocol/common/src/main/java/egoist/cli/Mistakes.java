@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Prints what is wrong with a command line, the nearest valid name, and where to read more. */
+/** The handler for invalid command lines. It prints the error, the nearest valid name and how to get help. */
 public final class Mistakes implements IParameterExceptionHandler {
     @Override
     public int handleParseException(ParameterException mistake, String[] arguments) {
@@ -57,7 +57,7 @@ public final class Mistakes implements IParameterExceptionHandler {
         return mistake.getValue() == null ? Optional.empty() : near(mistake.getValue(), allowed(mistake));
     }
 
-    /** The nearest valid name. Singular and plural of a word count as near. */
+    /** Returns the valid name nearest to a mistyped one. The singular and plural of a word count as near. */
     private static Optional<String> near(String word, List<String> names) {
         String stem = word.length() < 4 ? word : word.substring(0, word.length() - 1);
         return Nearest.of(word, names)
@@ -74,7 +74,7 @@ public final class Mistakes implements IParameterExceptionHandler {
         return names;
     }
 
-    /** The values that an option or argument allows, if they are limited. */
+    /** Returns the allowed values of the offending option or argument; empty if it accepts any value. */
     private static List<String> allowed(ParameterException mistake) {
         ArgSpec argument = mistake.getArgSpec();
         if (argument == null || mistake.getValue() == null || argument.completionCandidates() == null) {

@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 
-/** What both programs share: they parse a command line, print help, and report invalid usage and failures. */
+/** Sets up the picocli command line of the simulator and the node, so that both print help and errors alike. */
 public final class Program {
     private Program() {}
 

@@ -16,17 +16,17 @@ public final class Signals {
 
     private Signals() {}
 
-    /** Runs the action at every Ctrl-C, on a new thread. The returned action restores the former handler. */
+    /** Runs the action on a new thread at every Ctrl-C. Running the returned action restores the previous handler. */
     public static Runnable onInterrupt(Runnable action) {
         return on("INT", action);
     }
 
-    /** The same for SIGHUP, by which services are asked to reload their configuration. */
+    /** Like {@link #onInterrupt}, for SIGHUP, which asks a service to reload its configuration. */
     public static Runnable onHangUp(Runnable action) {
         return on("HUP", action);
     }
 
-    /** The same for SIGTERM, by which services are asked to stop. */
+    /** Like {@link #onInterrupt}, for SIGTERM, which asks a service to stop. */
     public static Runnable onTerminate(Runnable action) {
         return on("TERM", action);
     }
@@ -61,7 +61,7 @@ public final class Signals {
         }
     }
 
-    /** Sets the handler and returns the former one. */
+    /** Installs a signal handler and returns the previous one. */
     private static @Nullable Object handle(String name, Object handler) throws ReflectiveOperationException {
         Class<?> signal = Class.forName(SIGNAL);
         Method handle = signal.getMethod("handle", signal, Class.forName(HANDLER));

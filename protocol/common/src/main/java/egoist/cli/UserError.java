@@ -6,24 +6,26 @@ public final class UserError extends RuntimeException {
 
     private final int exitCode;
 
-    /** Ends the process with {@link ExitCodes#USAGE}. */
+    /** Creates an error that ends the process with {@link ExitCodes#USAGE}. */
     public UserError(String message) {
         this(ExitCodes.USAGE, message);
     }
 
-    /** Ends the process with {@link ExitCodes#USAGE}. */
+    /** Creates an error with a cause that ends the process with {@link ExitCodes#USAGE}. */
     public UserError(String message, Throwable cause) {
         super(message, cause);
         this.exitCode = ExitCodes.USAGE;
     }
 
-    /** @param exitCode of the process */
+    /**
+     * @param exitCode the exit code with which the process ends
+     */
     public UserError(int exitCode, String message) {
         super(message);
         this.exitCode = exitCode;
     }
 
-    /** The exit code of the process. */
+    /** Returns the exit code with which the process ends. */
     public int exitCode() {
         return exitCode;
     }

@@ -4,14 +4,15 @@ package egoist.cli;
 public final class Version {
     private Version() {}
 
-    /** The version, {@code development} outside a jar. */
+    /** Returns the version, or {@code development} when not running from a jar. */
     public static String text() {
         String version = Version.class.getPackage().getImplementationVersion();
         return version == null ? "development" : version;
     }
 
     /**
-     * The commit that the jar was built from, with {@code -dirty} if there were uncommitted changes; otherwise {@code unknown}.
+     * Returns the commit that the launcher reported, with {@code -dirty} if there were uncommitted changes, or
+     * {@code unknown}.
      */
     public static String commit() {
         return System.getProperty("egoist.commit", "unknown");

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 public final class WholeExamples {
     private WholeExamples() {}
 
-    /** Applies to a command and all commands below it. */
+    /** Installs the renderer in a command and all its subcommands. */
     public static void in(CommandLine commandLine) {
         Map<String, IHelpSectionRenderer> sections = new HashMap<>(commandLine.getHelpSectionMap());
         sections.put(UsageMessageSpec.SECTION_KEY_FOOTER, WholeExamples::footer);

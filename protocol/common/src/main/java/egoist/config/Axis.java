@@ -3,12 +3,12 @@ package egoist.config;
 import java.util.List;
 
 /**
- * One axis of a sweep: a setting and its values.
+ * One axis of a parameter sweep: a setting and the values that it takes.
  *
- * @param name name in tables and files
- * @param key path of the setting, as after {@code --set}
- * @param values at least one, all different, written as in a file
- * @param origin where the axis was written
+ * @param name the name used in tables and result files
+ * @param key the dotted path of the setting, as written after {@code --set}
+ * @param values at least one value, all different, in YAML syntax
+ * @param origin where the axis was declared
  */
 public record Axis(String name, String key, List<String> values, Origin origin) {
     public Axis {

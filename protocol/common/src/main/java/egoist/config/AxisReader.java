@@ -22,7 +22,9 @@ final class AxisReader {
 
     private final List<Problem> problems;
 
-    /** @param problems receives the mistakes; axes with mistakes are left out */
+    /**
+     * @param problems receives the errors; an axis with an error is left out of the result
+     */
     AxisReader(List<Problem> problems) {
         this.problems = problems;
     }

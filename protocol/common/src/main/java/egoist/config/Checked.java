@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A valid value, or the problems that prevent one.
+ * The result of validation: a valid value, or a list of errors.
  *
- * @param value present exactly if there are no problems
- * @param problems in the order of the file
+ * @param value the value; null if and only if there are errors
+ * @param problems the errors, in the order in which they appear in the file
  */
 public record Checked<T>(@Nullable T value, List<Problem> problems) {
     public Checked {

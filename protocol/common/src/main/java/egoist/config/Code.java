@@ -1,10 +1,10 @@
 package egoist.config;
 
 /**
- * A kind of mistake.
+ * An error code.
  *
- * @param id such as {@code E010}; it never changes
- * @param title a few words
- * @param explanation text of {@code explain}, with an example
+ * @param id a stable identifier, such as {@code E010}
+ * @param title a summary in a few words
+ * @param explanation the text that the {@code explain} command prints
  */
 public record Code(String id, String title, String explanation) {}

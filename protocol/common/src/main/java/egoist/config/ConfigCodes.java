@@ -2,7 +2,7 @@ package egoist.config;
 
 import java.util.List;
 
-/** The mistakes that are possible in any configuration file, {@code E001} to {@code E099}. */
+/** The error codes that apply to every kind of configuration file, {@code E001} to {@code E099}. */
 public final class ConfigCodes {
     public static final Code UNREADABLE = new Code("E001", "the file cannot be read", """
         The file does not exist, is a directory, or may not be read by you. The path is taken as you typed it, relative to the
@@ -163,7 +163,7 @@ public final class ConfigCodes {
 
     private ConfigCodes() {}
 
-    /** All codes, by id. */
+    /** Returns all codes, sorted by id. */
     public static List<Code> all() {
         return ALL;
     }

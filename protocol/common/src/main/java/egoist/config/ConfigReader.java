@@ -11,20 +11,26 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads configuration files of one {@link Format} and reports all mistakes at once. */
+/** Reads configuration files of one {@link Format} and reports all their errors at once. */
 public final class ConfigReader {
     private final Format format;
     private final CrossCheck crossCheck;
     /** The settings that take lists; null if the format has no shorthands. */
     private final @Nullable Map<String, String> lists;
 
-    /** Objects made from files. They are kept, so that the same text with other settings does not read the files again. */
+    /**
+     * Caches the objects built from data files, so that reading a configuration again with other overrides does not
+     * parse those files again.
+     */
     private final Map<ValueCheck.FromFile, Object> fromFiles = new HashMap<>();
 
-    /** A format's rules about several settings together. */
+    /** Validates rules that involve several settings. */
     @FunctionalInterface
     public interface CrossCheck {
-        /** Mistakes in {@code section}. Implementations must call {@link Section#sound} before they read a value. */
+        /**
+         * Returns the errors in {@code section}. Implementations must call {@link Section#sound} before they read a
+         * value.
+         */
         List<Problem> problems(Section section);
     }
 
@@ -51,7 +57,7 @@ public final class ConfigReader {
     /**
      * Reads a file.
      *
-     * @param overrides settings of the form {@code key.path=value}; the last one for a key counts
+     * @param overrides settings of the form {@code key.path=value}; if a key is repeated, the last one wins
      */
     public Checked<Section> read(Path file, List<String> overrides) {
         return readGiven(file, GivenSetting.sets(overrides));
@@ -65,14 +71,14 @@ public final class ConfigReader {
     /**
      * Reads a file.
      *
-     * @param over settings that override the file; the last one for a key counts
+     * @param over settings that override the file; if a key is repeated, the last one wins
      */
     public Checked<Section> readGiven(Path file, List<GivenSetting> over) {
         Checked<Source> source = Source.read(file);
         return source.value() == null ? Checked.failed(source.problems()) : readGiven(source.value(), over);
     }
 
-    /** The defaults with these settings, for use without a file. */
+    /** Applies the settings to the defaults, for use without a file. */
     public Checked<Section> readGiven(List<GivenSetting> over) {
         return check(new YamlMap(Map.of(), Origin.DEFAULT), over, new ArrayList<>());
     }
@@ -80,7 +86,7 @@ public final class ConfigReader {
     /**
      * Reads a text that is already in memory.
      *
-     * @param over settings that override the text; the last one for a key counts
+     * @param over settings that override the text; if a key is repeated, the last one wins
      */
     public Checked<Section> readGiven(Source source, List<GivenSetting> over) {
         List<Problem> problems = new ArrayList<>();
@@ -108,7 +114,7 @@ public final class ConfigReader {
         return check(map, over, problems);
     }
 
-    /** The axes below a key at the top of a text, whatever mistakes there are elsewhere. */
+    /** Returns the sweep axes under a top-level key, ignoring errors elsewhere in the text. */
     public List<Axis> axes(Source source, List<GivenSetting> over, String key) {
         List<Problem> ignored = new ArrayList<>();
         YamlValue value = YamlReader.read(source, ignored);

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Completes a configuration: adds defaults for missing keys, and turns a bare name of a registry's entry into a map and a
- * single item into a list. A value of the wrong shape stays unchanged, because the checks have reported it.
+ * Normalizes a configuration: adds defaults for missing keys, expands a bare registry name to a map, and wraps a
+ * single item in a list. A value of the wrong shape is left unchanged, because validation has already reported it.
  */
 final class Defaults {
     private Defaults() {}
@@ -35,7 +35,7 @@ final class Defaults {
         return value;
     }
 
-    /** The map that a bare name stands for. */
+    /** Expands a bare name such as {@code matrix} to the map {@code {model: matrix}}. */
     static YamlValue expand(Shape.Selected selected, YamlValue value) {
         return value instanceof YamlScalar name
                 ? new YamlMap(Map.of(selected.discriminator(), new YamlMap.Entry(name.origin(), name)), name.origin())

@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a file can be opened for reading, and if not, why, in words. */
+/** Checks whether a file can be read, and explains why not. */
 final class FileCheck {
     private static final int MOST_LOOKED_AT = 10_000;
 
     private FileCheck() {}
 
-    /** Why the file cannot be used; null if it can. */
+    /** Returns the reason why the file cannot be read, or null if it can. */
     static @Nullable String refusal(Path file) {
         if (Files.isDirectory(file)) {
             return "is a directory, not a file";
@@ -27,7 +27,7 @@ final class FileCheck {
         return Files.isReadable(file) ? null : "the file may not be read by you (permissions" + permissions(file) + ")";
     }
 
-    /** Whose it is, where that can be told: it says what is to be changed. */
+    /** Returns the file's owner and permissions, if available, so that the user can see what to change. */
     private static String permissions(Path file) {
         try {
             PosixFileAttributes about = Files.readAttributes(file, PosixFileAttributes.class);
@@ -38,7 +38,7 @@ final class FileCheck {
         }
     }
 
-    /** The file that was perhaps meant: one of nearly the same name in the same folder. */
+    /** Returns a file with a similar name in the same folder, as a suggestion for a mistyped name. */
     static Optional<Path> near(Path file) {
         Path name = file.getFileName();
         Path folder = file.toAbsolutePath().getParent();

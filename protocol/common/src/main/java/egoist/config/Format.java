@@ -5,15 +5,15 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A kind of configuration file.
+ * Describes a kind of configuration file, such as a scenario or a node configuration.
  *
  * @param noun its name in messages, such as {@code scenario}
- * @param title title of its JSON Schema
- * @param root everything that it may contain
- * @param startingHelp advice for an empty file, such as {@code 'egoist sim init' writes one to start from}
+ * @param title the title of its JSON Schema
+ * @param root the keys that it may contain
+ * @param startingHelp advice shown for an empty file
  */
 public record Format(String noun, String title, Shape.Block root, String startingHelp) {
-    /** Its JSON Schema (draft 2020-12). The text is the same on every machine and ends in a line feed. */
+    /** Returns the JSON Schema (draft 2020-12). The text is the same on every machine and ends in a line feed. */
     public String schemaText() {
         return SchemaWriter.text(schema());
     }
@@ -22,7 +22,7 @@ public record Format(String noun, String title, Shape.Block root, String startin
         return SchemaWriter.schema(this);
     }
 
-    /** Paths where a key of this name is allowed, to correct a misplaced key. */
+    /** Returns the blocks in which a key of this name is allowed, to suggest where a misplaced key belongs. */
     List<String> homesOf(String key) {
         List<String> homes = new ArrayList<>();
         collect(root, KeyPath.ROOT, key, homes);

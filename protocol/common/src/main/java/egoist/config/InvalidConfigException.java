@@ -3,7 +3,7 @@ package egoist.config;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A configuration has mistakes. The message lists all of them in printable form. */
+/** Thrown when a configuration is invalid. The message lists all errors and is ready to print. */
 public final class InvalidConfigException extends RuntimeException {
     private final transient List<Problem> problems;
 
@@ -16,7 +16,7 @@ public final class InvalidConfigException extends RuntimeException {
         return problems;
     }
 
-    /** All problems as one text, separated by blank lines, with their number at the end. */
+    /** Formats the errors, separated by blank lines and followed by their count. */
     public static String text(List<Problem> problems) {
         String count = problems.size() == 1 ? "1 mistake" : problems.size() + " mistakes";
         return problems.stream().map(Problem::text).collect(Collectors.joining("\n\n")) + "\n\n" + count;

@@ -2,14 +2,14 @@ package egoist.config;
 
 import java.util.List;
 
-/** A program of the user's own cannot be used. The message says why, and can be printed as it is. */
+/** Thrown when a user's {@link Program} cannot be used. The message gives the reason and is ready to print. */
 public final class InvalidProgramException extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 
     private final transient Code code;
     private final transient List<String> help;
 
-    /** The program has a fault. */
+    /** Creates an exception with the code {@link ConfigCodes#PROGRAM}. */
     public InvalidProgramException(String message) {
         this(ConfigCodes.PROGRAM, message);
     }

@@ -16,7 +16,7 @@ public final class KeyListing {
 
     private KeyListing() {}
 
-    /** The listing in the order of the format. Headings of registries have the third level. */
+    /** Returns the tables, with keys in declaration order and a level-3 heading for each registry. */
     public static String markdown(Format format) {
         KeyListing listing = new KeyListing();
         listing.lines.add("| key | value | default | meaning |");

@@ -25,7 +25,7 @@ public record KeyPath(List<Object> parts) {
         return parts.isEmpty();
     }
 
-    /** The path without its last part. */
+    /** Returns the path without its last part. */
     public KeyPath parent() {
         return new KeyPath(parts.subList(0, parts.size() - 1));
     }
@@ -40,7 +40,7 @@ public record KeyPath(List<Object> parts) {
                 && other.parts.subList(0, parts.size()).equals(parts);
     }
 
-    /** Such as {@code policies[1].epsilon}. */
+    /** Returns the dotted form, such as {@code policies[1].epsilon}. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

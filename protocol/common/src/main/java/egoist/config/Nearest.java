@@ -12,8 +12,9 @@ public final class Nearest {
     private Nearest() {}
 
     /**
-     * The nearest of {@code names}, if it differs from {@code wrong} in at most a third of its letters, or in one. Two
-     * exchanged letters count as one change. Case, and {@code _} against {@code -}, make no difference.
+     * Returns the name with the least edit distance from {@code wrong}, if that distance is 1 or at most a third of
+     * its length. Swapping two adjacent characters counts as one edit. Case is ignored, and {@code _} equals
+     * {@code -}.
      */
     public static Optional<String> of(String wrong, Collection<String> names) {
         if (wrong.isEmpty() || wrong.length() > LONGEST) {

@@ -3,14 +3,14 @@ package egoist.config;
 import java.util.List;
 
 /**
- * A place in a {@link Source}.
+ * The location of a key or value in a {@link Source}, for error messages.
  *
- * @param line from 1; 0 for a source as a whole
- * @param column from 1, in characters
- * @param length number of characters to underline, at least 1
+ * @param line the line, counted from 1; 0 for the source as a whole
+ * @param column the column in characters, counted from 1
+ * @param length the number of characters to underline, at least 1
  */
 public record Origin(Source source, int line, int column, int length) {
-    /** The place of default values. */
+    /** The location given to default values. */
     public static final Origin DEFAULT = new Origin(Source.DEFAULTS, 0, 0, 1);
 
     private static final int EXCERPT_WIDTH = 100;
@@ -23,14 +23,20 @@ public record Origin(Source source, int line, int column, int length) {
         return source.kind() == Source.Kind.DEFAULT;
     }
 
-    /** {@code file:line:column}, {@code file}, {@code --set}, {@code $VARIABLE} or {@code default}. */
+    /**
+     * Returns the location as {@code file:line:column}, {@code file}, {@code --set}, {@code $VARIABLE} or
+     * {@code default}.
+     */
     public String text() {
         return source.kind() == Source.Kind.FILE && line > 0
                 ? source.name() + ":" + line + ":" + column
                 : source.name();
     }
 
-    /** The line with carets under the place; empty for a source as a whole. Tabs and control characters are shown as blanks. */
+    /**
+     * Returns the source line and a line of carets that mark this location; empty for the source as a whole. Tabs and
+     * control characters are shown as spaces.
+     */
     public List<String> excerpt() {
         if (line == 0) {
             return List.of();

@@ -23,10 +23,13 @@ final class Overrides {
         this.problems = problems;
     }
 
-    /** A key or position, with its place in the text of the override. */
+    /** One key or list index of a dotted path, with its location in the override's text. */
     private record Part(Object key, Origin origin) {}
 
-    /** The tree with one override applied. If that is impossible, it returns the tree unchanged and adds a problem. */
+    /**
+     * Returns the tree with one override applied. If the override is invalid, records an error and returns the tree
+     * unchanged.
+     */
     YamlMap apply(YamlMap tree, GivenSetting setting) {
         Source source = setting.source();
         String text = source.text();
@@ -66,7 +69,10 @@ final class Overrides {
         return parts.stream().map(part -> new Part(part.key(), origin)).toList();
     }
 
-    /** Whether any text is allowed there. If so, the value of a flag or variable is taken literally, not as YAML. */
+    /**
+     * Whether the setting accepts any text. If so, the value of a flag or variable is taken literally, not parsed as
+     * YAML.
+     */
     private boolean isText(List<Part> parts) {
         return shape(parts) instanceof Shape.Scalar scalar
                 && (scalar.parameter().kind() == Parameter.Kind.TEXT
@@ -86,8 +92,8 @@ final class Overrides {
     }
 
     /**
-     * What follows the key in {@code --set}: YAML, but for text in brackets, which is an IPv6 address. A list needs no brackets, also
-     * if it has entries in braces.
+     * Parses the value of a {@code --set} as YAML, with two exceptions. For a text setting, a leading bracket is
+     * literal, as in an IPv6 address. For a list setting, the enclosing brackets may be omitted.
      */
     private @Nullable YamlValue given(List<Part> parts, Source source, String text, int before) {
         if (shape(parts) instanceof Shape.Several && isBareList(source, text)) {
@@ -110,7 +116,9 @@ final class Overrides {
         return changed instanceof YamlMap map ? map : tree;
     }
 
-    /** @param before number of characters in the source before the value */
+    /**
+     * @param before the number of characters that precede the value in the source
+     */
     private @Nullable YamlValue value(Source source, String text, int before) {
         int known = problems.size();
         YamlValue value = YamlReader.read(source, text, before + 1, problems);
@@ -141,7 +149,7 @@ final class Overrides {
         return path.endsWith(".") ? List.of() : parts;
     }
 
-    /** The value at {@code path} with the override applied below it; null if that is impossible. */
+    /** Returns the value at {@code path} with the override applied inside it, or null if the override is invalid. */
     private @Nullable YamlValue put(
             @Nullable Shape shape, @Nullable YamlValue old, List<Part> parts, KeyPath path, YamlValue value) {
         if (path.parts().size() == parts.size()) {
@@ -169,7 +177,7 @@ final class Overrides {
         return changed == null ? null : map.with(key, part.origin(), changed);
     }
 
-    /** The rest of the key is the name of an axis, with its dots. */
+    /** Sets a sweep axis. The remaining parts of the key, joined by dots, are the name of the axis. */
     private static YamlValue putAxis(@Nullable YamlValue old, List<Part> parts, KeyPath path, YamlValue value) {
         KeyPath name = KeyPath.ROOT;
         List<Part> rest = parts.subList(path.parts().size(), parts.size());
@@ -181,7 +189,7 @@ final class Overrides {
         return axes.with(name.toString(), origin, value);
     }
 
-    /** On a command line, {@code policies=a,b} is a list, because no name contains a comma. */
+    /** Splits a value such as {@code policies=a,b} into a list. This is safe because names contain no commas. */
     private static YamlValue listed(@Nullable Shape shape, YamlValue value) {
         if (!(shape instanceof Shape.Several)
                 || !(value instanceof YamlScalar scalar)
@@ -227,7 +235,8 @@ final class Overrides {
     }
 
     /**
-     * Replaces a bare name, or nothing, by a map with room for a key: {@code latency: matrix} becomes {@code {model: matrix}}.
+     * Expands a shorthand value so that a key can be set inside it: {@code latency: matrix} becomes
+     * {@code {model: matrix}}.
      */
     private static @Nullable YamlValue opened(@Nullable Shape shape, @Nullable YamlValue old, Part part) {
         if (part.key() instanceof Integer && shape instanceof Shape.Several && old instanceof YamlScalar) {

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /**
- * One mistake in a configuration, described for people.
+ * One error in a configuration, with the text shown to the user.
  *
- * @param path its key, such as {@code policies[1].epsilon}; empty for the file as a whole
- * @param message one sentence: what is wrong and what is allowed
- * @param help further lines: nearest valid name, allowed values, advice
+ * @param path the dotted key, such as {@code policies[1].epsilon}; empty for the file as a whole
+ * @param message one sentence on what is wrong and what is allowed
+ * @param help further lines, such as the nearest valid name, the allowed values or advice
  */
 public record Problem(Code code, Origin origin, String path, String message, List<String> help) {
-    /** The order of reports: first the file from top to bottom, then each {@code --set}. */
+    /** The order in which errors are reported: the file from top to bottom, then each {@code --set}. */
     public static final Comparator<Problem> IN_ORDER = Comparator.comparing(
                     (Problem p) -> p.origin().source().kind())
             .thenComparingInt(p -> p.origin().source().order())
@@ -29,7 +29,10 @@ public record Problem(Code code, Origin origin, String path, String message, Lis
         return new Problem(code, origin, path.toString(), message, List.of(help));
     }
 
-    /** Several lines: {@code file:line:column: code key: message}, the line with a caret, help. */
+    /**
+     * Formats the error as {@code file:line:column: code key: message}, followed by the marked source line and the
+     * help lines.
+     */
     public String text() {
         StringJoiner text = new StringJoiner("\n");
         text.add(origin.text() + ": " + code.id() + (path.isEmpty() ? "" : " " + path) + ": " + message);

@@ -9,12 +9,13 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * A file of the user's own that a configuration names in place of an entry of a registry.
+ * A <em>user program</em>: a Java file, jar or script that a configuration names instead of a built-in policy, metric
+ * or model.
  *
- * @param entry its parameters, and how an object is made of it
- * @param files what it consists of as far as the configuration tells, the named file first; absolute paths
- * @param identity what its answers follow from beside its parameters, by name: hashes of files, versions
- * @param facts more about it that answers do not follow from, such as the full version of an interpreter
+ * @param entry its parameters and the factory that creates an instance
+ * @param files the absolute paths of its files, the named file first
+ * @param identity everything apart from the parameters that determines its results, such as file hashes and versions
+ * @param facts further information that does not affect its results, such as the full version of an interpreter
  */
 public record Program(
         Registry.Entry<?> entry, List<Path> files, Map<String, String> identity, Map<String, String> facts) {
@@ -24,7 +25,7 @@ public record Program(
         facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
     }
 
-    /** The same program, with something done to each object that it makes. */
+    /** Returns a copy of this program that applies {@code change} to every instance it creates. */
     public Program with(UnaryOperator<Object> change) {
         Registry.Entry<?> changed = new Registry.Entry<>(
                 entry.name(),

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the program that a value names, or says why that is impossible. */
+/** Opens the user program that a value names, and converts a failure to a {@link Problem}. */
 final class ProgramCheck {
     private ProgramCheck() {}
 
-    /** How a value names a program: a bare path, or a map that holds the path under {@code discriminator}. */
+    /** Parses a reference to a program: a bare path, or a map with the path under the key {@code discriminator}. */
     static Programs.Named named(YamlValue value, String discriminator, YamlScalar name) {
         Map<String, Object> given = new LinkedHashMap<>();
         List<String> jars = new ArrayList<>();
@@ -37,7 +37,7 @@ final class ProgramCheck {
         return new Programs.Named(name.text(), name.origin().source(), jars, type, given);
     }
 
-    /** What is wrong with the program; null if it can be used. */
+    /** Returns the reason why the program cannot be used, or null if it can. */
     static @Nullable Problem problem(Shape.Selected shape, YamlValue value, YamlScalar name, KeyPath path) {
         Programs.Named named = named(value, shape.discriminator(), name);
         try {

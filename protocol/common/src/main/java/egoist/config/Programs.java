@@ -5,9 +5,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** What makes entries of one registry out of files of the user's own: {@code policies: [best-response, MyPolicy.java]}. */
+/**
+ * Opens user programs for one registry, as in {@code policies: [best-response, MyPolicy.java]}. See {@link Program}.
+ */
 public interface Programs {
-    /** Keys beside a Java program. */
+    /** The additional keys that a reference to a Java program accepts. */
     List<Key> JAVA_KEYS = List.of(
             new Key(
                     "jars",
@@ -23,7 +25,7 @@ public interface Programs {
                     false,
                     "which class of the file it is, if there are several"));
 
-    /** Keys beside a script. */
+    /** The additional keys that a reference to a script accepts. */
     List<Key> SCRIPT_KEYS = List.of(new Key(
             "decision-timeout",
             new Shape.Scalar(Parameter.duration("decision-timeout", null, "1s", "1d", "how long a decision may take")),
@@ -31,29 +33,29 @@ public interface Programs {
             false,
             "how long a decision may take, if not 60s"));
 
-    /** Regular expression of the names that mean a file. */
+    /** Returns a regular expression for the names that refer to a program file. */
     String names();
 
     /**
-     * The program at a place. It is asked for the same one many times.
+     * Opens a program. This is called many times for the same program, so implementations should cache it.
      *
-     * @throws InvalidProgramException if it cannot be used, or may not be started
+     * @throws InvalidProgramException if the program cannot be used or is not allowed to run
      */
     Program open(Named named);
 
-    /** Whether the program is at hand even if its file is gone. */
+    /** Whether a stored copy of the program can be used even if the original file is gone. */
     default boolean keeps(Named named) {
         return false;
     }
 
     /**
-     * How a configuration names a program.
+     * A reference to a user program in a configuration.
      *
      * @param name the path as written
-     * @param source the text that it is written in
-     * @param jars paths as written
-     * @param type name of a class, or empty
-     * @param given the other keys beside it, with their values
+     * @param source the text that contains the reference
+     * @param jars the paths of the jars that it needs, as written
+     * @param type the name of the class to use, or empty
+     * @param given the other keys of the reference, with their values
      */
     record Named(String name, Source source, List<String> jars, String type, Map<String, Object> given) {
         public Named {
@@ -61,17 +63,17 @@ public interface Programs {
             given = Map.copyOf(given);
         }
 
-        /** Its absolute path. */
+        /** Returns the absolute path of the program. */
         public Path file() {
             return source.resolve(name);
         }
 
-        /** The absolute paths of the jars. */
+        /** Returns the absolute paths of the jars. */
         public List<Path> jarFiles() {
             return jars.stream().map(source::resolve).toList();
         }
 
-        /** Whether it is written in Java. */
+        /** Whether the program is a Java file or a jar. */
         public boolean isJava() {
             return isJava(name);
         }

@@ -6,12 +6,12 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Several whole numbers as a short text: {@code 2..8}, {@code 20..100 step 20}, {@code 2,4,8}. */
+/** Parses the notation for a set of integers: {@code 2..8}, {@code 20..100 step 20} or {@code 2,4,8}. */
 public final class RangeText {
     private static final String ONE = "([0-9]{1,9})(?: *\\.\\. *([0-9]{1,9})(?: +step +([0-9]{1,9}))?)?";
     private static final String MANY = ONE.replace("([0-9]", "(?:[0-9]");
 
-    /** The pattern of such a text. The JSON Schema contains it. */
+    /** The regular expression of the notation, which the JSON Schema also uses. */
     public static final String PATTERN = "^ *" + MANY + "(?: *, *" + MANY + ")* *$";
 
     private static final Pattern COMPILED = Pattern.compile(PATTERN);
@@ -21,9 +21,9 @@ public final class RangeText {
     private RangeText() {}
 
     /**
-     * The numbers of the text, in its order.
+     * Returns the numbers in the order written.
      *
-     * @throws IllegalArgumentException if the text is invalid; the message says why
+     * @throws IllegalArgumentException if the text is invalid
      */
     public static List<Integer> values(String text) {
         if (!COMPILED.matcher(text).matches()) {

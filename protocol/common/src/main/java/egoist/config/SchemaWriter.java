@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes a {@link Format} as a JSON Schema (draft 2020-12), for the checks and for completion in editors. */
+/** Writes a {@link Format} as a JSON Schema (draft 2020-12), which editors use for validation and completion. */
 final class SchemaWriter {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -35,7 +35,7 @@ final class SchemaWriter {
         return schema;
     }
 
-    /** The same text on every machine: indented by two blanks, lines end in line feeds. */
+    /** Prints the schema with two-space indentation and line feeds, so that it is the same on every machine. */
     static String text(ObjectNode schema) {
         DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter(
@@ -178,7 +178,7 @@ final class SchemaWriter {
         return schema.put("$ref", "#/$defs/" + name);
     }
 
-    /** Allows the names of the registry, and of programs where those count too. */
+    /** Allows the names in the registry and, where user programs are accepted, the names of program files. */
     private static ObjectNode names(Shape.Selected selected, ObjectNode schema) {
         Programs programs = selected.programs();
         ObjectNode known = programs == null ? schema : JSON.objectNode();

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A block of a configuration with all its values, given or default. Callers must first check with {@link #sound} that a value
- * has no mistake. Reading an invalid value, or a key of another shape, throws.
+ * A block of a configuration, with defaults filled in. During validation, call {@link #sound} before reading a value.
+ * Reading an invalid value, or a key of another shape, throws an exception.
  */
 public final class Section {
     private final Shape.Block shape;
@@ -25,7 +25,7 @@ public final class Section {
     private final KeyPath path;
     private final Set<KeyPath> bad;
 
-    /** Objects that the checks made from the entries of registries. */
+    /** The objects that validation created from registry entries, by path. */
     private final Map<KeyPath, Object> made;
 
     Section(Shape.Block shape, YamlMap map, KeyPath path, Set<KeyPath> bad, Map<KeyPath, Object> made) {
@@ -36,7 +36,7 @@ public final class Section {
         this.made = made;
     }
 
-    /** Whether the key has a value, without mistakes in it, above it or below it. */
+    /** Whether the key has a value and no error concerns the key, an enclosing block or anything nested in it. */
     public boolean sound(String key) {
         KeyPath place = path.child(key);
         return map.get(key) != null && bad.stream().noneMatch(b -> b.covers(place) || place.covers(b));
@@ -47,34 +47,34 @@ public final class Section {
         return map.get(key) != null;
     }
 
-    /** The place of a key's value. */
+    /** Returns the location of a key's value. */
     public Origin origin(String key) {
         return value(key).origin();
     }
 
-    /** The place of an item of a list. */
+    /** Returns the location of a list item. */
     public Origin origin(String key, int position) {
         return ((YamlList) value(key)).items().get(position).origin();
     }
 
-    /** The place of a key's value in a map that is an item of a list; the start of the map if the key is missing. */
+    /** Returns the location of the key {@code inner} in a list item, or that of the item if the key is missing. */
     public Origin origin(String key, int position, String inner) {
         YamlValue item = ((YamlList) value(key)).items().get(position);
         YamlValue given = item instanceof YamlMap map ? map.get(inner) : null;
         return given == null || given.origin().isDefault() ? item.origin() : given.origin();
     }
 
-    /** A mistake in the value of a key. */
+    /** Creates an error about the value of a key. */
     public Problem problem(Code code, String key, String message, String... help) {
         return Problem.of(code, origin(key), path.child(key), message, help);
     }
 
-    /** The problem of a missing key. */
+    /** Creates an error about a missing key. */
     public Problem missing(String key, String... help) {
         return Problem.of(ConfigCodes.MISSING_KEY, map.origin(), path.child(key), "'" + key + "' must be given", help);
     }
 
-    /** All valid single settings of this block. */
+    /** Returns the valid scalar settings of this block. */
     public Parameters parameters() {
         List<Parameter> parameters = new ArrayList<>();
         for (Key key : shape.keys()) {
@@ -88,7 +88,7 @@ public final class Section {
         return new Parameters(parameters, ValueCheck.values(parameters, map));
     }
 
-    /** One or several whole numbers. */
+    /** Returns the integers of a {@link Shape.Sweep} setting. */
     public List<Integer> sweep(String key) {
         YamlValue value = value(key);
         if (value instanceof YamlList list) {
@@ -99,7 +99,7 @@ public final class Section {
                 : List.of(wholeNumber(value));
     }
 
-    /** The word given in place of numbers, see {@link Shape.Sweep#words}; null if numbers were given. */
+    /** Returns the keyword given instead of numbers (see {@link Shape.Sweep#words}), or null if numbers were given. */
     public @Nullable String word(String key) {
         return key(key).shape() instanceof Shape.Sweep sweep
                         && map.get(key) instanceof YamlScalar scalar
@@ -115,12 +115,15 @@ public final class Section {
                 : 0;
     }
 
-    /** The axes below a key; empty if it was left out. */
+    /** Returns the sweep axes under a key; empty if the key was omitted. */
     public List<Axis> axes(String key) {
         return map.get(key) == null ? List.of() : new AxisReader(new ArrayList<>()).read(value(key), path.child(key));
     }
 
-    /** The absolute paths of all files that this block and its inner blocks name, except those under one key. */
+    /**
+     * Returns the absolute paths of all files named in this block and its nested blocks, except those under
+     * {@code key}.
+     */
     public List<Path> filesWithout(String key) {
         List<Path> files = new ArrayList<>();
         Map<String, YamlMap.Entry> others = new LinkedHashMap<>(map.entries());
@@ -146,18 +149,20 @@ public final class Section {
         }
     }
 
-    /** The chosen entry of a registry. */
+    /** Returns the registry entry that the key selects. */
     public Selection selection(String key) {
         return selection((Shape.Selected) key(key).shape(), value(key));
     }
 
-    /** The object that {@link #selection} describes. It is made once, so that its files are read once. */
+    /**
+     * Returns the object that {@link #selection} describes. It is created only once, so its files are read only once.
+     */
     public <T> T made(String key, Registry<T> registry, Class<T> type) {
         Object known = made.get(path.child(key));
         return known == null ? selection(key).create(registry) : type.cast(known);
     }
 
-    /** The chosen entries of a registry, in the order of the file. */
+    /** Returns the registry entries that a list selects, in the order written. */
     public List<Selection> selections(String key) {
         Shape.Selected item = (Shape.Selected) ((Shape.Several) key(key).shape()).item();
         return ((YamlList) value(key))
@@ -175,13 +180,13 @@ public final class Section {
         return new Selection(entry.name(), label, ValueCheck.values(entry.parameters(), map), program);
     }
 
-    /** A block within this one. */
+    /** Returns a nested block. */
     public Section section(String key) {
         YamlMap inner = value(key) instanceof YamlMap block ? block : new YamlMap(Map.of(), origin(key));
         return new Section((Shape.Block) key(key).shape(), inner, path.child(key), bad, made);
     }
 
-    /** Every effective value of this block and its inner blocks with its origin, in the order of the documentation. */
+    /** Returns every effective value of this block and its nested blocks with its origin, in declaration order. */
     public List<Setting> settings() {
         List<Setting> settings = new ArrayList<>();
         collect(map, path, settings);

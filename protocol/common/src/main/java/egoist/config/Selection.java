@@ -7,12 +7,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of a registry that a configuration chose, with its parameters.
+ * The registry entry or user program that a configuration selects, with its parameters.
  *
- * @param name name in the registry, or the path of a program as written
- * @param label name in reports: that of {@code as}, otherwise the name in the registry or of the program's file
- * @param values the given parameters, as the registry's entry takes them; files as absolute {@link java.nio.file.Path}s
- * @param program the user's own file that was chosen in place of an entry of the registry, or null
+ * @param name the name in the registry, or the program's path as written
+ * @param label the name used in reports: the value of {@code as}, or else the registry name or the program's file name
+ * @param values the parameters that were given; files are absolute {@link java.nio.file.Path}s
+ * @param program the user program, or null for a built-in entry
  */
 public record Selection(
         String name,
@@ -23,13 +23,13 @@ public record Selection(
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
     }
 
-    /** An entry of the registry itself. */
+    /** Selects a built-in entry. */
     public Selection(String name, String label, Map<String, Object> values) {
         this(name, label, values, null);
     }
 
     /** Creates the object. */
-    @SuppressWarnings("unchecked") // a program is opened for one registry, and makes what its entries make
+    @SuppressWarnings("unchecked") // a program is opened for one registry and creates objects of that registry's type
     public <T> T create(Registry<T> registry) {
         return program == null
                 ? registry.get(name).create(values)

@@ -1,9 +1,9 @@
 package egoist.config;
 
 /**
- * One effective value and its origin.
+ * One effective value of a configuration and its origin.
  *
- * @param path its key, such as {@code network.latency.model}
- * @param value as written in a file
+ * @param path the dotted key, such as {@code network.latency.model}
+ * @param value the value in YAML syntax
  */
 public record Setting(String path, String value, Origin origin) {}

@@ -12,18 +12,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a configuration may contain at one place. The JSON Schema, the checks, the defaults, the template and the documentation
- * follow from this description.
+ * The type of a configuration value. The JSON Schema, validation, defaults, the template and the reference pages are
+ * all derived from shapes.
  */
 public sealed interface Shape {
-    /** What is expected here, to complete the sentence "it must be ...". */
+    /** Describes the allowed values, as the end of the sentence "it must be ...". */
     String expects();
 
-    /** What is expected one step below {@code value}; null if nothing is allowed there. */
+    /**
+     * Returns the shape of the key or list index {@code part} inside {@code value}, or null if that part is not
+     * allowed.
+     */
     @Nullable
     Shape below(YamlValue value, Object part);
 
-    /** One setting. */
+    /** A single number, text, duration, flag or file name. */
     record Scalar(Parameter parameter) implements Shape {
         @Override
         public String expects() {
@@ -48,11 +51,11 @@ public sealed interface Shape {
     }
 
     /**
-     * One or more whole numbers: {@code 5}, {@code [2, 4]}, {@code 2..8}, {@code 20..100 step 20} or {@code 2,4,8}.
+     * One or more integers: {@code 5}, {@code [2, 4]}, {@code 2..8}, {@code 20..100 step 20} or {@code 2,4,8}.
      *
-     * @param parameter of kind INTEGER: the range of each number
-     * @param words regular expression of words that the format converts to numbers; empty for none
-     * @param example such a word, for messages
+     * @param parameter an INTEGER parameter that gives the allowed range of each number
+     * @param words a regular expression for keywords that may be written instead of numbers; empty if there are none
+     * @param example one such keyword, for messages
      */
     record Sweep(Parameter parameter, String words, String example) implements Shape {
         public Sweep(Parameter parameter) {
@@ -66,7 +69,7 @@ public sealed interface Shape {
                     + (example.isEmpty() ? "" : ", or " + example);
         }
 
-        /** Whether a text is one of the words. */
+        /** Whether the text is one of the keywords. */
         boolean isWord(String text) {
             return !words.isEmpty() && text.strip().matches(words);
         }
@@ -78,10 +81,11 @@ public sealed interface Shape {
     }
 
     /**
-     * An entry of a registry: its bare name, or a map with its name under {@code discriminator} and its parameters.
+     * A choice from a registry: a bare name, or a map with the name under the key {@code discriminator} and the
+     * entry's parameters.
      *
-     * @param more further keys that any entry may have, with TEXT parameters
-     * @param programs makes entries out of files of the user's own; null if only the registry's count
+     * @param more further TEXT parameters that every entry accepts
+     * @param programs opens user programs; null if only built-in entries are allowed
      */
     record Selected(
             Registry<?> registry,
@@ -92,7 +96,7 @@ public sealed interface Shape {
             more = List.copyOf(more);
         }
 
-        /** A choice from the registry alone. */
+        /** Creates a choice that allows only built-in entries. */
         public Selected(Registry<?> registry, String discriminator, List<Parameter> more) {
             this(registry, discriminator, more, null);
         }
@@ -102,13 +106,13 @@ public sealed interface Shape {
             return "the name of a " + registry.kind() + ", or a map with '" + discriminator + ":' and its parameters";
         }
 
-        /** The discriminator as a setting. */
+        /** Returns the discriminator key as a parameter whose choices are the registry's names. */
         Parameter name() {
             return Parameter.choice(
                     discriminator, null, List.copyOf(registry.names()), "which " + registry.kind() + " it is");
         }
 
-        /** The registry's entry, or that of a program, that a value names, if any. */
+        /** Returns the built-in entry or the user program's entry that a value names, if any. */
         Optional<? extends Registry.Entry<?>> entry(YamlValue value) {
             YamlScalar name = named(value);
             if (name != null && registry.names().contains(name.text())) {
@@ -117,7 +121,7 @@ public sealed interface Shape {
             try {
                 return Optional.ofNullable(open(value)).map(Program::entry);
             } catch (InvalidProgramException | InvalidPathException e) {
-                return Optional.empty(); // the checks report it
+                return Optional.empty(); // ValueCheck reports the error
             }
         }
 
@@ -126,15 +130,15 @@ public sealed interface Shape {
             return name instanceof YamlScalar scalar && scalar.value() instanceof String ? scalar : null;
         }
 
-        /** Whether a name means a file. */
+        /** Whether the name refers to a user program. */
         boolean isProgram(String name) {
             return programs != null && !registry.names().contains(name) && name.matches(programs.names());
         }
 
         /**
-         * The program that a value names; null if it names none.
+         * Opens the user program that a value names; returns null if it names none.
          *
-         * @throws InvalidProgramException if it cannot be used
+         * @throws InvalidProgramException if the program cannot be used
          */
         @Nullable
         Program open(YamlValue value) {
@@ -144,7 +148,7 @@ public sealed interface Shape {
                     : programs.open(ProgramCheck.named(value, discriminator, name));
         }
 
-        /** The keys allowed in a map that names {@code entry}. */
+        /** Returns the keys allowed in a map that selects {@code entry}. */
         List<Key> keys(Registry.Entry<?> entry) {
             List<Key> keys = new ArrayList<>();
             boolean program = isProgram(entry.name());
@@ -189,7 +193,7 @@ public sealed interface Shape {
         }
     }
 
-    /** A map of axes: settings with several values, each under a name or its own key. */
+    /** A map of sweep {@link Axis axes}. Each is listed under its dotted key or under a name that the user chose. */
     record Sweeps() implements Shape {
         @Override
         public String expects() {
@@ -208,7 +212,7 @@ public sealed interface Shape {
             keys = List.copyOf(keys);
         }
 
-        /** A block of single settings. */
+        /** Creates a block of scalar settings. */
         public static Block of(List<Parameter> parameters) {
             return new Block(parameters.stream().map(Key::of).toList());
         }
@@ -228,12 +232,12 @@ public sealed interface Shape {
         }
     }
 
-    /** The shape of an item; for anything but a list, the shape itself. */
+    /** Returns the item shape of a list, and this shape for anything else. */
     default Shape single() {
         return this instanceof Several several ? several.item() : this;
     }
 
-    /** What is expected at a path below {@code root}; null if nothing is allowed there. */
+    /** Returns the shape at a path inside {@code root}, or null if the path is not allowed. */
     default @Nullable Shape at(YamlValue root, KeyPath path) {
         Shape shape = this;
         KeyPath here = KeyPath.ROOT;
@@ -245,7 +249,7 @@ public sealed interface Shape {
         return shape;
     }
 
-    /** The range as text, such as {@code " from 0 to 1"}, without infinite bounds. */
+    /** Describes the allowed range, such as {@code " from 0 to 1"}, omitting infinite bounds. */
     static String range(Parameter parameter) {
         boolean duration = parameter.kind() == Parameter.Kind.DURATION;
         boolean whole = parameter.kind() == Parameter.Kind.INTEGER && parameter.min() == Integer.MIN_VALUE;
@@ -259,7 +263,7 @@ public sealed interface Shape {
         return low ? " of at least " + min : high ? " of at most " + max : "";
     }
 
-    /** A number in its shortest form: {@code 5} instead of {@code 5.0}. */
+    /** Formats a number without a needless fraction: {@code 5} instead of {@code 5.0}. */
     static String number(double value) {
         return value == Math.rint(value) && Math.abs(value) < 1e15
                 ? Long.toString((long) value)

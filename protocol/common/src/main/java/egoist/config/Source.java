@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A text with settings: a file, one {@code --set}, an environment variable or a flag. The defaults are a source as well. */
+/** A text that supplies settings: a file, one {@code --set}, an environment variable, a flag, or the defaults. */
 public final class Source {
-    /** The kind of the text. */
+    /** Where the text comes from. */
     public enum Kind {
         DEFAULT,
         FILE,
@@ -35,12 +35,12 @@ public final class Source {
         this.directory = directory;
     }
 
-    /** Reads a file into memory. Problems: it is missing, unreadable, larger than 1 MiB or not text. */
+    /** Reads a file into memory. Fails if it is missing, unreadable, larger than 1 MiB or not text. */
     public static Checked<Source> read(Path path) {
         return SourceText.read(path);
     }
 
-    /** A file. Paths in it are relative to its directory. */
+    /** Creates the source for a file. Paths in it are relative to the file's directory. */
     public static Source file(Path path, String text) {
         return new Source(
                 Kind.FILE,
@@ -51,33 +51,36 @@ public final class Source {
     }
 
     /**
-     * One {@code --set} argument. Paths in it are relative to the current directory.
+     * Creates the source for one {@code --set} argument. Paths in it are relative to the current directory.
      *
      * @param text the text after {@code --set}
-     * @param order its position among the arguments
+     * @param order its position among the {@code --set} arguments
      */
     public static Source set(String text, int order) {
         return set(text, order, Path.of(""));
     }
 
-    /** @param directory base of relative paths in it */
+    /**
+     * @param directory the directory against which relative paths are resolved
+     */
     public static Source set(String text, int order, Path directory) {
         return new Source(Kind.SET, "--set", text, directory.toAbsolutePath().normalize(), order);
     }
 
-    /** An environment variable and its value. */
+    /** Creates the source for an environment variable. */
     public static Source environment(String variable, String value) {
         return new Source(Kind.ENVIRONMENT, "$" + variable, value, null, 0);
     }
 
-    /** A command line flag and its value. */
+    /** Creates the source for a command-line flag. */
     public static Source flag(String flag, String value) {
         return new Source(Kind.FLAG, flag, value, null, 0);
     }
 
     /**
-     * A value that stands elsewhere, as that of an axis. Paths in it are relative to the directory of that source; to the current one
-     * if only there is such a file.
+     * Creates the source for a value that was written in another source, such as a value of a sweep axis. A path is
+     * resolved against the directory of {@code written}, or against the current directory if the file exists only
+     * there.
      */
     public static Source flag(String flag, String value, Source written) {
         return new Source(Kind.FLAG, flag, value, written.directory, 0);
@@ -87,12 +90,15 @@ public final class Source {
         return kind;
     }
 
-    /** The position among sources of one kind. */
+    /** Returns the position among the sources of the same kind. */
     public int order() {
         return order;
     }
 
-    /** The file's name as given, {@code --set}, {@code $VARIABLE}, the flag, or {@code default}. */
+    /**
+     * Returns the name for messages: the file name as given, {@code --set}, {@code $VARIABLE}, the flag, or
+     * {@code default}.
+     */
     public String name() {
         return name;
     }
@@ -101,12 +107,12 @@ public final class Source {
         return text;
     }
 
-    /** Text of a line, from 1; empty if there is no such line. */
+    /** Returns a line, counted from 1; empty if there is no such line. */
     public String line(int number) {
         return number >= 1 && number <= lines.size() ? lines.get(number - 1) : "";
     }
 
-    /** The absolute path of a file named in this source. */
+    /** Returns the absolute path of a file named in this source. */
     public Path resolve(String file) {
         Path here = Path.of(file).toAbsolutePath().normalize();
         Path there = directory == null ? here : directory.resolve(file).normalize();

@@ -12,7 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Reads a configuration file into memory, if it is small and text. */
+/** Reads a configuration file into memory, rejecting files that are too large or not text. */
 final class SourceText {
     /** Largest file read, in bytes. */
     static final int LIMIT_BYTES = 1 << 20;

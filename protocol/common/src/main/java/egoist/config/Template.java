@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /**
- * Writes a configuration to start from: every key with its default, below a comment. Blocks of single settings are commented
- * out as a whole, so that later defaults apply until a user changes them. Such lines have no blank after {@code #}, which
- * distinguishes them from prose.
+ * Writes a starter configuration that lists every key with its default and a description. Blocks of scalar settings
+ * are commented out, so that the defaults of later versions apply until the user sets a value. A commented-out setting
+ * has no space after {@code #}, which distinguishes it from a description.
  */
 public final class Template {
     private static final int WIDTH = 110;
@@ -23,10 +23,10 @@ public final class Template {
     }
 
     /**
-     * The text of a valid configuration.
+     * Returns the text of a valid configuration.
      *
-     * @param heading first lines, such as a comment that names the JSON Schema
-     * @param examples values by key, for keys without a default or with a better example; may contain several lines
+     * @param heading the first lines, such as a comment that names the JSON Schema
+     * @param examples values by key, used instead of the default; a value may span several lines
      */
     public static String text(Format format, List<String> heading, Map<String, String> examples) {
         Template template = new Template(examples);
@@ -84,7 +84,7 @@ public final class Template {
                 : key.description() + " (" + key.shape().expects() + ")";
     }
 
-    /** The entries that a key may name. */
+    /** Adds a comment for each registry entry that the key can select. */
     private void entries(String indent, Shape shape) {
         if (!(shape instanceof Shape.Selected selected)) {
             return;
@@ -101,7 +101,7 @@ public final class Template {
         }
     }
 
-    /** A line of prose: {@code #} and a blank, which settings that are commented out do not have. */
+    /** Adds a description as wrapped comment lines. */
     private void comment(String indent, String inset, String text) {
         StringBuilder line = new StringBuilder();
         String start = indent + "# " + inset;

@@ -34,7 +34,7 @@ final class ValueCheck {
     private final Map<FromFile, Object> fromFiles;
     private final List<Problem> problems;
 
-    /** An object that a registry made from a file. */
+    /** The cache key of an object that a registry entry built from a data file. */
     record FromFile(String kind, String name, Map<String, Object> values) {}
 
     /**
@@ -62,7 +62,10 @@ final class ValueCheck {
         check(shape, shape, root, KeyPath.ROOT);
     }
 
-    /** @param said the expected shape for messages: a single value may stand for a list */
+    /**
+     * @param said the shape to name in error messages; it differs from {@code shape} where a single value stands for a
+     *     list
+     */
     private void check(Shape shape, Shape said, YamlValue value, KeyPath path) {
         if (shape instanceof Shape.Several several && value instanceof YamlList list) {
             if (list.items().isEmpty()) {
@@ -112,7 +115,7 @@ final class ValueCheck {
         unknown.forEach(key -> found(path.child(key), violations.unknownKey(map, path, key, said)));
     }
 
-    /** The entry of a registry by its bare name. */
+    /** Checks a registry entry that is selected by its bare name. */
     private void name(Shape.Selected selected, Shape said, YamlScalar name, KeyPath path) {
         if (!(name.value() instanceof String text)) {
             found(path, violations.wrongType(name, path, said));
@@ -123,7 +126,7 @@ final class ValueCheck {
         }
     }
 
-    /** Whether a name is no program, or one that can be used. */
+    /** Returns false, and records an error, if the name refers to a user program that cannot be opened. */
     private boolean opens(Shape.Selected selected, YamlValue value, YamlScalar name, KeyPath path) {
         Problem problem = selected.isProgram(name.text()) ? ProgramCheck.problem(selected, value, name, path) : null;
         if (problem != null) {
@@ -132,7 +135,7 @@ final class ValueCheck {
         return problem == null;
     }
 
-    /** The entry of a registry by a map that holds its name. */
+    /** Checks a registry entry that is selected by a map with its name and parameters. */
     private void entry(Shape.Selected selected, Shape said, YamlMap map, KeyPath path) {
         KeyPath place = path.child(selected.discriminator());
         YamlValue name = map.get(selected.discriminator());
@@ -188,7 +191,10 @@ final class ValueCheck {
                 : entry.create(values);
     }
 
-    /** The problem that a factory reports. If it concerns a file, its place is the name of the file. */
+    /**
+     * Converts a factory's failure to an error. If the message mentions a file, the error points at the setting that
+     * names the file.
+     */
     private static Problem refusal(
             Shape.Selected selected, Registry.Entry<?> entry, YamlValue value, KeyPath path, String message) {
         if (value instanceof YamlMap map) {
@@ -213,8 +219,8 @@ final class ValueCheck {
     }
 
     /**
-     * The given {@code parameters} of {@code map}, as {@link egoist.protocol.parameter.Parameters} takes them; files as
-     * absolute paths.
+     * Returns the values that {@code map} gives for {@code parameters}, in the form that
+     * {@link egoist.protocol.parameter.Parameters} takes. Files become absolute paths.
      */
     static Map<String, Object> values(List<Parameter> parameters, YamlMap map) {
         Map<String, Object> values = new LinkedHashMap<>();
@@ -331,7 +337,7 @@ final class ValueCheck {
         }
     }
 
-    /** A value as JSON compares it: 2 and 2.0 are the same. */
+    /** Normalizes a value for comparison, so that 2 equals 2.0 as in JSON. */
     private static Object comparable(YamlValue value) {
         return value instanceof YamlScalar scalar && scalar.value() != null
                 ? scalar.value() instanceof Number number ? number.doubleValue() : scalar.value()

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Describes a mistake by what the {@link Shape} at that place expects. */
+/** Builds the error messages of {@link ValueCheck} from the {@link Shape} that was expected. */
 final class Violations {
-    /** Other notations of ranges. */
+    /** Matches ranges in unsupported notations, such as {@code 2-8}, so that the error can suggest {@code 2..8}. */
     private static final Pattern OTHER_RANGE =
             Pattern.compile("\\[?([0-9]{1,9}) *(?:-|\u2013|\\.|\\.{3}|:|to|\u2026) *([0-9]{1,9})\\]?");
 

@@ -29,14 +29,15 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
- * Converts YAML 1.2 (core schema) to {@link YamlValue}s. It reads the parser's events instead of its node graph. This limits
- * depth, number of values and aliases during reading, and reports duplicate keys like other mistakes.
+ * Converts YAML 1.2 (core schema) to {@link YamlValue}s. It reads the parser's events instead of its node graph, so
+ * that it can limit depth, size and alias expansion while reading, and can report duplicate keys together with other
+ * errors.
  */
 final class YamlReader {
     private static final int MAX_DEPTH = 40;
     private static final int MAX_VALUES = 20_000;
     private static final int MAX_NUMBER_LENGTH = 40;
-    /** Key of YAML 1.1 that many write still. */
+    /** The merge key of YAML 1.1, which is still widely used. */
     private static final String MERGE = "<<";
 
     private final Source source;
@@ -49,7 +50,7 @@ final class YamlReader {
 
     private record Anchored(YamlValue value, int size) {}
 
-    /** Stops reading, because the rest cannot be interpreted. */
+    /** Aborts reading when the rest of the text cannot be interpreted. */
     private static final class Refused extends RuntimeException {
         private final transient Problem problem;
 
@@ -68,13 +69,16 @@ final class YamlReader {
         this.events = new ParserImpl(settings, new StreamReader(settings, text));
     }
 
-    /** The value of a whole source. If the text is empty or not YAML, it returns null and adds problems. */
+    /**
+     * Parses a whole source. Returns null if the text is empty or is not valid YAML; syntax errors are added to
+     * {@code problems}.
+     */
     static @Nullable YamlValue read(Source source, List<Problem> problems) {
         return read(source, source.text(), 1, problems);
     }
 
     /**
-     * The value of a part of the source's first line.
+     * Parses a part of the source's first line.
      *
      * @param firstColumn the column where {@code text} starts
      */
@@ -206,7 +210,10 @@ final class YamlReader {
         return new YamlMap(entries, origin(start));
     }
 
-    /** Takes over the keys of another map that are not given beside it; of several maps the first one wins. */
+    /**
+     * Implements the merge key: copies the keys that the map does not set itself. If several maps are merged, the
+     * first one wins.
+     */
     private void merge(YamlValue from, Origin key, KeyPath path, Map<String, YamlMap.Entry> entries) {
         if (from instanceof YamlMap map) {
             map.entries().forEach(entries::putIfAbsent);

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A value of a configuration and its place. */
+/** A parsed YAML value with its location in the source. */
 public sealed interface YamlValue {
     Origin origin();
 
-    /** Its description in a message, such as {@code the number 5} or {@code a list}. */
+    /** Describes the value for an error message, such as {@code the number 5} or {@code a list}. */
     String described();
 
     /**
-     * A text, number, truth value or nothing.
+     * A string, number, boolean or null.
      *
      * @param value String, Boolean, Long, BigInteger, Double (may be NaN or infinite), or null
      * @param text the value as written, without quotes
@@ -22,7 +22,7 @@ public sealed interface YamlValue {
     record YamlScalar(@Nullable Object value, String text, Origin origin) implements YamlValue {
         private static final int SHOWN = 60;
 
-        /** A default value. */
+        /** Wraps a default value. */
         static YamlScalar ofDefault(Object value) {
             Object stored = value instanceof Integer number ? Long.valueOf(number) : value;
             return new YamlScalar(stored, value.toString(), Origin.DEFAULT);
@@ -39,14 +39,14 @@ public sealed interface YamlValue {
             return value instanceof Boolean ? text : "the number " + shown();
         }
 
-        /** The text, shortened if it is long, without control characters. */
+        /** Returns the text for an error message: shortened if it is long, and without control characters. */
         String shown() {
             String plain = text.replaceAll("\\p{Cntrl}", " ");
             return plain.length() <= SHOWN ? plain : plain.substring(0, SHOWN) + "...";
         }
     }
 
-    /** Values in order. */
+    /** A YAML sequence. */
     record YamlList(List<YamlValue> items, Origin origin) implements YamlValue {
         public YamlList {
             items = List.copyOf(items);
@@ -64,7 +64,7 @@ public sealed interface YamlValue {
             entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));
         }
 
-        /** A value and the place of its key. */
+        /** A value and the location of its key. */
         public record Entry(Origin keyOrigin, YamlValue value) {}
 
         @Override
@@ -72,13 +72,13 @@ public sealed interface YamlValue {
             return "a map";
         }
 
-        /** The value of a key, or null. */
+        /** Returns the value of a key, or null. */
         public @Nullable YamlValue get(String key) {
             Entry entry = entries.get(key);
             return entry == null ? null : entry.value();
         }
 
-        /** A copy with another value for {@code key}. A new key is added at the end. */
+        /** Returns a copy with another value for {@code key}. A new key is added at the end. */
         YamlMap with(String key, Origin keyOrigin, YamlValue value) {
             Map<String, Entry> copy = new LinkedHashMap<>(entries);
             copy.put(key, new Entry(keyOrigin, value));
@@ -86,7 +86,7 @@ public sealed interface YamlValue {
         }
     }
 
-    /** The value at a path below this one, or null. */
+    /** Returns the value at a path inside this one, or null. */
     default @Nullable YamlValue at(KeyPath path) {
         YamlValue value = this;
         for (Object part : path.parts()) {
@@ -103,7 +103,10 @@ public sealed interface YamlValue {
         return value;
     }
 
-    /** The place of the key at a path. For an item of a list, it is the start of the item; for the top, the first line. */
+    /**
+     * Returns the location of the key at a path. For a list item this is the start of the item, and for the root it is
+     * the first line.
+     */
     default Origin keyOrigin(KeyPath path) {
         if (path.isRoot()) {
             return new Origin(origin().source(), 1, 1, 1);

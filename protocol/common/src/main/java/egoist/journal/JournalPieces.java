@@ -17,15 +17,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The files of a journal that has turned over: {@code FILE} is its newest piece, {@code FILE.1} the one before, and so on. A piece that
- * begins with the head of a journal is the first of a life.
+ * Locates the files of a rotated journal. Each file is a <em>piece</em>: {@code FILE} is the newest, {@code FILE.1}
+ * the one before, and so on. A piece that begins with the journal header is the first one after a start of the node.
  */
 public final class JournalPieces {
     private static final Pattern NUMBERED = Pattern.compile("(.*)\\.([0-9]{1,4})");
 
     private JournalPieces() {}
 
-    /** The name of the piece written before this one. */
+    /** Returns the path of the piece written before this one. */
     public static Path before(Path piece) {
         String name = String.valueOf(piece.getFileName());
         Matcher number = NUMBERED.matcher(name);
@@ -33,7 +33,10 @@ public final class JournalPieces {
                 number.matches() ? number.group(1) + "." + (Integer.parseInt(number.group(2)) + 1) : name + ".1");
     }
 
-    /** The pieces of one life up to {@code last}, the oldest first. Where its first was dropped the others are given. */
+    /**
+     * Returns the pieces from the node's start up to {@code last}, oldest first. If the first piece has been deleted,
+     * returns those that remain.
+     */
     public static List<Path> of(Path last) throws IOException {
         Deque<Path> pieces = new ArrayDeque<>(List.of(last));
         while (!isFirst(pieces.getFirst()) && Files.isRegularFile(before(pieces.getFirst()))) {
@@ -42,14 +45,14 @@ public final class JournalPieces {
         return List.copyOf(pieces);
     }
 
-    /** Whether a life begins with this piece. */
+    /** Whether the piece begins with the journal header. */
     public static boolean isFirst(Path piece) throws IOException {
         try (InputStream in = Files.newInputStream(piece)) {
             return new String(in.readNBytes(Replay.VERSION.length()), StandardCharsets.US_ASCII).equals(Replay.VERSION);
         }
     }
 
-    /** Reads pieces as the one journal they are. */
+    /** Reads the pieces as one continuous journal. */
     public static BufferedReader read(List<Path> pieces) throws IOException {
         List<InputStream> streams = new ArrayList<>();
         for (Path piece : pieces) {

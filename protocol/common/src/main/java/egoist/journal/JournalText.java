@@ -16,13 +16,13 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The notation of messages and wirings in a journal. */
+/** Converts messages, wirings and link biases to and from their text in a journal. */
 final class JournalText {
     private static final char DONATED = '*';
 
     private final MessageCodec codec = new MessageCodec(new SmallIds(), Signatures.NONE);
 
-    /** Represents peers by their small ids, as 16 bytes. */
+    /** Encodes a peer's local id in the 16 bytes that the wire format uses for a global id. */
     private static final class SmallIds implements IdMap {
         @Override
         public byte[] globalId(int localId) {
@@ -52,7 +52,7 @@ final class JournalText {
         throw new IllegalArgumentException("a message of an unknown kind");
     }
 
-    /** The announcement without its received bytes, because those contain global ids. */
+    /** Removes the original signed bytes from announcements, because those bytes contain global ids. */
     private static Message unsigned(Message message) {
         if (message instanceof Announcement announcement) {
             return unsigned(announcement);
@@ -96,7 +96,7 @@ final class JournalText {
                 .with(announcement.leaving());
     }
 
-    /** Such as {@code 3 7* 9}; {@code none} for no links. A star marks a donated link. */
+    /** Formats a wiring, such as {@code 3 7* 9}, or {@code none} if it has no links. A star marks a donated link. */
     static String of(@Nullable Wiring wiring) {
         if (wiring == null || wiring.size() == 0) {
             return "none";
@@ -108,7 +108,10 @@ final class JournalText {
         return text.toString();
     }
 
-    /** {@code excluded}, or such as {@code +20000 x1500}: the cost is multiplied by thousandths, then increased. */
+    /**
+     * Formats a bias as {@code excluded} or as, for example, {@code +20000 x1500}: multiply the cost by 1.5, then add
+     * 20,000.
+     */
     static String of(LinkBias bias) {
         return bias.excluded() ? "excluded" : "+" + bias.addedCost() + " x" + bias.factorThousandths();
     }

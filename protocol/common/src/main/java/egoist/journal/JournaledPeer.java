@@ -18,26 +18,26 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * A peer that logs each input and the calls that it caused. During one input, the time, the sensed load and the operator's
- * biases stay constant, so that the log contains everything that the peer reads.
+ * Wraps a peer and logs each input with the calls that it causes. The time, the machine's load and the operator's link
+ * biases are held constant during an input, so that the log contains everything the peer reads.
  */
 public final class JournaledPeer implements StateMachine {
     /**
-     * Header line: equal links rank in the peer's own order. Journals of commit 915b121 lack it; their peers rank equal links
-     * by id.
+     * Header key: the peer breaks ties between equal links in its own order. Journals of commit 915b121 lack it; their
+     * peers break ties by id.
      */
     static final String TIES = "ties";
 
     /**
-     * Header line: places on the ring say whose turn it is to link to an orphan. Journals up to commit 4e7f406 lack it; their peers
-     * go by small ids.
+     * Header key: positions on the ring determine which peer links to an orphan (a peer without incoming links).
+     * Journals up to commit 4e7f406 lack it; their peers use local ids for this.
      */
     static final String ORPHAN_TURNS = "orphan-turns";
 
-    /** Start of a line with the position of a peer on the ring. */
+    /** Prefix of a line that records the position of a peer on the ring. */
     static final String PLACE = "place ";
 
-    /** Start of a line with the operator's bias for a peer. */
+    /** Prefix of a line that records the operator's bias for links to a peer. */
     static final String BIAS = "bias ";
 
     private final Peer peer;
@@ -90,7 +90,7 @@ public final class JournaledPeer implements StateMachine {
         lines.accept("begin");
     }
 
-    /** The peer itself, to read its state only. */
+    /** Returns the wrapped peer. Callers may read its state but must not give it inputs. */
     public Peer peer() {
         return peer;
     }
@@ -142,7 +142,10 @@ public final class JournaledPeer implements StateMachine {
         hash ^= hash >>> 29;
     }
 
-    /** Logs the positions of peers on the ring. A replay needs them before the peer asks. */
+    /**
+     * Logs each ring position when the peer first reads it or when it changes, so that a replay can supply the same
+     * value.
+     */
     private final class Places implements RingOrder {
         private final RingOrder order;
         private final Map<Integer, Long> written = new HashMap<>();
@@ -173,7 +176,7 @@ public final class JournaledPeer implements StateMachine {
         }
     }
 
-    /** Logs the biases in the same way. Most peers have none. */
+    /** Logs each link bias when it changes. Most peers have no bias and cause no line. */
     private final class Biases implements LinkBias.Source {
         private final LinkBias.Source source;
         private final Map<Integer, LinkBias> written = new HashMap<>();

@@ -11,27 +11,29 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of the policy that chose a node's links, as its journal names them. Those of versions up to commit
- * 8ec8e6c name the policy alone.
+ * Identifies the user-written policy that a journal was recorded with. Journals up to commit 8ec8e6c record only its
+ * name.
  *
- * @param name as the configuration had it
- * @param files the policy first, then the jars that it needs; absolute paths
- * @param hashes SHA-256 of each
- * @param type name of the class, or empty
+ * @param name the name as written in the configuration
+ * @param files the absolute paths of the policy and then of the jars that it needs
+ * @param hashes the SHA-256 digest of each file
+ * @param type the name of the class, or empty
  */
 public record OwnPolicy(String name, List<Path> files, List<String> hashes, String type) {
     private static final String FILE = "own.file.";
     private static final String HASH = "own.sha256.";
     private static final String CLASS = "own.class";
 
-    /** Makes the policy of such files. */
+    /** Loads the policy from the recorded files. */
     @FunctionalInterface
     public interface Opener {
-        /** @throws IllegalArgumentException if a file is missing, has changed or may not be started */
+        /**
+         * @throws IllegalArgumentException if a file is missing, has changed or is not allowed to run
+         */
         Program open(OwnPolicy policy);
     }
 
-    /** Writes the lines of a header about the policy, if it is one of these. */
+    /** Writes the header lines that identify a user-written policy. Writes nothing for a built-in policy. */
     static void write(@Nullable WiringPolicy policy, Consumer<String> lines) {
         if (!(policy instanceof CheckedPolicy own)) {
             return;

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds a journal to a new peer. For each input, it compares the peer's calls with the log, and each logged decision with what
- * the policy chooses for the same problem. If the journal of a node passes, the node and the replay run the same logic.
+ * Feeds a journal to a new peer. For each input, it compares the peer's calls with the log. It also repeats each
+ * logged decision and compares the result. An identical replay shows that the node and this build behave the same.
  */
 public final class Replay {
     /** The first line of a journal. */
@@ -40,8 +40,8 @@ public final class Replay {
     /**
      * The result of a replay.
      *
-     * @param inputs number of inputs
-     * @param decisions number of repeated decisions among them
+     * @param inputs the number of inputs replayed
+     * @param decisions the number of decisions that were repeated
      * @param difference where and how the peer first differed from the log; null if it never did
      * @param end the peer's state after the last input
      */
@@ -60,14 +60,14 @@ public final class Replay {
     /**
      * Replays a journal. An incomplete last line is ignored.
      *
-     * @param own opens the policy if it is none of Egoist's
-     * @throws IllegalArgumentException if it is not a journal, and the message names the line; or by {@code own}
+     * @param own loads the policy if it is not a built-in one
+     * @throws IllegalArgumentException if the text is not a valid journal, or if {@code own} throws it
      */
     public static Outcome of(Iterator<String> lines, OwnPolicy.Opener own) {
         return new Replay(lines, own).run();
     }
 
-    /** Replays a journal of a node with a policy of Egoist's. */
+    /** Replays a journal that was recorded with a built-in policy. */
     public static Outcome of(Iterator<String> lines) {
         return of(lines, policy -> {
             throw new IllegalArgumentException("the peer chose its links by '" + policy.name()
@@ -240,7 +240,7 @@ public final class Replay {
     private @Nullable String differentDecision(PeerConfig config, String adopted) {
         WiringProblem asked = problem;
         if (asked == null) {
-            return null; // not this peer's decision
+            return null; // the peer had not asked for a decision, so there is nothing to compare
         }
         problem = null;
         decisions++;
@@ -263,7 +263,7 @@ public final class Replay {
         }
     }
 
-    /** An environment that contains only what the log says. */
+    /** An environment that supplies the logged time and load and discards the peer's output. */
     private final class World implements Environment {
         private long nowMicros;
         private double load;

@@ -1,5 +1,5 @@
 /**
- * The flight recorder: the log of one peer's inputs, and its replay. Start at {@link egoist.journal.JournaledPeer}, which writes
+ * Records the inputs of one peer in a journal, and replays it. Start at {@link egoist.journal.JournaledPeer}, which writes
  * the log, and {@link egoist.journal.Replay}, which feeds it to a new peer and compares.
  *
  * <p>A journal is text with one entry a line:
@@ -23,7 +23,7 @@
  *
  * The line of an input starts with the time in microseconds and the machine's load. The indented line below it has the number of
  * calls that the peer made on its environment, and their hash. When the peer first asks for a position on the ring, a line such as
- * {@code place 3 -81985529} records it. Messages are hexadecimal protobuf and contain the small ids of the process that wrote the
+ * {@code place 3 -81985529} records it. Messages are hexadecimal protobuf and contain the local ids of the process that wrote the
  * log.
  */
 @NullMarked

@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A policy of the user's own. Every answer is checked against the contract of {@link WiringPolicy}, and the
- * first problem and every hundredth after it are asked twice, which finds most policies that depend on more than the problem.
+ * Wraps a user-written policy and checks every decision against the contract of {@link WiringPolicy}. Every hundredth
+ * problem, starting with the first, is solved twice. That detects most policies that are not deterministic.
  */
 public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
     private static final int ASKED_TWICE = 100;
@@ -27,17 +27,17 @@ public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
         this.policy = policy;
     }
 
-    /** The program with every policy that it makes checked. */
+    /** Returns a copy of the program that wraps each policy it creates. */
     public static Program in(Program program) {
         return program.with(made -> new CheckedPolicy(program, (WiringPolicy) made));
     }
 
-    /** What made the policy. */
+    /** Returns the program that created the policy. */
     public Program program() {
         return program;
     }
 
-    /** The policy itself. */
+    /** Returns the wrapped policy. */
     public WiringPolicy inner() {
         return policy;
     }
@@ -72,8 +72,8 @@ public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
         return answer;
     }
 
-    /** What is wrong with an answer; empty if nothing is. */
-    @SuppressWarnings("NullAway") // foreign code may return null
+    /** Describes how the answer violates the contract; empty if it does not. */
+    @SuppressWarnings("NullAway") // user code may return null
     private static String fault(WiringProblem problem, Wiring answer) {
         if (answer == null) {
             return "chose nothing: it returned null";
@@ -81,7 +81,10 @@ public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
         return fault(problem, answer.toArray());
     }
 
-    /** The same for links in any order, which may be doubled. */
+    /**
+     * Describes how the links violate the contract; empty if they do not. The links may be unsorted and may contain
+     * duplicates.
+     */
     public static String fault(WiringProblem problem, int[] links) {
         boolean[] may = problem.mayLink();
         boolean[] taken = new boolean[may.length];
@@ -105,12 +108,12 @@ public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
                 : "";
     }
 
-    /** Where a problem arose, for messages. */
+    /** Identifies a problem for error messages by its peer, n and k. */
     public static String where(WiringProblem problem) {
         return "peer " + problem.self() + ", n = " + problem.members().length + ", k = " + problem.degree();
     }
 
-    /** The last line of the program that was reached. */
+    /** Returns the line of the user's file at which the failure occurred, or an empty string. */
     private String line(Throwable failure) {
         for (StackTraceElement frame : failure.getStackTrace()) {
             if (file.equals(frame.getFileName())) {

@@ -14,7 +14,10 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 
-/** Finds the class of a file that is a policy, a metric or a model. Each file has a class loader of its own. */
+/**
+ * Finds the class that implements a policy, metric or model in a user's Java file or jar. Each file gets its own class
+ * loader.
+ */
 final class ClassChoice {
     private ClassChoice() {}
 
@@ -47,10 +50,10 @@ final class ClassChoice {
     }
 
     /**
-     * The class of a compiled source file.
+     * Selects a class from a compiled source file.
      *
-     * @param wanted what it must implement
-     * @param type its name, or empty if there is only one
+     * @param wanted the interface that the class must implement
+     * @param type the name of the class, or empty if only one class qualifies
      */
     static Class<?> compiled(String file, Map<String, byte[]> classes, List<Path> jars, Class<?> wanted, String type) {
         Loader loader = new Loader(classes, jars, wanted.getClassLoader());
@@ -65,7 +68,7 @@ final class ClassChoice {
         return only(file, found, wanted, type, "no class in it implements " + wanted.getName());
     }
 
-    /** The same for a jar, which lists its classes as services. */
+    /** Selects a class from a jar, by name or from the services that the jar declares. */
     static Class<?> packed(String file, List<Path> jars, Class<?> wanted, String type) {
         Loader loader = new Loader(Map.of(), jars, wanted.getClassLoader());
         String none = "it lists no class in META-INF/services/" + wanted.getName()

@@ -9,11 +9,17 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Policies in Java files and jars for those who trust their configuration: the operator of a node. */
+/**
+ * Opens policies in Java files and jars without asking for permission. A node uses this, because its operator trusts
+ * its configuration.
+ */
 public final class JavaPolicies implements Programs {
     private final Map<Named, Program> opened = new ConcurrentHashMap<>();
 
-    /** The policy with its defaults in the file of that name; null if the name means no such file. */
+    /**
+     * Loads the policy in the named file with default parameters. Returns null if the name is not that of a Java file
+     * or jar.
+     */
     public static @Nullable WiringPolicy find(String name) {
         if (!name.matches(JavaProgram.NAMES)) {
             return null;

@@ -14,9 +14,12 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A policy, metric or model in a Java file, which is compiled in memory, or in a jar. It runs inside this process. */
+/**
+ * Opens a policy, metric or model from a jar, or from a Java file that is compiled in memory. Its code runs inside
+ * this process.
+ */
 public final class JavaProgram {
-    /** The names of such files, as a regular expression. */
+    /** A regular expression for the names of Java files and jars. */
     public static final String NAMES = ".+\\.(?:java|jar)";
 
     /** The comment before the first public type. */
@@ -28,13 +31,13 @@ public final class JavaProgram {
     private JavaProgram() {}
 
     /**
-     * Opens a file. That runs code of it.
+     * Opens a file, which runs some of its code.
      *
-     * @param entry name of the entry that is made of it
-     * @param jars that it needs
-     * @param type name of the class, or empty if there is only one
+     * @param entry the name to give the resulting registry entry
+     * @param jars the jars that it needs
+     * @param type the name of the class, or empty if only one class qualifies
      * @param wanted the interface that the class must implement
-     * @throws InvalidProgramException if it cannot be used
+     * @throws InvalidProgramException if the program cannot be used
      */
     public static Program open(String entry, Path file, List<Path> jars, String type, Class<?> wanted) {
         String name = String.valueOf(file.getFileName());
@@ -78,7 +81,7 @@ public final class JavaProgram {
         }
     }
 
-    /** The comment on the public type, as one line. */
+    /** Returns the Javadoc comment of the public type as one line of plain text. */
     private static String comment(String text) {
         Matcher comment = COMMENT.matcher(text);
         return comment.find()
@@ -94,7 +97,7 @@ public final class JavaProgram {
         return comment.replaceFirst("(^| )@.*", "").replaceFirst("\\.(\\s.*)?$", "");
     }
 
-    /** What a comment says of parameters, by their names. */
+    /** Returns the parameter descriptions of a Javadoc comment by parameter name. */
     private static Map<String, String> parameters(String comment) {
         Map<String, String> said = new HashMap<>();
         PARAMETER.matcher(comment).results().forEach(each -> said.put(each.group(1), each.group(2)));

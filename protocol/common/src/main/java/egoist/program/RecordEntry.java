@@ -15,11 +15,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes an entry of a registry from a class. The components of a record are its parameters, and those of the object that its
- * constructor without arguments makes are their defaults. Any other class has no parameters.
+ * Builds a registry entry from a user's class. The components of a record become parameters, with the defaults that
+ * its no-argument constructor sets. Any other class has no parameters.
  */
 final class RecordEntry {
-    /** Keys that mean something else beside the name of a program. */
+    /** Keys that are reserved in a reference to a program and therefore cannot be parameter names. */
     private static final Set<String> TAKEN =
             Set.of("policy", "metric", "model", "as", "jars", "class", "egoist", "given");
 
@@ -46,19 +46,22 @@ final class RecordEntry {
     }
 
     /**
-     * The entry.
+     * Builds the entry.
      *
-     * @param name of the entry
-     * @param file name of the file, for messages
-     * @param about a sentence
-     * @param said the same of parameters, by their names
+     * @param name the name of the entry
+     * @param file the name of the file, for messages
+     * @param about a one-sentence description
+     * @param said the description of each parameter, by name
      */
     static Registry.Entry<?> of(String name, String file, String about, Map<String, String> said, Class<?> type) {
         RecordEntry entry = new RecordEntry(file, said, type);
         return new Registry.Entry<>(name, about, List.copyOf(entry.parameters), entry::create);
     }
 
-    /** What its constructor without arguments makes; null if a record has none, so that all parameters must be given. */
+    /**
+     * Returns an instance from the no-argument constructor. Returns null for a record without one, whose parameters
+     * are then all required.
+     */
     private @Nullable Object usual() {
         try {
             return made(type.getDeclaredConstructor());
@@ -128,7 +131,7 @@ final class RecordEntry {
         };
     }
 
-    /** Calls a constructor; what it refuses is the user's to read. */
+    /** Calls a constructor. Its exceptions become an IllegalArgumentException with a message for the user. */
     private static Object made(Constructor<?> constructor, Object... values) {
         try {
             constructor.setAccessible(true);

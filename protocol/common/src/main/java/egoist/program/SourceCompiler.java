@@ -34,7 +34,7 @@ final class SourceCompiler {
 
     private SourceCompiler() {}
 
-    /** Classes as they are made, by name. */
+    /** Collects the compiled classes in memory, by name. */
     private static final class InMemory extends ForwardingJavaFileManager<JavaFileManager> {
         private final Map<String, ByteArrayOutputStream> made = new TreeMap<>();
 
@@ -57,11 +57,11 @@ final class SourceCompiler {
     }
 
     /**
-     * The classes of a source file, by name.
+     * Compiles a source file and returns its classes by name.
      *
-     * @param path further jars and folders of classes
-     * @param beside a class whose jar the file is compiled against
-     * @throws InvalidProgramException with what the compiler says
+     * @param path further jars and class folders
+     * @param beside a class whose jar is added to the class path
+     * @throws InvalidProgramException with the compiler's errors
      */
     static Map<String, byte[]> compile(Path file, String text, List<Path> path, Class<?> beside) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
@@ -108,7 +108,10 @@ final class SourceCompiler {
         return String.join(File.pathSeparator, places);
     }
 
-    /** The first mistakes: {@code MyPolicy.java:6:33: cannot find symbol}, each with its line. */
+    /**
+     * Formats the first few compiler errors, such as {@code MyPolicy.java:6:33: cannot find symbol}, each with its
+     * source line.
+     */
     private static String complaints(Path file, String text, List<Diagnostic<? extends JavaFileObject>> told) {
         List<String> lines = text.lines().toList();
         List<String> mistakes = new ArrayList<>();

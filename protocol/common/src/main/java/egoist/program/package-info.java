@@ -1,6 +1,15 @@
 /**
- * Programs of the user's own, a file each, that add a policy, a metric or a model to those of the product. Start at
- * {@link egoist.program.JavaProgram}.
+ * Loads users' policies, metrics and models from Java files and jars.
+ *
+ * <ul>
+ *   <li>Entry points: {@link egoist.program.JavaProgram}, and {@link egoist.program.JavaPolicies} for a node.
+ *   <li>Loading: {@code SourceCompiler} compiles in memory, {@code ClassChoice} picks the class, and
+ *       {@code RecordEntry} derives its parameters.
+ *   <li>{@link egoist.program.CheckedPolicy} validates every decision of a loaded policy.
+ * </ul>
+ *
+ * <p>An opened program may be used from several threads. A failure in user code becomes an
+ * {@link egoist.config.InvalidProgramException} that names the file.
  */
 @NullMarked
 package egoist.program;
