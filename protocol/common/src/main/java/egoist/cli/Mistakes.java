@@ -16,45 +16,44 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The handler for invalid command lines. It prints the error, the nearest valid name and how to get help. */
 public final class Mistakes implements IParameterExceptionHandler {
     @Override
-    public int handleParseException(ParameterException mistake, String[] arguments) {
-        CommandLine command = mistake.getCommandLine();
+    public int handleParseException(ParameterException error, String[] arguments) {
+        CommandLine command = error.getCommandLine();
         String name = command.getCommandSpec().qualifiedName();
         PrintWriter err = command.getErr();
-        err.println(name + ": " + message(mistake));
-        meant(mistake).ifPresent(near -> err.println("  did you mean '" + near + "'?"));
+        err.println(name + ": " + message(error));
+        suggestion(error).ifPresent(near -> err.println("  did you mean '" + near + "'?"));
         err.println("  '" + name + " --help' lists what is allowed");
         err.flush();
         return CommandLine.ExitCode.USAGE;
     }
 
-    private static String message(ParameterException mistake) {
-        if (mistake instanceof UnmatchedArgumentException unmatched) {
+    private static String message(ParameterException error) {
+        if (error instanceof UnmatchedArgumentException unmatched) {
             String word = unmatched.getUnmatched().get(0);
             return word.startsWith("-")
                     ? "there is no option '" + word + "'"
-                    : commands(mistake).isEmpty() ? "'" + word + "' is too much" : "there is no command '" + word + "'";
+                    : commands(error).isEmpty() ? "'" + word + "' is too much" : "there is no command '" + word + "'";
         }
-        List<String> allowed = allowed(mistake);
+        List<String> allowed = allowed(error);
         if (allowed.isEmpty()
-                && mistake.getValue() != null
-                && mistake.getArgSpec() != null
-                && isWhole(mistake.getArgSpec())) {
-            return name(mistake.getArgSpec()) + ": '" + mistake.getValue() + "' is not a valid whole number here";
+                && error.getValue() != null
+                && error.getArgSpec() != null
+                && isWhole(error.getArgSpec())) {
+            return name(error.getArgSpec()) + ": '" + error.getValue() + "' is not a valid whole number here";
         }
         return allowed.isEmpty()
-                ? String.valueOf(mistake.getMessage())
-                : name(mistake.getArgSpec()) + ": '" + mistake.getValue() + "' is none of "
-                        + String.join(", ", allowed);
+                ? String.valueOf(error.getMessage())
+                : name(error.getArgSpec()) + ": '" + error.getValue() + "' is none of " + String.join(", ", allowed);
     }
 
-    private static Optional<String> meant(ParameterException mistake) {
-        if (mistake instanceof UnmatchedArgumentException unmatched) {
+    private static Optional<String> suggestion(ParameterException error) {
+        if (error instanceof UnmatchedArgumentException unmatched) {
             String word = unmatched.getUnmatched().get(0);
             return word.startsWith("-")
-                    ? near(word.replaceFirst("=.*", ""), options(mistake))
-                    : near(word, commands(mistake));
+                    ? near(word.replaceFirst("=.*", ""), options(error))
+                    : near(word, commands(error));
         }
-        return mistake.getValue() == null ? Optional.empty() : near(mistake.getValue(), allowed(mistake));
+        return error.getValue() == null ? Optional.empty() : near(error.getValue(), allowed(error));
     }
 
     /** Returns the valid name nearest to a mistyped one. The singular and plural of a word count as near. */
@@ -64,20 +63,20 @@ public final class Mistakes implements IParameterExceptionHandler {
                 .or(() -> names.stream().filter(name -> name.startsWith(stem)).findFirst());
     }
 
-    private static List<String> commands(ParameterException mistake) {
-        return List.copyOf(mistake.getCommandLine().getSubcommands().keySet());
+    private static List<String> commands(ParameterException error) {
+        return List.copyOf(error.getCommandLine().getSubcommands().keySet());
     }
 
-    private static List<String> options(ParameterException mistake) {
+    private static List<String> options(ParameterException error) {
         List<String> names = new ArrayList<>();
-        mistake.getCommandLine().getCommandSpec().options().forEach(option -> names.addAll(List.of(option.names())));
+        error.getCommandLine().getCommandSpec().options().forEach(option -> names.addAll(List.of(option.names())));
         return names;
     }
 
     /** Returns the allowed values of the offending option or argument; empty if it accepts any value. */
-    private static List<String> allowed(ParameterException mistake) {
-        ArgSpec argument = mistake.getArgSpec();
-        if (argument == null || mistake.getValue() == null || argument.completionCandidates() == null) {
+    private static List<String> allowed(ParameterException error) {
+        ArgSpec argument = error.getArgSpec();
+        if (argument == null || error.getValue() == null || argument.completionCandidates() == null) {
             return List.of();
         }
         List<String> words = new ArrayList<>();

@@ -18,7 +18,7 @@ final class AxisReader {
     private static final String NUMBER = "(-?[0-9]{1,12}(?:\\.[0-9]{1,9})?)";
     private static final Pattern RANGE =
             Pattern.compile(" *" + NUMBER + " *\\.\\. *" + NUMBER + "(?: +step +" + NUMBER + ")? *");
-    private static final int MOST_VALUES = 1000;
+    private static final int MAX_VALUES = 1000;
 
     private final List<Problem> problems;
 
@@ -99,8 +99,8 @@ final class AxisReader {
             return;
         }
         for (BigDecimal value = first; value.compareTo(last) <= 0; value = value.add(step)) {
-            if (texts.size() >= MOST_VALUES) {
-                wrong(scalar.origin(), path, "more than " + MOST_VALUES + " values");
+            if (texts.size() >= MAX_VALUES) {
+                wrong(scalar.origin(), path, "more than " + MAX_VALUES + " values");
                 return;
             }
             texts.add(value.signum() == 0 ? "0" : value.stripTrailingZeros().toPlainString());

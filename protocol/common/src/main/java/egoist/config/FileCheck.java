@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks whether a file can be read, and explains why not. */
 final class FileCheck {
-    private static final int MOST_LOOKED_AT = 10_000;
+    private static final int MAX_FILES_COMPARED = 10_000;
 
     private FileCheck() {}
 
@@ -48,7 +48,7 @@ final class FileCheck {
         try (Stream<Path> files = Files.list(folder)) {
             List<String> names = files.map(each -> String.valueOf(each.getFileName()))
                     .sorted()
-                    .limit(MOST_LOOKED_AT)
+                    .limit(MAX_FILES_COMPARED)
                     .toList();
             return Nearest.of(name.toString(), names).map(file::resolveSibling);
         } catch (IOException e) {

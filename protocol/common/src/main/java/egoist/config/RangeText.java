@@ -16,7 +16,7 @@ public final class RangeText {
 
     private static final Pattern COMPILED = Pattern.compile(PATTERN);
     private static final Pattern RANGE = Pattern.compile(" *" + ONE + " *");
-    private static final int MOST_VALUES = 1000;
+    private static final int MAX_VALUES = 1000;
 
     private RangeText() {}
 
@@ -50,8 +50,8 @@ public final class RangeText {
             throw new IllegalArgumentException("the step of a range cannot be 0");
         }
         for (long value = first; value <= last; value += step) {
-            if (values.size() >= MOST_VALUES) {
-                throw new IllegalArgumentException("more than " + MOST_VALUES + " values");
+            if (values.size() >= MAX_VALUES) {
+                throw new IllegalArgumentException("more than " + MAX_VALUES + " values");
             }
             if (!values.add((int) value)) {
                 throw new IllegalArgumentException(value + " is given twice");

@@ -63,10 +63,10 @@ final class ValueCheck {
     }
 
     /**
-     * @param said the shape to name in error messages; it differs from {@code shape} where a single value stands for a
+     * @param reportedShape the shape to name in error messages; it differs from {@code shape} where a single value stands for a
      *     list
      */
-    private void check(Shape shape, Shape said, YamlValue value, KeyPath path) {
+    private void check(Shape shape, Shape reportedShape, YamlValue value, KeyPath path) {
         if (shape instanceof Shape.Several several && value instanceof YamlList list) {
             if (list.items().isEmpty()) {
                 found(path, violations.empty(value, path));
@@ -81,13 +81,13 @@ final class ValueCheck {
                 && !Double.isFinite(number)) {
             found(path, violations.notFinite(scalar, path));
         } else if (shape instanceof Shape.Scalar scalar) {
-            scalar(scalar, said, value, path);
+            scalar(scalar, reportedShape, value, path);
         } else if (shape instanceof Shape.Sweep sweep) {
             sweep(sweep, value, path);
         } else if (shape instanceof Shape.Selected selected && value instanceof YamlScalar name) {
-            name(selected, said, name, path);
+            name(selected, reportedShape, name, path);
         } else if (!(value instanceof YamlMap map)) {
-            found(path, violations.wrongType(value, path, said));
+            found(path, violations.wrongType(value, path, reportedShape));
         } else if (shape instanceof Shape.Sweeps) {
             int known = problems.size();
             new AxisReader(problems).read(value, path);
@@ -95,13 +95,13 @@ final class ValueCheck {
                 bad.add(path);
             }
         } else if (shape instanceof Shape.Selected selected) {
-            entry(selected, said, map, path);
+            entry(selected, reportedShape, map, path);
         } else {
-            keys(((Shape.Block) shape).keys(), said, map, path);
+            keys(((Shape.Block) shape).keys(), reportedShape, map, path);
         }
     }
 
-    private void keys(List<Key> keys, Shape said, YamlMap map, KeyPath path) {
+    private void keys(List<Key> keys, Shape reportedShape, YamlMap map, KeyPath path) {
         Set<String> unknown = new LinkedHashSet<>(map.entries().keySet());
         for (Key key : keys) {
             unknown.remove(key.name());
@@ -109,16 +109,16 @@ final class ValueCheck {
             if (value != null) {
                 check(key.shape(), key.shape(), value, path.child(key.name()));
             } else if (key.required()) {
-                found(path.child(key.name()), violations.missingKey(map, path, key.name(), said));
+                found(path.child(key.name()), violations.missingKey(map, path, key.name(), reportedShape));
             }
         }
-        unknown.forEach(key -> found(path.child(key), violations.unknownKey(map, path, key, said)));
+        unknown.forEach(key -> found(path.child(key), violations.unknownKey(map, path, key, reportedShape)));
     }
 
     /** Checks a registry entry that is selected by its bare name. */
-    private void name(Shape.Selected selected, Shape said, YamlScalar name, KeyPath path) {
+    private void name(Shape.Selected selected, Shape reportedShape, YamlScalar name, KeyPath path) {
         if (!(name.value() instanceof String text)) {
-            found(path, violations.wrongType(name, path, said));
+            found(path, violations.wrongType(name, path, reportedShape));
         } else if (!selected.registry().names().contains(text) && !selected.isProgram(text)) {
             found(path, violations.notAllowed(name, path, selected));
         } else if (opens(selected, name, name, path)) {
@@ -136,7 +136,7 @@ final class ValueCheck {
     }
 
     /** Checks a registry entry that is selected by a map with its name and parameters. */
-    private void entry(Shape.Selected selected, Shape said, YamlMap map, KeyPath path) {
+    private void entry(Shape.Selected selected, Shape reportedShape, YamlMap map, KeyPath path) {
         KeyPath place = path.child(selected.discriminator());
         YamlValue name = map.get(selected.discriminator());
         if (name instanceof YamlScalar scalar
@@ -146,10 +146,10 @@ final class ValueCheck {
         }
         Optional<? extends Registry.Entry<?>> entry = selected.entry(map);
         if (entry.isPresent()) {
-            keys(selected.keys(entry.get()), said, map, path);
+            keys(selected.keys(entry.get()), reportedShape, map, path);
             selected(selected, entry.get(), map, path);
         } else if (name == null) {
-            found(place, violations.missingKey(map, path, selected.discriminator(), said));
+            found(place, violations.missingKey(map, path, selected.discriminator(), reportedShape));
         } else if (name instanceof YamlScalar scalar && scalar.value() instanceof String) {
             found(place, violations.notAllowed(name, place, selected));
         } else {
@@ -235,24 +235,24 @@ final class ValueCheck {
         return values;
     }
 
-    private void scalar(Shape.Scalar shape, Shape said, YamlValue value, KeyPath path) {
+    private void scalar(Shape.Scalar shape, Shape reportedShape, YamlValue value, KeyPath path) {
         Parameter parameter = shape.parameter();
         if (!(value instanceof YamlScalar scalar) || !hasKind(scalar.value(), parameter)) {
-            found(path, violations.wrongType(value, path, said));
+            found(path, violations.wrongType(value, path, reportedShape));
         } else if (scalar.value() instanceof Number number) {
-            within(parameter, number.doubleValue(), said, scalar, path, scalar.shown());
+            within(parameter, number.doubleValue(), reportedShape, scalar, path, scalar.shown());
         } else if (parameter.kind() == Parameter.Kind.CHOICE
                 && !parameter.allowed().contains(scalar.text())) {
-            found(path, violations.notAllowed(value, path, said));
+            found(path, violations.notAllowed(value, path, reportedShape));
         } else if (parameter.kind() == Parameter.Kind.FILE && scalar.text().isEmpty()) {
-            found(path, violations.emptyText(value, path, said));
+            found(path, violations.emptyText(value, path, reportedShape));
         } else if (parameter.kind() == Parameter.Kind.FILE) {
             file(scalar, path, parameter.allowed().contains(Parameter.FOLDER));
         } else if (parameter.kind() == Parameter.Kind.DURATION) {
             if (DURATION.matcher(scalar.text()).find()) {
-                within(parameter, (double) Durations.micros(scalar.text()), said, scalar, path, scalar.text());
+                within(parameter, (double) Durations.micros(scalar.text()), reportedShape, scalar, path, scalar.text());
             } else {
-                found(path, violations.pattern(scalar, path, said));
+                found(path, violations.pattern(scalar, path, reportedShape));
             }
         }
     }
@@ -273,9 +273,9 @@ final class ValueCheck {
     }
 
     private boolean within(
-            Parameter parameter, double number, Shape said, YamlValue value, KeyPath path, String shown) {
+            Parameter parameter, double number, Shape reportedShape, YamlValue value, KeyPath path, String shown) {
         if (number < parameter.min() || number > parameter.max()) {
-            found(path, violations.outOfRange(value, path, said, shown));
+            found(path, violations.outOfRange(value, path, reportedShape, shown));
             return false;
         }
         return true;

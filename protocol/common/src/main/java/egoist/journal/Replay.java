@@ -92,7 +92,7 @@ public final class Replay {
         String difference = null;
         while (difference == null && lines.hasNext()) {
             String input = next();
-            String outputs = afterAsides();
+            String outputs = readRecordedValues();
             if (outputs == null) {
                 break; // the recorder stopped between an input and its result
             }
@@ -102,10 +102,10 @@ public final class Replay {
     }
 
     /** Reads the logged ring positions and biases, and returns the next line; null at the end. */
-    private @Nullable String afterAsides() {
+    private @Nullable String readRecordedValues() {
         while (lines.hasNext()) {
             String entry = next();
-            if (!isAside(entry)) {
+            if (!isRecordedValue(entry)) {
                 return entry;
             }
             String[] parts = entry.split(" ", 3);
@@ -123,7 +123,7 @@ public final class Replay {
         return null;
     }
 
-    private static boolean isAside(String entry) {
+    private static boolean isRecordedValue(String entry) {
         return entry.startsWith(JournaledPeer.PLACE) || entry.startsWith(JournaledPeer.BIAS);
     }
 
@@ -152,7 +152,7 @@ public final class Replay {
     }
 
     private void write(String entry) {
-        if (!isAside(entry)) {
+        if (!isRecordedValue(entry)) {
             written.add(entry);
         }
     }

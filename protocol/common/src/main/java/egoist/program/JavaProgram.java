@@ -99,8 +99,8 @@ public final class JavaProgram {
 
     /** Returns the parameter descriptions of a Javadoc comment by parameter name. */
     private static Map<String, String> parameters(String comment) {
-        Map<String, String> said = new HashMap<>();
-        PARAMETER.matcher(comment).results().forEach(each -> said.put(each.group(1), each.group(2)));
-        return said;
+        Map<String, String> descriptions = new HashMap<>();
+        PARAMETER.matcher(comment).results().forEach(each -> descriptions.put(each.group(1), each.group(2)));
+        return descriptions;
     }
 }

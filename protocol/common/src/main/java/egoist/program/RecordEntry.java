@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordEntry {
     /** Keys that are reserved in a reference to a program and therefore cannot be parameter names. */
-    private static final Set<String> TAKEN =
+    private static final Set<String> RESERVED_KEYS =
             Set.of("policy", "metric", "model", "as", "jars", "class", "egoist", "given");
 
     private final String file;
@@ -28,20 +28,20 @@ final class RecordEntry {
     private final RecordComponent[] components;
     private final List<Parameter> parameters = new ArrayList<>();
 
-    private RecordEntry(String file, Map<String, String> said, Class<?> type) {
+    private RecordEntry(String file, Map<String, String> descriptions, Class<?> type) {
         this.file = file;
         this.type = type;
         this.components = type.isRecord() ? type.getRecordComponents() : new RecordComponent[0];
-        Object usual = usual();
+        Object defaults = defaultInstance();
         for (RecordComponent component : components) {
-            if (TAKEN.contains(component.getName())) {
+            if (RESERVED_KEYS.contains(component.getName())) {
                 throw new InvalidProgramException(file + ": '" + component.getName()
                         + "' cannot be a parameter, because that key has a meaning of its own; rename the component");
             }
             parameters.add(parameter(
                     component,
-                    usual == null ? null : value(component, usual),
-                    said.getOrDefault(component.getName(), "")));
+                    defaults == null ? null : value(component, defaults),
+                    descriptions.getOrDefault(component.getName(), "")));
         }
     }
 
@@ -51,10 +51,11 @@ final class RecordEntry {
      * @param name the name of the entry
      * @param file the name of the file, for messages
      * @param about a one-sentence description
-     * @param said the description of each parameter, by name
+     * @param descriptions the description of each parameter, by name
      */
-    static Registry.Entry<?> of(String name, String file, String about, Map<String, String> said, Class<?> type) {
-        RecordEntry entry = new RecordEntry(file, said, type);
+    static Registry.Entry<?> of(
+            String name, String file, String about, Map<String, String> descriptions, Class<?> type) {
+        RecordEntry entry = new RecordEntry(file, descriptions, type);
         return new Registry.Entry<>(name, about, List.copyOf(entry.parameters), entry::create);
     }
 
@@ -62,9 +63,9 @@ final class RecordEntry {
      * Returns an instance from the no-argument constructor. Returns null for a record without one, whose parameters
      * are then all required.
      */
-    private @Nullable Object usual() {
+    private @Nullable Object defaultInstance() {
         try {
-            return made(type.getDeclaredConstructor());
+            return instantiate(type.getDeclaredConstructor());
         } catch (NoSuchMethodException e) {
             if (type.isRecord()) {
                 return null;
@@ -76,10 +77,10 @@ final class RecordEntry {
         }
     }
 
-    private static Object value(RecordComponent component, Object usual) {
+    private static Object value(RecordComponent component, Object defaults) {
         try {
             component.getAccessor().setAccessible(true);
-            return component.getAccessor().invoke(usual);
+            return component.getAccessor().invoke(defaults);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("an accessor of a record failed: " + component, e);
         }
@@ -114,7 +115,7 @@ final class RecordEntry {
             values[i] = given(parameters.get(i), kinds[i], given);
         }
         try {
-            return made(type.getDeclaredConstructor(kinds), values);
+            return instantiate(type.getDeclaredConstructor(kinds), values);
         } catch (NoSuchMethodException e) {
             throw new IllegalStateException("every record has a constructor of its components", e);
         }
@@ -132,7 +133,7 @@ final class RecordEntry {
     }
 
     /** Calls a constructor. Its exceptions become an IllegalArgumentException with a message for the user. */
-    private static Object made(Constructor<?> constructor, Object... values) {
+    private static Object instantiate(Constructor<?> constructor, Object... values) {
         try {
             constructor.setAccessible(true);
             return constructor.newInstance(values);

@@ -30,7 +30,7 @@ import javax.tools.ToolProvider;
 
 /** Compiles one source file in memory. */
 final class SourceCompiler {
-    private static final int MOST_TOLD = 5;
+    private static final int MAX_ERRORS_SHOWN = 5;
 
     private SourceCompiler() {}
 
@@ -69,19 +69,20 @@ final class SourceCompiler {
             throw new InvalidProgramException(file.getFileName() + ": needs a JDK; this Java ("
                     + System.getProperty("java.home") + ") has no compiler");
         }
-        DiagnosticCollector<JavaFileObject> told = new DiagnosticCollector<>();
+        DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
         JavaFileObject source = new SimpleJavaFileObject(file.toUri(), JavaFileObject.Kind.SOURCE) {
             @Override
             public CharSequence getCharContent(boolean ignoreEncodingErrors) {
                 return text;
             }
         };
-        try (InMemory files = new InMemory(compiler.getStandardFileManager(told, null, StandardCharsets.UTF_8))) {
+        try (InMemory files =
+                new InMemory(compiler.getStandardFileManager(diagnostics, null, StandardCharsets.UTF_8))) {
             List<String> options =
                     List.of("-classpath", classPath(path, beside), "-proc:none", "-Xlint:none", "-g", "-nowarn");
-            if (!compiler.getTask(null, files, told, options, null, List.of(source))
+            if (!compiler.getTask(null, files, diagnostics, options, null, List.of(source))
                     .call()) {
-                throw new InvalidProgramException(complaints(file, text, told.getDiagnostics()));
+                throw new InvalidProgramException(errorText(file, text, diagnostics.getDiagnostics()));
             }
             Map<String, byte[]> classes = new TreeMap<>();
             files.made.forEach((name, bytes) -> classes.put(name, bytes.toByteArray()));
@@ -112,23 +113,23 @@ final class SourceCompiler {
      * Formats the first few compiler errors, such as {@code MyPolicy.java:6:33: cannot find symbol}, each with its
      * source line.
      */
-    private static String complaints(Path file, String text, List<Diagnostic<? extends JavaFileObject>> told) {
+    private static String errorText(Path file, String text, List<Diagnostic<? extends JavaFileObject>> diagnostics) {
         List<String> lines = text.lines().toList();
-        List<String> mistakes = new ArrayList<>();
-        for (Diagnostic<? extends JavaFileObject> each : told) {
+        List<String> errors = new ArrayList<>();
+        for (Diagnostic<? extends JavaFileObject> each : diagnostics) {
             if (each.getKind() != Diagnostic.Kind.ERROR) {
                 continue;
             }
             String place = each.getLineNumber() > 0 ? ":" + each.getLineNumber() + ":" + each.getColumnNumber() : "";
             String message = each.getMessage(Locale.ROOT).strip().replaceAll("\\s*\\R\\s*", "; ");
             int line = (int) each.getLineNumber();
-            mistakes.add(file.getFileName() + place + ": " + message
+            errors.add(file.getFileName() + place + ": " + message
                     + (line > 0 && line <= lines.size()
                             ? "\n  " + line + " | " + lines.get(line - 1).stripTrailing()
                             : ""));
         }
-        int more = mistakes.size() - MOST_TOLD;
-        return String.join("\n", mistakes.subList(0, Math.min(mistakes.size(), MOST_TOLD)))
+        int more = errors.size() - MAX_ERRORS_SHOWN;
+        return String.join("\n", errors.subList(0, Math.min(errors.size(), MAX_ERRORS_SHOWN)))
                 + (more > 0 ? "\nand " + more + " more mistakes" : "");
     }
 }
