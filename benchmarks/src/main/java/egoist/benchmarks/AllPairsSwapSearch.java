@@ -12,7 +12,7 @@ import java.util.Arrays;
  * response, for delay, uniform preferences and full wirings only.
  */
 final class AllPairsSwapSearch implements WiringPolicy {
-    /** Beyond any sum of paths of the fixtures, so that an unreachable target outweighs them all. */
+    /** The length used for an unreachable target. It exceeds every sum of path lengths in the benchmarks' overlays. */
     private static final int FAR = 1 << 30;
 
     private int[][] through = {};
@@ -41,7 +41,10 @@ final class AllPairsSwapSearch implements WiringPolicy {
         return Wiring.of(links);
     }
 
-    /** Path lengths from self to every peer over a first hop, in the residual graph; 0 to self. */
+    /**
+     * Computes the path lengths from {@code self} to every peer through the first hop {@code hop}, ignoring the other
+     * links of {@code self}.
+     */
     private void paths(Overlay overlay, int self, int hop, int firstLink, int[] lengths) {
         int[] targets = overlay.targets();
         int[] costs = overlay.costs();
@@ -66,7 +69,7 @@ final class AllPairsSwapSearch implements WiringPolicy {
         }
     }
 
-    /** Makes the best swap; false if none helps. */
+    /** Makes the best swap. Returns false if no swap lowers the cost. */
     private boolean swap(WiringProblem problem, int[] links) {
         rank(links);
         long[] losses = new long[links.length];
@@ -114,7 +117,10 @@ final class AllPairsSwapSearch implements WiringPolicy {
         }
     }
 
-    /** The gain of a candidate whichever link is removed; {@code net} adds what depends on that link. */
+    /**
+     * Returns the part of a candidate's gain that does not depend on which link is removed, and fills {@code net} with
+     * the part that does.
+     */
     private long gain(int[] lengths, long[] losses, long[] net) {
         for (int slot = 0; slot < net.length; slot++) {
             net[slot] = -losses[slot];

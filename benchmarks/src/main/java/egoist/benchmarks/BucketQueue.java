@@ -2,7 +2,10 @@ package egoist.benchmarks;
 
 import java.util.Arrays;
 
-/** Peers waiting for Dijkstra's algorithm in buckets of similar distance, last in first out inside a bucket. */
+/**
+ * A priority queue for Dijkstra's algorithm that groups peers of similar distance in buckets. Within a bucket the
+ * order is last in, first out.
+ */
 final class BucketQueue {
     private static final int NONE = -1;
 
@@ -45,7 +48,10 @@ final class BucketQueue {
         heads[home] = entries++;
     }
 
-    /** Takes a peer from the nearest bucket and keeps its distance; negative if the queue is empty. */
+    /**
+     * Removes a peer from the nearest non-empty bucket and stores its distance in {@link #distance}. Returns a
+     * negative number if the queue is empty.
+     */
     int take() {
         while (bucket < heads.length) {
             int entry = heads[bucket];

@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** CPU times of this thread, and their median. */
+/** Collects samples of the current thread's CPU time. */
 final class Clock {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final List<Double> micros = new ArrayList<>();
 
-    /** CPU time of this thread so far, in nanoseconds. */
+    /** Returns the CPU time of this thread so far, in nanoseconds. */
     static long now() {
         return THREADS.getCurrentThreadCpuTime();
     }
 
-    /** Bytes of live objects on the heap. */
+    /** Returns the size of the live heap in bytes. */
     static long liveBytes() {
         for (int i = 0; i < 3; i++) {
             System.gc();
@@ -30,7 +30,10 @@ final class Clock {
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
-    /** Records the microseconds since {@code start}, divided by {@code parts}; rounds below 0 are warm-up and do not count. */
+    /**
+     * Records the microseconds since {@code start}, divided by {@code parts}. Negative rounds are warm-up and are not
+     * recorded.
+     */
     void add(int round, long start, double parts) {
         double took = (now() - start) / 1e3 / parts;
         if (round >= 0) {
@@ -56,14 +59,12 @@ final class Clock {
         return WiringCost.of(problem, chosen);
     }
 
-    /** The median of the recorded times. */
     double median() {
         List<Double> sorted = micros.stream().sorted().toList();
         int half = sorted.size() / 2;
         return sorted.size() % 2 == 1 ? sorted.get(half) : (sorted.get(half - 1) + sorted.get(half)) / 2;
     }
 
-    /** The mean of the recorded times. */
     double mean() {
         return micros.stream().mapToDouble(Double::doubleValue).average().orElseThrow();
     }

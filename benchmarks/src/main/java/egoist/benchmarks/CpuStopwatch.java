@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The CPU time of living threads since a start, without the compiler and the collector. Each thread has its own start, since a
- * worker of an earlier run may end meanwhile and take its time out of a sum.
+ * Measures the CPU time of the application's threads, without the JIT compiler and the garbage collector. It keeps a
+ * start time for each thread, because a single sum would shrink when a worker of an earlier run ends.
  */
 final class CpuStopwatch {
     private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();

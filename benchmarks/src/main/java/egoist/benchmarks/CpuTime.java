@@ -14,8 +14,8 @@ import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.ScalarResult;
 
 /**
- * A profiler of JMH: the CPU time of an operation, beside the wall time that JMH measures, which grows with the load of other
- * programs. It counts the threads of the benchmark, not those of the compiler and the collector.
+ * A JMH profiler that reports the CPU time per operation. Unlike JMH's wall time, this hardly depends on the load from
+ * other programs. It counts the benchmark's threads, but not the JIT compiler or the garbage collector.
  *
  * <p>Run any benchmark with {@code -prof egoist.benchmarks.CpuTime}.
  */

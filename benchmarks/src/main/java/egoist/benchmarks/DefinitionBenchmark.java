@@ -19,11 +19,12 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The same decisions by the engine, by the definition on JGraphT, and by all-pairs shortest paths with FastPAM1 ({@link
- * AllPairsSwapSearch}): delay, five links a peer, another peer of a settled overlay each time. All three give the same wirings.
+ * Compares three ways to compute a best response: the swap engine, the plain definition on JGraphT, and all-pairs
+ * shortest paths with FastPAM1 ({@link AllPairsSwapSearch}). Each operation is the decision of one peer in a settled
+ * overlay with five links per peer. All three give the same wirings.
  *
- * <p>Run: {@code java -jar benchmarks/target/egoist-benchmarks.jar DefinitionBenchmark -prof egoist.benchmarks.CpuTime}; for ratios
- * of interleaved runs see {@link EngineFigures}.
+ * <p>Run: {@code java -jar benchmarks/target/egoist-benchmarks.jar DefinitionBenchmark -prof
+ * egoist.benchmarks.CpuTime}. For ratios from interleaved runs, see {@link EngineFigures}.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

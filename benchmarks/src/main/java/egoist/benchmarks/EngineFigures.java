@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Best response against its rivals: the definition on JGraphT, all-pairs paths with FastPAM1, and ELKI. They take turns at the same
- * decisions, so that other load on the machine hits all alike. Prints medians of CPU time and their ratios. The program ends at
- * the first different answer.
+ * Compares the swap engine with the plain definition on JGraphT, with all-pairs paths and FastPAM1, and with ELKI. The
+ * contenders alternate on the same decisions, so that other load on the machine affects all of them equally. The
+ * program prints median CPU times and their ratios, and stops if two answers differ. Peers have five links.
  *
- * <p>Run: {@code java -XX:+UseSerialGC -cp benchmarks/target/egoist-benchmarks.jar egoist.benchmarks.EngineFigures turns 1000}, or
- * one of {@code turns N}, {@code sampled N} (turns where whole epochs would take too long),
- * {@code epochs METRIC N EPOCHS}, {@code first METRIC N WAY} (steepest, block or joins), {@code medoids N}, {@code optimum},
- * {@code memory N}, one after another as many as wanted; five links a peer.
+ * <p>Run: {@code java -XX:+UseSerialGC -cp benchmarks/target/egoist-benchmarks.jar egoist.benchmarks.EngineFigures
+ * turns 1000}. The arguments are any sequence of {@code turns N}, {@code sampled N} (for sizes at which whole epochs
+ * take too long), {@code epochs METRIC N EPOCHS}, {@code first METRIC N START} (steepest, block or joins),
+ * {@code medoids N}, {@code optimum} and {@code memory N}.
  */
 public final class EngineFigures {
     private static final int ROUNDS = 7;
@@ -32,13 +32,13 @@ public final class EngineFigures {
     private static final int WARM_TURNS = 50;
     private static final int SAMPLED_TURNS = 200;
 
-    /** Above this the definition would take half a minute a decision. */
+    /** Above this number of peers, the plain definition would take half a minute per decision. */
     private static final int LARGEST_DEFINED = 2000;
 
     private static final WiringPolicy ENGINE = new BestResponse();
     private static final WiringPolicy BLOCK = new BestResponse(0, 1, SwapOrder.BLOCK);
 
-    /** Makes its first decisions while memory is measured; a field, so that the collector leaves it. */
+    /** An unused policy whose memory growth is measured. It is a field so that it cannot be garbage collected. */
     private static final WiringPolicy FRESH = new BestResponse();
 
     private EngineFigures() {}
@@ -62,7 +62,7 @@ public final class EngineFigures {
         }
     }
 
-    /** Turns of the engine; its rivals solve some of the same decisions. */
+    /** Times the engine's decisions, and the other contenders on a subset of them. */
     private static void turns(int peers) {
         Overlays game = SettledOverlays.of("delay", peers, LINKS);
         WiringPolicy definition = BestResponse.byDefinition(JGraphTDijkstra::new);
@@ -114,8 +114,9 @@ public final class EngineFigures {
     }
 
     /**
-     * Turns of peers drawn at random, after epochs with a few hundred candidates each, since to settle thousands of peers takes
-     * minutes. These turns make more swaps than later ones would: the times are upper bounds.
+     * Times the decisions of random peers. The overlay is prepared with a few hundred candidates per decision, because
+     * settling thousands of peers exactly takes minutes. The timed decisions therefore make more swaps than later ones
+     * would, and the times are upper bounds.
      */
     private static void sampled(int peers) {
         Overlays game = Overlays.delay(peers, LINKS, 1).settleAmong(ENGINE, CANDIDATES, FIRST_EPOCHS - 1);
@@ -143,7 +144,7 @@ public final class EngineFigures {
                 SAMPLED_TURNS);
     }
 
-    /** Whole epochs of a settled game. */
+    /** Times whole epochs of a settled game. */
     private static void epochs(String metric, int peers, int epochs) {
         Overlays game = SettledOverlays.of(metric, peers, LINKS);
         Clock clock = new Clock();
@@ -160,7 +161,7 @@ public final class EngineFigures {
                 Locale.ROOT, "epoch, %s, n=%d, settled: %s; median %.3f s%n", metric, peers, clock, clock.median());
     }
 
-    /** The first epochs from one of the three beginnings, and the cost of the overlay after each. */
+    /** Times the first epochs from one of the three kinds of start, and prints the cost of the overlay after each. */
     private static void firstEpochs(String metric, int peers, String way) {
         Overlays game = Overlays.of(metric, peers, LINKS, 1);
         for (int epoch = 0; epoch < FIRST_EPOCHS; epoch++) {
@@ -182,7 +183,10 @@ public final class EngineFigures {
         }
     }
 
-    /** Swap search from random medoids against ELKI's: on the same matrix, and with the time to compute the paths. */
+    /**
+     * Compares the swap search with ELKI's from the same random medoids, both on a precomputed matrix and including
+     * the time to compute the paths.
+     */
     private static void medoids(int peers) {
         for (int medoids : new int[] {3, 5, 8}) {
             Medoids problem = new Medoids(peers, medoids, 0);
@@ -228,7 +232,7 @@ public final class EngineFigures {
         }
     }
 
-    /** How often the local search finds the optimum, on overlays that best response has formed. */
+    /** Counts how often the local search finds the optimum, on overlays that best response has formed. */
     private static void optimum() {
         WiringPolicy sixStarts = new BestResponse(0, 6, SwapOrder.STEEPEST);
         for (int links : new int[] {3, 5}) {
@@ -264,7 +268,7 @@ public final class EngineFigures {
         }
     }
 
-    /** The engine's memory beside the costs, after turns from random links, which need the most. */
+    /** Measures the engine's memory, without the cost matrix. Decisions that start from random links need the most. */
     private static void memory(int peers) {
         Overlays game = Overlays.delay(peers, LINKS, 1);
         long before = Clock.liveBytes();

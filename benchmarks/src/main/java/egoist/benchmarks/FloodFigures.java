@@ -6,11 +6,11 @@ import java.lang.management.ManagementFactory;
 import java.util.Locale;
 
 /**
- * Messages that the simulator delivers per CPU second on the flood workload, with the real peers, and the heap it takes. Only the
- * first run includes the JIT's warm-up.
+ * Prints the messages that the simulator delivers per CPU second on the flood workload, and the heap that it needs.
+ * Only the first run includes the JIT compiler's warm-up.
  *
- * <p>Run: {@code java -XX:+UseSerialGC -cp benchmarks/target/egoist-benchmarks.jar egoist.benchmarks.FloodFigures 1000 120 3}
- * (peers, virtual seconds, runs).
+ * <p>Run: {@code java -XX:+UseSerialGC -cp benchmarks/target/egoist-benchmarks.jar egoist.benchmarks.FloodFigures 1000
+ * 120 3} (peers, virtual seconds, runs).
  */
 public final class FloodFigures {
     private static final double NANOS_PER_SECOND = 1e9;

@@ -12,13 +12,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * One result of JMH.
+ * One JMH result.
  *
- * @param suite name of the benchmark's class without {@code Benchmark}
- * @param method name of its method
- * @param parameters its parameters
- * @param wallMicros median wall time of an operation
- * @param cpuMicros median CPU time of an operation, if the run had the profiler {@link CpuTime}; else not a number
+ * @param suite the name of the benchmark class without {@code Benchmark}
+ * @param method the name of the benchmark method
+ * @param parameters the values of its JMH parameters
+ * @param wallMicros the median wall time of an operation
+ * @param cpuMicros the median CPU time of an operation; NaN unless the run used the profiler {@link CpuTime}
  */
 record JmhResult(String suite, String method, Map<String, String> parameters, double wallMicros, double cpuMicros) {
 
@@ -57,12 +57,12 @@ record JmhResult(String suite, String method, Map<String, String> parameters, do
         return results;
     }
 
-    /** CPU time, or wall time if there is none: some systems count CPU time in steps of 10 ms. */
+    /** Returns the CPU time, or the wall time if the CPU time is 0: some systems count CPU time in steps of 10 ms. */
     double micros() {
         return cpuMicros > 0 ? cpuMicros : wallMicros;
     }
 
-    /** The value of a parameter, or an empty text. */
+    /** Returns the value of a parameter, or an empty string. */
     String parameter(String name) {
         return parameters.getOrDefault(name, "");
     }

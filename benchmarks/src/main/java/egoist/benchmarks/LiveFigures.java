@@ -14,13 +14,14 @@ import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.regression.SimpleRegression;
 
 /**
- * What a virtual minute of {@link LiveOverlay} takes after it has settled, and how good the overlay is: CPU and wall time, messages,
- * control traffic, heap in total and for each present peer (without one reference to every id), path cost and unreachable pairs.
- * One row for each number of peers and each change to the protocol; with several numbers of peers, the exponents of growth.
+ * Measures one virtual minute of a settled {@link LiveOverlay}: CPU and wall time, messages, control traffic, heap,
+ * path cost and unreachable pairs. The heap per peer excludes the table with one reference per id. The program prints
+ * a row for each number of peers and each protocol variant. For several numbers of peers it also prints the growth
+ * exponents.
  *
- * <p>Run: {@code java -XX:+UseSerialGC -cp benchmarks/target/egoist-benchmarks.jar egoist.benchmarks.LiveFigures 300 120 2
- * 300,1000,3000 defaults} (virtual seconds to settle and to measure, threads, peers, changes such as {@code
- * epsilon=0.05,flood-pacing=100ms}).
+ * <p>Run: {@code java -XX:+UseSerialGC -cp benchmarks/target/egoist-benchmarks.jar egoist.benchmarks.LiveFigures 300
+ * 120 2 300,1000,3000 defaults} (virtual seconds to settle, seconds to measure, threads, peers, and variants such as
+ * {@code epsilon=0.05,flood-pacing=100ms}).
  */
 public final class LiveFigures {
     private static final double NANOS_PER_SECOND = 1e9;
@@ -124,7 +125,7 @@ public final class LiveFigures {
         }
     }
 
-    /** Simulates up to that second and prints the progress to standard error. */
+    /** Simulates up to the given virtual second and prints the progress to standard error. */
     private static void run(Simulator simulator, long untilSecond) {
         CpuStopwatch stopwatch = new CpuStopwatch();
         while (simulator.nowMicros() < untilSecond * SECOND) {
@@ -139,7 +140,7 @@ public final class LiveFigures {
         }
     }
 
-    /** The mean path cost of the present peers, without unreachable pairs. */
+    /** Computes the path costs of the present peers, with no penalty for unreachable pairs. */
     private static OverlayCosts costs(Simulator simulator) {
         int[] present =
                 IntStream.range(0, simulator.peers()).filter(simulator::present).toArray();
@@ -147,8 +148,8 @@ public final class LiveFigures {
     }
 
     /**
-     * Bytes of live objects. Only one in four collections of the serial collector removes all garbage; the others may leave up to 5 %
-     * of the heap.
+     * Returns the size of the live heap in bytes. Only every fourth collection of the serial collector removes all
+     * garbage; the others may leave up to 5 % of the heap.
      */
     private static long liveBytes() {
         long least = Long.MAX_VALUE;

@@ -21,7 +21,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The overlay that {@code scenarios/thousand-live.yaml} runs, peers of degree 5 in the geographic world under churn of 1e-3. */
+/**
+ * The overlay of {@code scenarios/thousand-live.yaml}: five links per peer, the geographic latency model, and
+ * exponential churn.
+ */
 final class LiveOverlay {
     private static final int DEGREE = 5;
     private static final long SECOND = 1_000_000;
@@ -29,17 +32,17 @@ final class LiveOverlay {
     private LiveOverlay() {}
 
     /**
-     * A simulation at its beginning.
+     * Creates a simulation at time 0.
      *
-     * @param seconds virtual time for which there is churn
-     * @param changes to the protocol's defaults; {@code epsilon}, {@code swaps} and {@code sample}, the size of a sample of candidates,
-     *     are the policy's
+     * @param seconds the virtual time for which churn events are generated
+     * @param changes overrides of the protocol's defaults; the keys {@code epsilon}, {@code swaps} and {@code sample}
+     *     (the number of sampled candidates) go to the policy
      */
     static Simulator simulator(int peers, long seconds, int threads, Map<String, String> changes) {
         return new Simulator(setting(peers, seconds, threads, changes));
     }
 
-    /** What such a simulation is made of. */
+    /** Returns the setting of such a simulation. */
     static Setting setting(int peers, long seconds, int threads, Map<String, String> changes) {
         Map<String, String> protocol = new HashMap<>(changes);
         protocol.keySet().removeAll(List.of("swaps", "epsilon", "sample"));

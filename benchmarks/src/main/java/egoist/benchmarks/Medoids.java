@@ -26,9 +26,9 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * One k-medoids problem, for ELKI and for the engine. Clustering needs symmetric distances, so every link of a settled overlay counts
- * in both directions at the same cost, and the matrix holds the shortest paths. For the engine it is the decision of an additional
- * peer whose links cost nothing.
+ * One k-medoids problem, in the forms that ELKI and the swap engine take. Clustering needs symmetric distances, so the
+ * matrix holds the shortest paths of a settled overlay whose links are used in both directions. For the engine, the
+ * problem is the decision of an additional peer whose links cost nothing.
  */
 final class Medoids {
     private final WiringProblem problem;
@@ -79,7 +79,7 @@ final class Medoids {
         problem = other.problem.after(drawn(matrix.length, other.problem.degree(), seed), Memory.NONE);
     }
 
-    /** The same problem with other initial medoids. */
+    /** Returns the same problem with other initial medoids. */
     Medoids from(long seed) {
         return new Medoids(this, seed);
     }
@@ -104,12 +104,12 @@ final class Medoids {
         return both;
     }
 
-    /** The problem as a peer's decision; its present wiring are the initial medoids. */
+    /** Returns the problem as a peer's decision, whose current links are the initial medoids. */
     WiringProblem problem() {
         return problem;
     }
 
-    /** Sum of the distances to the nearest medoid. */
+    /** Returns the sum of the distances to the nearest medoid. */
     double cost(int[] chosen) {
         return Arrays.stream(matrix)
                 .mapToDouble(row -> Arrays.stream(chosen)
@@ -119,12 +119,12 @@ final class Medoids {
                 .sum();
     }
 
-    /** The engine's answer from the same initial medoids. */
+    /** Solves the problem with the swap engine. */
     Wiring swaps(SwapOrder order) {
         return rows.swaps(problem, order);
     }
 
-    /** ELKI's answer from the same initial medoids. */
+    /** Solves the problem with ELKI's FasterPAM. */
     int[] fasterPam() {
         KMedoidsInitialization<DBID> given = (count, all, query) -> {
             ArrayModifiableDBIDs start = DBIDUtil.newArray(count);

@@ -17,9 +17,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The engine's swap search against ELKI's FasterPAM on the same problem ({@link Medoids}), from the same random medoids.
- * {@code elki}, {@code steepest} and {@code block} search a finished matrix; {@code findingPaths} is a turn of the engine in block
- * order, which computes the paths as well.
+ * Compares the engine's swap search with ELKI's FasterPAM on the same problem ({@link Medoids}), from the same random
+ * medoids. {@code elki}, {@code steepest} and {@code block} search a precomputed matrix. {@code findingPaths} is a
+ * whole decision in block order, which also computes the paths.
  *
  * <p>Run: {@code java -jar benchmarks/target/egoist-benchmarks.jar MedoidsBenchmark -prof egoist.benchmarks.CpuTime}
  */

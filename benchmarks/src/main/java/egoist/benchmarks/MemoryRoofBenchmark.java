@@ -17,9 +17,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * How fast Java reads this machine's memory. {@code stream} compares arrays, which is vectorised: divide {@code kibibytes} by the
- * time. {@code scatter} reads single ints at independent random places, {@code chase} reads each int at a place that the one before
- * names; both give the time of one read.
+ * Measures how fast Java reads this machine's memory. {@code stream} compares two arrays with vector instructions;
+ * divide {@code kibibytes} by its time to get the bandwidth. {@code scatter} reads ints at independent random indexes.
+ * {@code chase} reads each int at the index given by the previous one. These two report the time of one read.
  *
  * <p>Run: {@code java -jar benchmarks/target/egoist-benchmarks.jar MemoryRoofBenchmark}
  */

@@ -12,11 +12,12 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * The overlay of all benchmarks of best response. Peers are uniform points of a square. The delay of a link is the sum of two
- * access delays and the distance, with a lognormal error for each direction. {@link #turn} lets one peer rewire.
+ * The overlay used by all benchmarks of best response. Peers are uniformly distributed points in a square. The delay
+ * of a link is the distance plus two access delays, with lognormal noise for each direction. {@link #turn} lets one
+ * peer rewire.
  *
- * <p>The bandwidth of a link is the smaller of the sender's up-link and the receiver's down-link, again with an error for each
- * direction.
+ * <p>The bandwidth of a link is the smaller of the sender's uplink and the receiver's downlink, again with noise for
+ * each direction.
  */
 public final class Overlays {
     private final PathAlgebra algebra;
@@ -35,7 +36,7 @@ public final class Overlays {
         this.wirings = new Wiring[costs.length];
     }
 
-    /** A game of a metric by its name, {@code delay} or {@code bandwidth}, wired at random. */
+    /** Creates a randomly wired game for the metric {@code delay} or {@code bandwidth}. */
     public static Overlays of(String metric, int peers, int degree, long seed) {
         return switch (metric) {
             case "delay" -> delay(peers, degree, seed);
@@ -44,17 +45,19 @@ public final class Overlays {
         };
     }
 
-    /** Peers in a square 100 ms wide, wired at random. */
+    /** Creates a randomly wired game of peers in a square that is 100 ms wide. */
     public static Overlays delay(int peers, int degree, long seed) {
         return new Overlays(PathAlgebra.ADDITIVE, delays(peers, 0.2, seed), degree).wireAtRandom(seed);
     }
 
-    /** Peers behind up-links of 10 to 1000 Mbit/s and wider down-links, wired at random. */
+    /** Creates a randomly wired game of peers with uplinks of 10 to 1000 Mbit/s and faster downlinks. */
     public static Overlays bandwidth(int peers, int degree, long seed) {
         return new Overlays(PathAlgebra.BOTTLENECK, bandwidths(peers, seed), degree).wireAtRandom(seed);
     }
 
-    /** Link delays in microseconds; {@code sigma} is the deviation of the logarithm of the error. */
+    /**
+     * Generates link delays in microseconds. {@code sigma} is the standard deviation of the logarithm of the noise.
+     */
     static int[][] delays(int peers, double sigma, long seed) {
         SplitMix64 random = new SplitMix64(seed);
         double[] x = random.doubles(peers).toArray();
@@ -90,7 +93,7 @@ public final class Overlays {
         return bandwidths;
     }
 
-    /** One draw by Box and Muller's method. */
+    /** Draws a standard normal number by the Box-Muller method. */
     private static double gaussian(SplitMix64 random) {
         double radius = StrictMath.sqrt(-2 * StrictMath.log(1 - random.nextDouble()));
         return radius * StrictMath.cos(2 * Math.PI * random.nextDouble());
@@ -111,7 +114,7 @@ public final class Overlays {
         return this;
     }
 
-    /** The same peers without links. */
+    /** Removes all links and returns this game. */
     public Overlays unwired() {
         for (int peer : members) {
             install(peer, Wiring.EMPTY);
@@ -119,7 +122,7 @@ public final class Overlays {
         return this;
     }
 
-    /** Peers enter in order of ids, each with the best response to those already there. */
+    /** Adds the peers in the order of their ids. Each chooses its best response to those already present. */
     public Overlays join(WiringPolicy policy) {
         PathSums paths = new PathSums(members.length);
         for (int peer : members) {
@@ -130,7 +133,7 @@ public final class Overlays {
         return this;
     }
 
-    /** Every peer rewires in turn, so many times; returns this. */
+    /** Plays the given number of epochs, in each of which every peer rewires once. Returns this game. */
     public Overlays settle(WiringPolicy policy, int epochs) {
         for (int epoch = 0; epoch < epochs; epoch++) {
             for (int peer : members) {
@@ -140,7 +143,9 @@ public final class Overlays {
         return this;
     }
 
-    /** Every peer rewires in turn, so many times, but may link only to some drawn at random and to its present neighbours. */
+    /**
+     * Like {@link #settle}, but each decision considers only the current neighbours and a number of random candidates.
+     */
     public Overlays settleAmong(WiringPolicy policy, int candidates, int epochs) {
         SplitMix64 random = new SplitMix64(candidates);
         for (int turn = 0; turn < epochs * members.length; turn++) {
@@ -156,7 +161,7 @@ public final class Overlays {
         return this;
     }
 
-    /** One peer rewires; true if its wiring changed. */
+    /** Lets one peer rewire. Returns true if its links changed. */
     public boolean turn(WiringPolicy policy, int peer) {
         Wiring before = wirings[peer];
         Wiring chosen = policy.choose(problem(peer));
@@ -164,7 +169,7 @@ public final class Overlays {
         return !chosen.equals(before);
     }
 
-    /** The decision of {@code peer} on the live overlay. */
+    /** Returns the problem that {@code peer} faces in the current overlay. */
     public WiringProblem problem(int peer) {
         return problem(peer, members);
     }
@@ -173,7 +178,7 @@ public final class Overlays {
         return new WiringProblem(peer, degree, algebra, overlay, costs[peer], present, null, null, wirings[peer], peer);
     }
 
-    /** Another game in the same state. */
+    /** Returns an independent copy of this game. */
     public Overlays copy() {
         Overlays copy = new Overlays(algebra, costs, degree);
         for (int peer : members) {
@@ -187,17 +192,17 @@ public final class Overlays {
         return members.length;
     }
 
-    /** The live overlay. */
+    /** Returns the current overlay, not a copy. */
     public Overlay overlay() {
         return overlay;
     }
 
-    /** Degree of every peer. */
+    /** Returns the number of links of each peer. */
     public int degree() {
         return degree;
     }
 
-    /** The present wiring of {@code peer}. */
+    /** Returns the current links of {@code peer}. */
     public Wiring wiring(int peer) {
         return wirings[peer];
     }
@@ -211,7 +216,7 @@ public final class Overlays {
         }
     }
 
-    /** Sum of all peers' path costs: microseconds, or kbit/s. */
+    /** Returns the sum of all peers' path costs, in microseconds or kbit/s. */
     public long cost() {
         long sum = 0;
         for (int peer : members) {

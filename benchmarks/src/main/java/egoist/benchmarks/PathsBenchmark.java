@@ -18,8 +18,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Paths from one peer to all others, shortest ({@code delay}) or widest ({@code bandwidth}), on the same settled overlay: the
- * product's algorithm and JGraphT's Dijkstra (for widths: reach over ever wider links).
+ * Computes the shortest ({@code delay}) or widest ({@code bandwidth}) paths from one peer to all others in a settled
+ * overlay, with Egoist's algorithm and with JGraphT. For widest paths, the JGraphT version tests reachability at
+ * increasing link widths.
  *
  * <p>Run: {@code java -jar benchmarks/target/egoist-benchmarks.jar PathsBenchmark -prof egoist.benchmarks.CpuTime}
  */

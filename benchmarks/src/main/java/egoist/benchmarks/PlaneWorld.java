@@ -14,7 +14,7 @@ import egoist.sim.network.LinkCosts;
 import egoist.sim.random.SeedStreams;
 import java.util.Map;
 
-/** Peers on a plane, 1 to 71 ms apart: a network model that takes hardly any time. */
+/** Peers on a plane, 1 to 71 ms apart. This network model is so cheap that it does not distort measurements. */
 final class PlaneWorld implements Underlay, LinkCosts {
     private static final int SIDE_MICROS = 50_000;
     private static final int NEAREST_MICROS = 1_000;
@@ -32,7 +32,10 @@ final class PlaneWorld implements Underlay, LinkCosts {
         }
     }
 
-    /** Peers of degree 5 that play best response, with the changes to the default protocol. */
+    /**
+     * Creates a simulation of peers with five links that play best response. {@code protocol} overrides the default
+     * settings.
+     */
     Simulator simulator(Map<String, ?> protocol, SimulatorOptions options) {
         PeerConfig config = PeerConfig.from(
                 new Parameters(PeerConfig.parameters(), protocol),

@@ -24,7 +24,7 @@ import java.util.Map;
 public final class ResultsTable {
     static final String HEADER = "benchmark,with,method,cpu_us,times_the_products";
 
-    /** The product's method in each suite that compares several. */
+    /** Egoist's own method in each suite that compares several; the ratios are relative to it. */
     private static final Map<String, String> OWN =
             Map.of("Definition", "engine", "Paths", "primitive", "Medoids", "block", "Epoch", "steady");
 
@@ -43,7 +43,7 @@ public final class ResultsTable {
         TurnFigure.write(results, figures.resolve("turn.svg"));
     }
 
-    /** A row for each method of each suite, those that were measured with the same parameters together. */
+    /** Returns a CSV table with a row for each benchmark method, grouped by suite and parameters. */
     static String table(List<JmhResult> results) {
         StringBuilder rows = new StringBuilder(HEADER).append('\n');
         for (String suite : ORDER) {
@@ -78,7 +78,7 @@ public final class ResultsTable {
         }
     }
 
-    /** Three digits and all that stand before the point. */
+    /** Rounds to three significant digits, or to an integer if that has more. */
     private static String digits(double value) {
         return new BigDecimal(value)
                 .round(new MathContext(Math.max(3, (int) Math.ceil(Math.log10(Math.max(1, value))))))

@@ -22,7 +22,7 @@ import java.util.Locale;
  */
 public final class SettledFigures {
     private static final long SETTLED = 290;
-    /** Churn is known beforehand for so long. */
+    /** The virtual seconds for which churn events are generated. */
     private static final long SECONDS = 600;
 
     private static final long MICROS_PER_SECOND = 1_000_000;
@@ -38,7 +38,7 @@ public final class SettledFigures {
                 SECONDS,
                 Integer.parseInt(arguments[2]),
                 LiveFigures.changes(arguments[5]));
-        // Nothing was observed, but a snapshot has room for it.
+        // A snapshot must hold an observer's state. There is none, so a random generator stands in for it.
         Snapshot<SplitMix64> snapshot = new Snapshot<>(setting, SplitMix64.class);
         if (!Files.exists(file)) {
             try (Simulator simulator = new Simulator(setting);

@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Overlays after four epochs of best response from random links, two in block order and two of steepest descent; about nine peers in
- * ten still rewire each epoch. Thousands of peers would take minutes, so their first two epochs use random candidates. Wirings are
- * kept for the next run as files below {@code benchmarks/target}, or the folder of the system property
- * {@code egoist.benchmarks.overlays}.
+ * Provides <em>settled</em> overlays: the result of four epochs of best response from random links, two in block order
+ * and two of steepest descent. About nine peers in ten still rewire in each epoch. For thousands of peers the first
+ * two epochs use random candidates, to save minutes. The wirings are cached in files under {@code benchmarks/target},
+ * or in the folder named by the system property {@code egoist.benchmarks.overlays}.
  */
 public final class SettledOverlays {
     private static final int SEED = 1;
@@ -34,7 +34,7 @@ public final class SettledOverlays {
 
     private SettledOverlays() {}
 
-    /** The settled game of a metric, {@code delay} or {@code bandwidth}. */
+    /** Returns the settled game for the metric {@code delay} or {@code bandwidth}. */
     static Overlays of(String metric, int peers, int degree) {
         Overlays game = Overlays.of(metric, peers, degree, SEED);
         Path file = Path.of(System.getProperty("egoist.benchmarks.overlays", "benchmarks/target/overlays"))
@@ -53,7 +53,7 @@ public final class SettledOverlays {
         return game;
     }
 
-    /** Up to two hundred decisions of a settled game with five links a peer, in mixed order. */
+    /** Returns the problems of up to 200 random peers of a settled game with five links per peer. */
     public static WiringProblem[] problems(String metric, int peers) {
         Overlays game = of(metric, peers, Math.min(LINKS, peers - 1));
         int[] ids = new SplitMix64(SEED)

@@ -21,9 +21,10 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The simulator with real peers; an operation is one virtual second of a settled overlay. {@code delivery} is mostly pings and
- * echoes, {@code flooding} the flood workload, where thousands of copies share a message, {@code protocol} a protocol with its
- * defaults. The counter {@code messages} gives messages per second of wall time.
+ * Measures the simulator with full protocol peers. An operation is one virtual second of a settled overlay. The
+ * workload {@code delivery} is mostly pings and replies. {@code flooding} is the flood workload, in which thousands of
+ * copies share one message object. {@code protocol} runs the default settings. The counter {@code messages} gives
+ * messages per second of wall time.
  *
  * <p>Run: {@code java -jar benchmarks/target/egoist-benchmarks.jar SimulatorBenchmark}
  */
@@ -44,13 +45,13 @@ public class SimulatorBenchmark {
 
     private Simulator simulator = new FloodWorkload(10, true).simulator();
 
-    /** Messages delivered, counted by JMH beside the operations. */
+    /** Counts the delivered messages as an auxiliary JMH result. */
     @AuxCounters(AuxCounters.Type.OPERATIONS)
     @State(Scope.Thread)
     public static class Delivered {
         private long messages;
 
-        /** Read by JMH after each iteration, and divided by its time. */
+        /** JMH reads this after each iteration and divides it by the iteration's time. */
         public long messages() {
             return messages;
         }

@@ -13,7 +13,7 @@ import org.knowm.xchart.XYChart;
 import org.knowm.xchart.XYChartBuilder;
 import org.knowm.xchart.style.Styler.LegendPosition;
 
-/** The figure of the time of a decision over the number of peers, for the engine and its rivals. */
+/** Plots the time of a decision against the number of peers, for the swap engine and the two baselines. */
 final class TurnFigure {
     private static final int WIDTH = 720;
     private static final int HEIGHT = 460;

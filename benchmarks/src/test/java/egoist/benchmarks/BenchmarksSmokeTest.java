@@ -74,7 +74,7 @@ class BenchmarksSmokeTest {
         return all;
     }
 
-    /** A renamed or removed benchmark leaves no figures behind. */
+    /** The stored figures must not mention a benchmark that was renamed or removed. */
     @Test
     void figuresAreOfBenchmarksThereAre() throws Exception {
         Set<String> known = new TreeSet<>();
@@ -88,7 +88,7 @@ class BenchmarksSmokeTest {
         assertEquals(Set.of(), shown, "run ResultsTable again");
     }
 
-    /** Where the CPU clock moves in steps of 10 ms, a short run takes none of it. */
+    /** A short run measures 0 CPU time on systems whose CPU clock advances in steps of 10 ms. */
     @Test
     void aRunWithoutCpuTimeIsDrawnByItsWallTime() throws Exception {
         JmhResult run = new JmhResult("Turn", "turn", Map.of("peers", "24", "metric", "delay"), 12.5, 0);

@@ -3,7 +3,7 @@ package egoist.protocol.policy;
 import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 
-/** The swap search of {@link SwapEngine}'s restarts alone: all rows of path costs are computed beforehand. */
+/** Runs the swap search that {@link SwapEngine} uses for restarts, with all rows of path costs computed in advance. */
 public final class FinishedRows {
     private static final int[] NONE = {};
 
@@ -21,7 +21,7 @@ public final class FinishedRows {
         Arrays.stream(problem.linkable()).forEach(rows::row);
     }
 
-    /** The local optimum that swaps reach from the problem's present wiring, which must have k links. */
+    /** Returns the local optimum that swaps reach from the problem's current wiring, which must have k links. */
     public Wiring swaps(WiringProblem problem, SwapOrder order) {
         links.read(problem, NONE, graph);
         search.open(graph, links, lengths, links.enterable, links.enterableCount);
