@@ -33,7 +33,7 @@ public final class EngineFigures {
     private static final int SAMPLED_TURNS = 200;
 
     /** Above this number of peers, the plain definition would take half a minute per decision. */
-    private static final int LARGEST_DEFINED = 2000;
+    private static final int MAX_PEERS_FOR_DEFINITION = 2000;
 
     private static final WiringPolicy ENGINE = new BestResponse();
     private static final WiringPolicy BLOCK = new BestResponse(0, 1, SwapOrder.BLOCK);
@@ -67,7 +67,7 @@ public final class EngineFigures {
         Overlays game = SettledOverlays.of("delay", peers, LINKS);
         WiringPolicy definition = BestResponse.byDefinition(JGraphTDijkstra::new);
         WiringPolicy allPairs = new AllPairsSwapSearch();
-        boolean defined = peers <= LARGEST_DEFINED;
+        boolean defined = peers <= MAX_PEERS_FOR_DEFINITION;
         int slice = Math.min(peers, Math.max(20, 200_000 / peers));
         Clock engine = new Clock();
         Clock jgrapht = new Clock();
@@ -120,16 +120,16 @@ public final class EngineFigures {
      */
     private static void sampled(int peers) {
         Overlays game = Overlays.delay(peers, LINKS, 1).settleAmong(ENGINE, CANDIDATES, FIRST_EPOCHS - 1);
-        int[] lots = new SplitMix64(peers)
+        int[] randomPeers = new SplitMix64(peers)
                 .ints(0, peers)
                 .distinct()
                 .limit(WARM_TURNS + SAMPLED_TURNS)
                 .toArray();
         Clock clock = new Clock();
         int changed = 0;
-        for (int turn = 0; turn < lots.length; turn++) {
+        for (int turn = 0; turn < randomPeers.length; turn++) {
             long start = Clock.now();
-            boolean rewired = game.turn(ENGINE, lots[turn]);
+            boolean rewired = game.turn(ENGINE, randomPeers[turn]);
             clock.add(turn - WARM_TURNS, start, 1);
             changed += rewired && turn >= WARM_TURNS ? 1 : 0;
         }
@@ -162,20 +162,20 @@ public final class EngineFigures {
     }
 
     /** Times the first epochs from one of the three kinds of start, and prints the cost of the overlay after each. */
-    private static void firstEpochs(String metric, int peers, String way) {
+    private static void firstEpochs(String metric, int peers, String startKind) {
         Overlays game = Overlays.of(metric, peers, LINKS, 1);
         for (int epoch = 0; epoch < FIRST_EPOCHS; epoch++) {
             long start = Clock.now();
-            if (epoch == 0 && way.equals("joins")) {
+            if (epoch == 0 && startKind.equals("joins")) {
                 game.unwired().join(ENGINE);
             } else {
-                game.settle(epoch == 0 && way.equals("block") ? BLOCK : ENGINE, 1);
+                game.settle(epoch == 0 && startKind.equals("block") ? BLOCK : ENGINE, 1);
             }
             System.out.printf(
                     Locale.ROOT,
                     "epoch %d from %s, %s, n=%d: %.3f s, mean path cost %.2f%n",
                     epoch,
-                    way,
+                    startKind,
                     metric,
                     peers,
                     (Clock.now() - start) / 1e9,

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 public final class SettledOverlays {
     private static final int SEED = 1;
     private static final int LINKS = 5;
-    private static final int MOST_PROBLEMS = 200;
+    private static final int MAX_PROBLEMS = 200;
     private static final int EPOCHS = 2;
 
     /** Number of peers above which the first epochs use random candidates. */
@@ -59,7 +59,7 @@ public final class SettledOverlays {
         int[] ids = new SplitMix64(SEED)
                 .ints(0, peers)
                 .distinct()
-                .limit(Math.min(peers, MOST_PROBLEMS))
+                .limit(Math.min(peers, MAX_PROBLEMS))
                 .toArray();
         return Arrays.stream(ids).mapToObj(game::problem).toArray(WiringProblem[]::new);
     }

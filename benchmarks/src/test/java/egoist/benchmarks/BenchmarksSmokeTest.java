@@ -76,7 +76,7 @@ class BenchmarksSmokeTest {
 
     /** The stored figures must not mention a benchmark that was renamed or removed. */
     @Test
-    void figuresAreOfBenchmarksThereAre() throws Exception {
+    void storedFiguresNameOnlyExistingBenchmarks() throws Exception {
         Set<String> known = new TreeSet<>();
         all().forEach(name -> known.add(name.replaceAll(".*\\.(\\w+)Benchmark\\.", "$1.")));
         List<String> rows = Files.readAllLines(Path.of("figures/measured.csv"));
