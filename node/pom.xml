@@ -16,6 +16,12 @@
   </properties>
 
   <dependencies>
+    <dependency><!-- @GuardedBy, checked by Error Prone; not needed at run time -->
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <version>${errorprone.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>egoist</groupId>
       <artifactId>egoist-common</artifactId>
