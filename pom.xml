@@ -539,6 +539,9 @@
             <groups>${test.groups}</groups>
             <excludedGroups>${test.exclude.experiment},${test.exclude.live},${test.exclude.public-data}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
+            <environmentVariables>
+              <EGOIST_DATA_MIRROR>off</EGOIST_DATA_MIRROR><!-- no test downloads a data set by accident -->
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: cloud
 description: >
-  Figure 1 of the CoNEXT 2008 paper for node load and available bandwidth. On generated worlds as it stands; measured
-  matrices are given by --set network.latency=..., network.load=..., network.bandwidth=... (see scenarios/README.md).
+  Figure 1 of the CoNEXT 2008 paper for node load and available bandwidth. Delays and bandwidths are measured between 60
+  regions of AWS, Azure and GCP and downloaded on first use; loads are generated. --set network='{}' generates everything.
 mode: game
 peers: 50
 k: 2..8
@@ -11,4 +11,5 @@ policies: [k-random, k-closest, k-regular, best-response, full-mesh]
 seeds: 10
 seed: 1
 network:
-  latency: geographic
+  latency: {model: matrix, data: clouds}
+  bandwidth: {model: matrix, data: clouds-bandwidth}

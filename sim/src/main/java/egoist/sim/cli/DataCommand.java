@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -34,8 +35,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "data",
         description =
-                "Shows what is understood of a file of measured delays, bandwidths or sessions, and what is odd about it.",
+                "Shows what is understood of a file of measured delays, bandwidths or sessions, and what is odd about it."
+                        + " Its commands list and download public data sets.",
         mixinStandardHelpOptions = true,
+        subcommands = {DataListCommand.class, DataGetCommand.class},
         footerHeading = "%nExamples:%n",
         footer = {
             "  egoist sim data rtt.csv",
@@ -47,7 +50,7 @@ import picocli.CommandLine.Spec;
 final class DataCommand implements Callable<Integer> {
     private static final int MOST_ROWS = 100;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "a file, or a folder of a file a node")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "FILE", description = "a file, or a folder of a file a node")
     private Path file = Path.of("");
 
     @Option(
@@ -75,6 +78,9 @@ final class DataCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (!spec.commandLine().getParseResult().hasMatchedPositional(0)) {
+            throw new ParameterException(spec.commandLine(), "Missing required parameter: 'FILE', or 'list' or 'get'");
+        }
         Quantity quantity = bandwidth ? Quantity.BANDWIDTH : Quantity.LATENCY;
         PrintWriter print = spec.commandLine().getOut();
         Measurements network;

@@ -45,6 +45,7 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExamples:%n",
         footer = {
             "  egoist sim run scenarios/quickstart.yaml",
+            "  egoist sim run planetlab --set k=2",
             "  egoist sim run scenarios/planetlab.yaml --set network.latency.file=rtt.csv.gz",
             "  egoist sim run scenarios/quickstart.yaml --set k=2,4 --format markdown --quiet",
             "  egoist sim run scenarios/quickstart.yaml --only 'policy=best-response,k=5' --out results/one",

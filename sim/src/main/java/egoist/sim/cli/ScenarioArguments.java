@@ -2,6 +2,7 @@ package egoist.sim.cli;
 
 import egoist.config.Checked;
 import egoist.config.Problem;
+import egoist.sim.dataset.DataSets;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.run.ShippedScenarios;
 import egoist.sim.scenario.Scenario;
@@ -9,12 +10,15 @@ import egoist.sim.scenario.ScenarioReader;
 import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.scenario.Sweep;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The scenario of a command, and the overrides of the command line. */
 final class ScenarioArguments {
@@ -32,6 +36,9 @@ final class ScenarioArguments {
 
     @Option(names = "--seed", paramLabel = "S", description = "the same as --set seed=S")
     private @Nullable Integer seed;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
 
     Path file() {
         return ShippedScenarios.here().find(file);
@@ -61,7 +68,7 @@ final class ScenarioArguments {
     /** Reads the scenario with its axes; prints every mistake and returns null if there are any. */
     @Nullable
     Sweep readSweep(OwnPrograms programs, PrintWriter err) {
-        Checked<Sweep> checked = reader(programs).readSweep(file(), overrides());
+        Checked<Sweep> checked = reader(programs, err).readSweep(file(), overrides());
         if (checked.value() == null) {
             print(checked.problems(), err);
         }
@@ -71,15 +78,17 @@ final class ScenarioArguments {
     /** Reads the scenario; prints every mistake and returns null if there are any. */
     @Nullable
     Scenario read(OwnPrograms programs, PrintWriter err) {
-        Checked<Scenario> checked = reader(programs).read(file(), overrides());
+        Checked<Scenario> checked = reader(programs, err).read(file(), overrides());
         if (checked.value() == null) {
             print(checked.problems(), err);
         }
         return checked.value();
     }
 
-    private static ScenarioReader reader(OwnPrograms programs) {
-        return new ScenarioReader(ScenarioRegistries.standard(), programs);
+    private ScenarioReader reader(OwnPrograms programs, PrintWriter err) {
+        boolean quiet = command.commandLine().getParseResult().hasMatchedOption("--quiet");
+        DataSets sets = DataSets.ofUser(quiet ? new PrintWriter(Writer.nullWriter()) : err);
+        return new ScenarioReader(ScenarioRegistries.standard(sets), programs);
     }
 
     static void print(List<Problem> problems, PrintWriter err) {

@@ -43,7 +43,7 @@ public record Understood(
     }
 
     /** The same with one more note. */
-    Understood noted(String note) {
+    public Understood noted(String note) {
         List<String> all = new ArrayList<>(notes);
         all.add(note);
         return new Understood(form, nodes, names, unit, spread, missing, all, warnings);

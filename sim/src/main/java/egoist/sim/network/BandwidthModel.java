@@ -14,6 +14,11 @@ public interface BandwidthModel {
      */
     Bandwidths start(Placement placement, SeedStreams seeds);
 
+    /** Returns a latency model that places peers only on nodes for which this model has data. */
+    default LatencyModel restrict(LatencyModel latency) {
+        return latency;
+    }
+
     /** What was understood of the files it read; empty if there are none. */
     default List<FileSummary> data() {
         return List.of();

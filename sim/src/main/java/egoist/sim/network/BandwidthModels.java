@@ -3,6 +3,8 @@ package egoist.sim.network;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
+import egoist.sim.data.Quantity;
+import egoist.sim.dataset.DataSets;
 import java.util.List;
 
 /** The bandwidth models a scenario can name. */
@@ -14,6 +16,12 @@ public final class BandwidthModels {
 
     /** A fresh registry of all bandwidth models; the default comes first. */
     public static Registry<BandwidthModel> registry() {
+        return registry(DataSets.ofUser());
+    }
+
+    /** The same with the data sets that the key {@code data} can name. */
+    public static Registry<BandwidthModel> registry(DataSets sets) {
+        MatrixFiles files = new MatrixFiles(sets, Quantity.BANDWIDTH);
         return new Registry<BandwidthModel>("bandwidth model")
                 .add(
                         "synthetic",
@@ -24,8 +32,8 @@ public final class BandwidthModels {
                 .add(
                         "matrix",
                         "measured bandwidths: a matrix file with the rows of the network",
-                        MatrixBandwidth.PARAMETERS,
-                        MatrixBandwidth::new);
+                        files.withData(MatrixBandwidth.PARAMETERS),
+                        parameters -> new MatrixBandwidth(parameters, files));
     }
 
     private static BandwidthModel constant(Parameters parameters) {

@@ -1,6 +1,8 @@
 package egoist.sim.network;
 
 import egoist.protocol.parameter.Registry;
+import egoist.sim.data.Quantity;
+import egoist.sim.dataset.DataSets;
 
 /** The latency models a scenario can name. */
 public final class LatencyModels {
@@ -18,6 +20,12 @@ public final class LatencyModels {
 
     /** A fresh registry of all latency models; the default comes first. */
     public static Registry<LatencyModel> registry() {
+        return registry(DataSets.ofUser());
+    }
+
+    /** The same with the data sets that the key {@code data} can name. */
+    public static Registry<LatencyModel> registry(DataSets sets) {
+        MatrixFiles files = new MatrixFiles(sets, Quantity.LATENCY);
         return new Registry<LatencyModel>("latency model")
                 .add(
                         "geographic",
@@ -27,13 +35,13 @@ public final class LatencyModels {
                 .add(
                         "matrix",
                         "measured delays: peers sit on the rows of a matrix file",
-                        MatrixLatency.PARAMETERS,
-                        MatrixLatency::matrix)
+                        files.withData(MatrixLatency.PARAMETERS),
+                        parameters -> MatrixLatency.matrix(parameters, files))
                 .add(
                         "snapshots",
                         "measured delays that change: a series of matrix files of the same nodes",
-                        MatrixLatency.SNAPSHOT_PARAMETERS,
-                        MatrixLatency::snapshots)
+                        files.withData(MatrixLatency.SNAPSHOT_PARAMETERS),
+                        parameters -> MatrixLatency.snapshots(parameters, files))
                 .add(
                         "coordinates",
                         "peers at the coordinates of a network embedding; delay is distance",

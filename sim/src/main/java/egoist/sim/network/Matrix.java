@@ -56,6 +56,16 @@ final class Matrix {
         }
     }
 
+    /** Returns the same matrix with one more note in its summary. */
+    Matrix noted(String note) {
+        return read == null
+                ? this
+                : new Matrix(
+                        file,
+                        rows,
+                        new Measurements(read.nodes(), rows, read.understood().noted(note)));
+    }
+
     Path file() {
         return file;
     }

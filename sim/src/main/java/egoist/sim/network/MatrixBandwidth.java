@@ -4,12 +4,13 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.sim.data.FileSummary;
-import egoist.sim.data.Node;
+import egoist.sim.dataset.DataSet;
 import egoist.sim.random.SeedStreams;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Measured bandwidths: a matrix with the rows of the network; pairs nobody measured cannot be linked. */
 final class MatrixBandwidth implements BandwidthModel {
@@ -22,9 +23,26 @@ final class MatrixBandwidth implements BandwidthModel {
 
     private final Matrix matrix;
 
-    MatrixBandwidth(Parameters parameters) {
-        this.matrix = Matrix.read(
-                DataSettings.file(parameters, "bandwidth model 'matrix'"), DataSettings.bandwidth(parameters));
+    /** The name of the data set; empty for a file. */
+    private final String dataSet;
+
+    /** Rows by the names that {@link Place} gives them; empty unless each row has a name of its own. */
+    private final Map<String, Integer> rowsByName = new HashMap<>();
+
+    MatrixBandwidth(Parameters parameters, MatrixFiles files) {
+        this.matrix = files.matrix(parameters, "bandwidth model 'matrix'");
+        this.dataSet = files.dataSet(parameters).map(DataSet::name).orElse("");
+        for (Place place : PlaceNames.of(matrix)) {
+            rowsByName.put(place.name(), rowsByName.size());
+        }
+        if (rowsByName.size() < matrix.size() || rowsByName.containsKey("")) {
+            rowsByName.clear();
+        }
+    }
+
+    @Override
+    public LatencyModel restrict(LatencyModel latency) {
+        return latency instanceof MatrixLatency measured ? measured.restrictedTo(rowsByName.keySet()) : latency;
     }
 
     @Override
@@ -44,27 +62,36 @@ final class MatrixBandwidth implements BandwidthModel {
         return new Running(matrix, rows, notes(rows.length, missing));
     }
 
-    /** The row of each peer: the one of its name where both files have names, else the same as in the network. */
+    /** Returns the row of each peer: by name where both files name the same nodes, otherwise its row in the network. */
     private int[] rows(Placement placement) {
-        Map<String, Integer> named = new HashMap<>();
-        for (Node node : matrix.nodes()) {
-            named.put(node.name(), named.size());
-        }
         int[] rows = new int[placement.peers()];
-        boolean byName = named.size() == matrix.size();
-        for (int peer = 0; peer < rows.length && byName; peer++) {
-            Integer row = named.get(placement.place(peer).name());
-            byName = row != null;
-            rows[peer] = row == null ? 0 : row;
-        }
-        for (int peer = 0; peer < rows.length && !byName; peer++) {
-            rows[peer] = placement.row(peer);
+        long named = IntStream.range(0, rows.length)
+                .filter(peer -> rowsByName.containsKey(placement.place(peer).name()))
+                .count();
+        // A generated network may share a few city names with the file by chance.
+        boolean byName =
+                !dataSet.isEmpty() || named == rows.length || (named > 0 && placement instanceof MatrixPlacement);
+        for (int peer = 0; peer < rows.length; peer++) {
+            rows[peer] = byName ? row(placement.place(peer).name(), peer) : placement.row(peer);
             if (rows[peer] >= matrix.size()) {
                 throw new NetworkDataException(matrix.file() + ": has " + matrix.size() + " rows, but peer " + peer
                         + " sits on row " + rows[peer] + " (from 0) of the network");
             }
         }
         return rows;
+    }
+
+    private int row(String name, int peer) {
+        Integer row = rowsByName.get(name);
+        if (row != null) {
+            return row;
+        }
+        String node = name.isEmpty() ? "the unnamed node of peer " + peer : "node '" + name + "'";
+        throw new NetworkDataException(
+                dataSet.isEmpty()
+                        ? matrix.file() + ": has no bandwidths for " + node + " of the network"
+                        : "data set '" + dataSet + "' has no bandwidths for " + node + " of the network; use latencies"
+                                + " of the same nodes, or --set network.bandwidth=synthetic");
     }
 
     private List<String> notes(int peers, int missing) {

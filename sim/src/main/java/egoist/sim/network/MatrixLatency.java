@@ -4,11 +4,15 @@ import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.data.FileSummary;
+import egoist.sim.dataset.DataSet;
 import egoist.sim.network.MatrixPlacement.Series;
 import egoist.sim.random.SeedStreams;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +93,7 @@ final class MatrixLatency implements LatencyModel {
             COVERAGE,
             APART);
 
+    private final Parameters parameters;
     private final Series series;
     private final String choose;
     private final double coverage;
@@ -98,13 +103,20 @@ final class MatrixLatency implements LatencyModel {
     private final List<Place> places;
     private final List<String> notes;
 
-    private MatrixLatency(Parameters parameters, Series series, long accessMicros, List<String> notes) {
+    /** @param withoutBandwidth rows that peers are not drawn from */
+    private MatrixLatency(
+            Parameters parameters,
+            Series series,
+            long accessMicros,
+            List<String> notes,
+            Set<Integer> withoutBandwidth) {
+        this.parameters = parameters;
         this.series = series;
         this.choose = parameters.choice("choose");
         this.coverage = parameters.number("coverage");
         this.apartMicros = parameters.micros("apart");
         this.accessMicros = accessMicros;
-        this.rows = new RowChoice(series.matrices(), coverage, apartMicros);
+        this.rows = new RowChoice(series.matrices(), coverage, apartMicros, withoutBandwidth);
         this.places = PlaceNames.of(first());
         this.notes = notes;
         if (first().missing() == (long) first().size() * (first().size() - 1)) {
@@ -113,21 +125,42 @@ final class MatrixLatency implements LatencyModel {
     }
 
     /** The model {@code matrix}. */
-    static MatrixLatency matrix(Parameters parameters) {
-        Path file = DataSettings.file(parameters, "latency model 'matrix'");
-        Matrix matrix = Matrix.read(file, DataSettings.latency(parameters));
-        return new MatrixLatency(parameters, Series.of(matrix), parameters.micros("access"), List.of());
+    static MatrixLatency matrix(Parameters parameters, MatrixFiles files) {
+        Matrix matrix = files.matrix(parameters, "latency model 'matrix'");
+        return new MatrixLatency(parameters, Series.of(matrix), parameters.micros("access"), List.of(), Set.of());
     }
 
     /** The model {@code snapshots}. */
-    static MatrixLatency snapshots(Parameters parameters) {
+    static MatrixLatency snapshots(Parameters parameters, MatrixFiles files) {
+        Optional<DataSet> set = files.dataSet(parameters);
+        if (set.isPresent()) {
+            return snapshots(parameters, files.snapshots(set.get(), parameters), List.of());
+        }
         Path file = DataSettings.file(parameters, "latency model 'snapshots'");
-        SnapshotFiles files = SnapshotFiles.find(file, parameters.integer("last"));
+        SnapshotFiles found = SnapshotFiles.find(file, parameters.integer("last"));
+        return snapshots(parameters, found.read(DataSettings.latency(parameters)), found.notes());
+    }
+
+    private static MatrixLatency snapshots(Parameters parameters, List<Matrix> matrices, List<String> notes) {
         Series series = new Series(
-                files.read(DataSettings.latency(parameters)),
+                matrices,
                 parameters.micros("period"),
                 parameters.choice("after").equals("repeat"));
-        return new MatrixLatency(parameters, series, 0, files.notes());
+        return new MatrixLatency(parameters, series, 0, notes, Set.of());
+    }
+
+    /**
+     * Returns a model that draws peers only among the nodes with these names. If the matrix has none of them, the names are unrelated
+     * and nothing is excluded.
+     */
+    MatrixLatency restrictedTo(Set<String> withBandwidth) {
+        Set<Integer> others = IntStream.range(0, places.size())
+                .filter(row -> !withBandwidth.contains(places.get(row).name()))
+                .boxed()
+                .collect(Collectors.toSet());
+        return others.isEmpty() || others.size() == places.size()
+                ? this
+                : new MatrixLatency(parameters, series, accessMicros, notes, others);
     }
 
     private Matrix first() {

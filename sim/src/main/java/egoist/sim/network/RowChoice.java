@@ -5,6 +5,7 @@ import egoist.protocol.random.SplitMix64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -28,8 +29,10 @@ final class RowChoice {
     /** For each row that is left out the reason, in the order of the rows. */
     private final Map<Integer, String> leftOut = new TreeMap<>();
 
-    RowChoice(List<Matrix> matrices, double coverage, long apartMicros) {
+    /** @param withoutBandwidth rows to leave out before any other rule applies */
+    RowChoice(List<Matrix> matrices, double coverage, long apartMicros, Set<Integer> withoutBandwidth) {
         this.matrices = matrices;
+        withoutBandwidth.forEach(row -> leftOut.put(row, "has no measured bandwidths"));
         this.eligible = eligible(coverage, apart(apartMicros));
     }
 
@@ -117,7 +120,7 @@ final class RowChoice {
         int size = matrices.get(0).size();
         boolean[] kept = new boolean[size];
         for (int row = 0; row < size; row++) {
-            kept[row] = true;
+            kept[row] = !leftOut.containsKey(row);
             for (int other = 0; other < row && kept[row]; other++) {
                 kept[row] = !kept[other] || !(closer(row, other, apartMicros) || closer(other, row, apartMicros));
                 if (!kept[row]) {

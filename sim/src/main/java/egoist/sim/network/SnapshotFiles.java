@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -50,7 +51,7 @@ record SnapshotFiles(List<Path> files, List<String> notes) {
             throw new NetworkDataException(first + ": 'last: " + last + "' comes before the number of the first file");
         }
         for (int next = number + 1; last == 0 || next <= last; next++) {
-            String digits = String.format("%0" + matcher.group(2).length() + "d", next);
+            String digits = String.format(Locale.ROOT, "%0" + matcher.group(2).length() + "d", next);
             Path file = first.resolveSibling(matcher.group(1) + digits + matcher.group(3));
             if (Files.exists(file)) {
                 files.add(file);

@@ -38,7 +38,7 @@ final class MeasuredPeers {
     }
 
     private static LatencyModel latency(Section scenario, ScenarioRegistries registries) {
-        return scenario.section("network").made("latency", registries.latencies(), LatencyModel.class);
+        return NetworkChecks.latency(scenario.section("network"), registries);
     }
 
     /** The settings that take the word's place in a scenario without {@link #problems}. */

@@ -45,6 +45,7 @@ final class ScenarioChecks {
         labels(scenario, "metric", problems);
         times(scenario, problems);
         room(scenario, problems);
+        NetworkChecks.fileOrData(scenario.section("network"), problems);
         churn(scenario, problems);
         coordinates(scenario, "game", problems);
         coordinates(scenario, "protocol", problems);
@@ -240,7 +241,7 @@ final class ScenarioChecks {
         if (!scenario.sound("peers") || !scenario.section("network").sound("latency")) {
             return;
         }
-        LatencyModel latency = scenario.section("network").made("latency", registries.latencies(), LatencyModel.class);
+        LatencyModel latency = NetworkChecks.latency(scenario.section("network"), registries);
         Section game = scenario.section("game");
         int newcomers = game.sound("newcomers") ? game.parameters().integer("newcomers") : 0;
         int peers = Collections.max(scenario.sweep("peers")) + newcomers;

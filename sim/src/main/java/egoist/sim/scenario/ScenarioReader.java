@@ -20,7 +20,6 @@ import egoist.sim.game.GameConfig;
 import egoist.sim.misbehaviour.Misbehaviour;
 import egoist.sim.network.BandwidthModel;
 import egoist.sim.network.JitterModel;
-import egoist.sim.network.LatencyModel;
 import egoist.sim.network.LoadModel;
 import egoist.sim.network.Network;
 import egoist.sim.network.internal.NodePreference;
@@ -253,7 +252,7 @@ public final class ScenarioReader {
 
     private Network network(Section network) {
         return new Network(
-                network.made("latency", registries.latencies(), LatencyModel.class),
+                NetworkChecks.latency(network, registries),
                 network.made("jitter", registries.jitters(), JitterModel.class),
                 network.made("load", registries.loads(), LoadModel.class),
                 network.made("bandwidth", registries.bandwidths(), BandwidthModel.class),

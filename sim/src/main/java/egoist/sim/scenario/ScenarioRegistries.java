@@ -11,6 +11,7 @@ import egoist.sim.application.Application;
 import egoist.sim.application.Applications;
 import egoist.sim.churn.ChurnModel;
 import egoist.sim.churn.ChurnModels;
+import egoist.sim.dataset.DataSets;
 import egoist.sim.fault.Fault;
 import egoist.sim.fault.FaultModels;
 import egoist.sim.network.BandwidthModel;
@@ -39,14 +40,19 @@ public record ScenarioRegistries(
 
     /** Everything the product has. */
     public static ScenarioRegistries standard() {
+        return standard(DataSets.ofUser());
+    }
+
+    /** The same with the data sets that scenarios can name. */
+    public static ScenarioRegistries standard(DataSets sets) {
         return new ScenarioRegistries(
                 FixedWirings.besides(WiringPolicies.registry()),
                 Metrics.registry(),
                 Preferences.registry(NumberRows::of),
-                LatencyModels.registry(),
+                LatencyModels.registry(sets),
                 JitterModels.registry(),
                 LoadModels.registry(),
-                BandwidthModels.registry(),
+                BandwidthModels.registry(sets),
                 ChurnModels.registry(),
                 FaultModels.registry(),
                 Applications.registry());

@@ -62,7 +62,10 @@ class ShippedScenariosTest {
         List<String> arguments = new ArrayList<>(List.of(
                 "run", SCENARIOS.resolve(scenario).toString(), "--out", out.toString(), "--quiet", "-j", "" + threads));
         arguments.addAll(List.of("--set", "peers=12", "--set", "k=2", "--set", "seeds=1"));
-        if (Files.readString(SCENARIOS.resolve(scenario)).contains("latency: {model: matrix}")) {
+        String text = Files.readString(SCENARIOS.resolve(scenario));
+        if (text.contains("  bandwidth: {model: matrix")) {
+            arguments.addAll(List.of("--set", "network={}"));
+        } else if (text.contains("  latency: {model: matrix")) {
             Path matrix = new GeneratedDelays(40).write(folder.resolve("delays.csv"));
             arguments.addAll(List.of("--set", "network.latency.file=" + matrix));
         }

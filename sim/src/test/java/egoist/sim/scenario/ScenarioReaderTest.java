@@ -123,10 +123,12 @@ class ScenarioReaderTest {
                                 .collect(Collectors.joining(",")))
                         .collect(Collectors.joining("\n")));
         for (Path file : files) {
-            boolean needsFile = new ScenarioReader()
-                    .read(file, List.of()).problems().stream()
-                            .anyMatch(problem -> problem.message().contains("needs a file"));
-            List<String> overrides = needsFile ? List.of("network.latency.file=" + matrix) : List.of();
+            // A file in place of each data set keeps the test from downloading.
+            String text = Files.readString(file);
+            List<String> overrides = Stream.of("latency", "bandwidth")
+                    .filter(key -> text.contains("  " + key + ": {model: matrix"))
+                    .map(key -> "network." + key + ".file=" + matrix)
+                    .toList();
             assertEquals(List.of(), new ScenarioReader().read(file, overrides).problems(), file.toString());
         }
     }

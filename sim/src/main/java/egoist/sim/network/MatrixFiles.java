@@ -1,0 +1,99 @@
+package egoist.sim.network;
+
+import egoist.protocol.parameter.Parameter;
+import egoist.protocol.parameter.Parameters;
+import egoist.sim.data.Quantity;
+import egoist.sim.data.Wanted;
+import egoist.sim.dataset.DataSet;
+import egoist.sim.dataset.DataSets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** Reads the matrices of a model: from its {@code file} if one is given, otherwise from the data set that {@code data} names. */
+final class MatrixFiles {
+    private static final String NONE = "none";
+
+    private final DataSets sets;
+    private final Quantity quantity;
+
+    /** A sweep creates its models once for each point; they share the matrices. */
+    private final Map<Reading, Matrix> known = new ConcurrentHashMap<>();
+
+    private record Reading(DataSet.RemoteFile file, Wanted wanted) {}
+
+    MatrixFiles(DataSets sets, Quantity quantity) {
+        this.sets = sets;
+        this.quantity = quantity;
+    }
+
+    /** Returns the parameters of a model with {@code data} added after the first, which is {@code file}. */
+    List<Parameter> withData(List<Parameter> parameters) {
+        Stream<String> names =
+                sets.all().stream().filter(set -> set.quantity() == quantity).map(DataSet::name);
+        List<Parameter> all = new ArrayList<>(parameters);
+        all.add(
+                1,
+                Parameter.choice(
+                        "data",
+                        NONE,
+                        Stream.concat(Stream.of(NONE), names).toList(),
+                        "a public data set in place of a file, downloaded on first use; see 'egoist sim data list'"));
+        return all;
+    }
+
+    /** Returns the data set in force. */
+    Optional<DataSet> dataSet(Parameters parameters) {
+        return parameters.file("file") == null ? sets.find(parameters.choice("data")) : Optional.empty();
+    }
+
+    /**
+     * Reads one matrix; of a data set with snapshots, the first.
+     *
+     * @param model names the model in messages, as in {@code latency model 'matrix'}
+     */
+    Matrix matrix(Parameters parameters, String model) {
+        return dataSet(parameters)
+                .map(set -> read(set, set.files().get(0), parameters))
+                .orElseGet(() -> Matrix.read(DataSettings.file(parameters, model), wanted(parameters, Map.of())));
+    }
+
+    /** Reads the snapshots of a data set up to the parameter {@code last}. */
+    List<Matrix> snapshots(DataSet set, Parameters parameters) {
+        int last = parameters.integer("last");
+        int count = set.files().size();
+        if (last > count) {
+            throw new NetworkDataException("'last' must be at most " + count + ", the number of snapshots in data set '"
+                    + set.name() + "', not " + last);
+        }
+        return set.files().subList(0, last == 0 ? count : last).stream()
+                .map(file -> read(set, file, parameters))
+                .toList();
+    }
+
+    private Matrix read(DataSet set, DataSet.RemoteFile file, Parameters parameters) {
+        return known.computeIfAbsent(
+                new Reading(file, wanted(parameters, set.settings())),
+                reading -> Matrix.read(sets.fetch(set, file), reading.wanted()).noted(set.attribution()));
+    }
+
+    /** Returns the scenario's reader settings, with {@code published} in place of those left at {@code auto}. */
+    private Wanted wanted(Parameters parameters, Map<String, String> published) {
+        if (published.isEmpty()) {
+            return quantity == Quantity.BANDWIDTH
+                    ? DataSettings.bandwidth(parameters)
+                    : DataSettings.latency(parameters);
+        }
+        Map<String, String> settings = new HashMap<>();
+        for (Parameter key : quantity == Quantity.BANDWIDTH ? DataSettings.BANDWIDTH : DataSettings.LATENCY) {
+            String value =
+                    key.kind() == Parameter.Kind.CHOICE ? parameters.choice(key.name()) : parameters.text(key.name());
+            settings.put(key.name(), value.equals("auto") ? published.getOrDefault(key.name(), value) : value);
+        }
+        return DataSettings.wanted(quantity, settings);
+    }
+}

@@ -1,0 +1,55 @@
+package egoist.sim.scenario;
+
+import egoist.config.ConfigCodes;
+import egoist.config.Problem;
+import egoist.config.Section;
+import egoist.config.Setting;
+import egoist.config.Source;
+import egoist.sim.network.BandwidthModel;
+import egoist.sim.network.LatencyModel;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Rules that concern several keys of the {@code network} block. */
+final class NetworkChecks {
+    private NetworkChecks() {}
+
+    /** Returns the latency model, which must be sound, restricted to the nodes that have measured bandwidths. */
+    static LatencyModel latency(Section network, ScenarioRegistries registries) {
+        LatencyModel latency = network.made("latency", registries.latencies(), LatencyModel.class);
+        return network.sound("bandwidth")
+                ? network.made("bandwidth", registries.bandwidths(), BandwidthModel.class)
+                        .restrict(latency)
+                : latency;
+    }
+
+    /** A {@code file} overrides a data set that was named before it. In any other order the data set would be ignored silently. */
+    static void fileOrData(Section network, List<Problem> problems) {
+        Map<String, Setting> settings = new HashMap<>();
+        network.settings().forEach(setting -> settings.put(setting.path(), setting));
+        for (String model : List.of("network.latency", "network.bandwidth")) {
+            Setting file = settings.get(model + ".file");
+            Setting data = settings.get(model + ".data");
+            if (file != null && data != null && !data.value().equals("none") && rank(data) >= rank(file)) {
+                problems.add(new Problem(
+                        ConfigCodes.NOT_TOGETHER,
+                        data.origin(),
+                        data.path(),
+                        "give either 'data' or 'file', not both",
+                        List.of("to replace the file, use --set " + model + "='{model: matrix, data: " + data.value()
+                                + "}'")));
+            }
+        }
+    }
+
+    /** Returns the order in which a setting takes effect: the scenario, each {@code --set}, then the axes. */
+    private static int rank(Setting setting) {
+        Source source = setting.origin().source();
+        return switch (source.kind()) {
+            case DEFAULT, FILE -> -1;
+            case SET -> source.order();
+            case ENVIRONMENT, FLAG -> Integer.MAX_VALUE;
+        };
+    }
+}

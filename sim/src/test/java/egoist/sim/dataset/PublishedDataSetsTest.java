@@ -1,0 +1,157 @@
+package egoist.sim.dataset;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.config.Checked;
+import egoist.sim.PublicData;
+import egoist.sim.cli.SimCli;
+import egoist.sim.data.Understood;
+import egoist.sim.dataset.DataSet.RemoteFile;
+import egoist.sim.random.SeedStreams;
+import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.ScenarioReader;
+import egoist.sim.scenario.ScenarioRegistries;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The catalogue against the files as published, which a server on loopback mirrors. */
+@Tag("public-data")
+class PublishedDataSetsTest {
+    @TempDir
+    private Path folder;
+
+    private Mirror server;
+
+    @BeforeEach
+    void publish() throws IOException {
+        server = new Mirror();
+        for (DataSet set : Catalogue.ALL) {
+            for (RemoteFile file : set.files().stream().limit(2).toList()) {
+                String path = file.address().getPath();
+                try (InputStream in =
+                        new GZIPInputStream(Files.newInputStream(PublicData.path("public-data" + path + ".gz")))) {
+                    server.publish(path, in.readAllBytes());
+                }
+            }
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private Scenario read(String scenario, String... overrides) {
+        Checked<Scenario> checked = new ScenarioReader(
+                        ScenarioRegistries.standard(server.sets(Catalogue.ALL, folder, Map.of())))
+                .read(Path.of("../scenarios", scenario + ".yaml"), List.of(overrides));
+        assertEquals(List.of(), checked.problems());
+        return Objects.requireNonNull(checked.value());
+    }
+
+    @Test
+    void theCatalogueHasTheRecordedFacts() throws IOException {
+        List<String> rows = new ArrayList<>(List.of("name,repository,commit,path,bytes,sha256,licence"));
+        for (DataSet set : Catalogue.ALL) {
+            for (RemoteFile file : set.files()) {
+                String source = file.address().getPath().replaceFirst("/([^/]+/[^/]+)/([^/]+)/", "$1,$2,");
+                rows.add(String.join(",", set.name(), source, "" + file.bytes(), file.sha256(), set.licence()));
+            }
+        }
+        assertEquals(Files.readAllLines(PublicData.path("public-data/catalogue.csv")), rows);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"planetlab,490,135,0", "seattle,99,210,0", "wonderproxy,217,138,4", "aws,21,155,0", "clouds,69,153,0"})
+    void delaysAreReadAsPublished(String name, int nodes, double median, int missingPairs) {
+        Understood read =
+                read("planetlab", "network.latency.data=" + name).data().get(0).understood();
+        assertEquals(nodes, read.nodes());
+        assertEquals(median, read.spread().median(), 0.5);
+        assertEquals(missingPairs, read.missing() * nodes * (nodes - 1), 0.01);
+        assertEquals(List.of(), read.warnings());
+    }
+
+    @Test
+    void planetLabHasSnapshots() {
+        Scenario scenario = read("planetlab", "network.latency.model=snapshots", "network.latency.last=2");
+        assertTrue(scenario.data().get(0).line().contains("first of 2 snapshots"));
+    }
+
+    /** The reference matrices were extracted from the same files by other code. */
+    @Test
+    void theCloudScenarioHasTheReceivedThroughputOfSixtyRegions() {
+        var named = read("cloud", "peers=all").network();
+        var reference = read(
+                        "cloud",
+                        "network.latency.file=" + PublicData.path("data/cloud3-60-rtt.csv.gz"),
+                        "network.bandwidth.file=" + PublicData.path("data/cloud3-60-bw-mbps.csv.gz"))
+                .network();
+        assertEquals(60, named.latency().maxPeers());
+        SeedStreams seeds = new SeedStreams(1);
+        var widths = named.bandwidth().start(named.latency().place(60, seeds), seeds);
+        var expected = reference.bandwidth().start(reference.latency().place(60, seeds), seeds);
+        for (int from = 0; from < 60; from++) {
+            for (int to = 0; to < from; to++) {
+                assertEquals(expected.kbps(from, to, 0), widths.kbps(from, to, 0), 1000, from + " to " + to);
+            }
+        }
+    }
+
+    @Test
+    void oneCommandGivesTheRatiosOfTheReadmeAndCreditsTheData() throws IOException, InterruptedException {
+        Path results = folder.resolve("results");
+        ProcessBuilder builder = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "-Degoist.home=..",
+                        SimCli.class.getName(),
+                        "run",
+                        "planetlab",
+                        "--set",
+                        "k=2",
+                        "--out",
+                        results.toString())
+                .redirectErrorStream(true);
+        builder.environment()
+                .putAll(Map.of(
+                        "EGOIST_DATA_MIRROR", server.address(), "XDG_CACHE_HOME", folder.toString(), "no_proxy", "*"));
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), output);
+        List<List<String>> summary = Files.readAllLines(results.resolve("summary.csv")).stream()
+                .map(line -> List.of(line.split(",", -1)))
+                .toList();
+        int column = summary.get(0).indexOf("ratio_to_br");
+        for (String policy : List.of("k-Random", "k-Closest", "k-Regular")) {
+            double ratio = summary.stream()
+                    .filter(row -> row.contains(policy.toLowerCase(Locale.ROOT)))
+                    .mapToDouble(row -> Double.parseDouble(row.get(column)))
+                    .findFirst()
+                    .orElseThrow();
+            String figure = String.format(Locale.ROOT, "%s %.2f", policy, ratio);
+            assertTrue(Files.readString(Path.of("../README.md")).contains(figure), figure);
+        }
+        for (String file : List.of("manifest.json", "report.html")) {
+            assertTrue(Files.readString(results.resolve(file)).contains("R. Zhu"), file);
+        }
+    }
+}
