@@ -2,8 +2,8 @@ package egoist.sim.churn;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import egoist.sim.PublicData;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,24 +20,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Traces of churn in the forms archives and programs have them. */
 class TraceFormsTest {
-    private static final Path SHARED = Path.of("../../shared");
 
     @TempDir
     private Path folder;
-
-    private static SessionTrace shared(String file) {
-        Path path = SHARED.resolve(file);
-        assumeTrue(Files.exists(path), "the sample files are not here");
-        return TraceFile.read(path);
-    }
 
     @ParameterizedTest
     @CsvSource({
         "data-forms/failure-trace-archive-cut-60.tab, 60, 520170, 0.95",
         "data-forms/peersim-sessions-phones-cut-60.txt, 60, 713, 0.29"
     })
+    @Tag("public-data")
     void archivesGiveTheSessionsStatedBesideThem(String file, int nodes, double median, double present) {
-        SessionTrace trace = shared(file);
+        SessionTrace trace = TraceFile.read(PublicData.path(file));
         assertEquals(nodes, trace.nodes().size());
         List<Long> lengths = new ArrayList<>();
         double up = 0;
@@ -63,7 +58,7 @@ class TraceFormsTest {
 
     @Test
     void aByteOrderMarkBelongsToNoName() {
-        SessionTrace trace = shared("faults/data/churn-trace-saved-by-excel.csv");
+        SessionTrace trace = TraceFile.read(Path.of("src/test/resources/tables/churn-trace-saved-by-excel.csv"));
         assertEquals(6, trace.nodes().size());
         assertArrayEquals(new long[] {500_000_000L}, trace.nodes().get(5).upMicros());
     }

@@ -3,6 +3,7 @@ package egoist.sim.data;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.PublicData;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -23,28 +25,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A damaged file of any form is read or refused with a message, and that within a second. The normal run damages small files of
- * every form, and the real ones where they are, at random; {@code ./mvnw -Pexperiments -pl sim -am test
- * -Dtest=DamagedFormsTest -Dsurefire.failIfNoSpecifiedTests=false} lets Jazzer look for worse, {@code -Degoist.fuzz.seconds}
- * long (60), and leaves what it found in {@code target/fuzz}.
+ * A damaged file of any format is either read or rejected with a message. The default tests damage small files at random. The test
+ * tagged {@code experiment} runs the fuzzer Jazzer for {@code -Degoist.fuzz.seconds} (default 60) and leaves its findings in {@code
+ * target/fuzz}.
  */
 class DamagedFormsTest {
-    private static final int DAMAGES = 150;
-    private static final int LARGEST = 100_000;
-
-    private static Map<String, byte[]> samples() throws IOException {
-        Map<String, byte[]> samples = new TreeMap<>(SmallForms.all());
-        if (Files.isDirectory(SampleFormsTest.FOLDER)) {
-            try (Stream<Path> files = Files.list(SampleFormsTest.FOLDER)) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    if (Files.size(file) < LARGEST) {
-                        samples.put("real " + file.getFileName(), Files.readAllBytes(file));
-                    }
-                }
-            }
-        }
-        return samples;
-    }
+    private static final int DAMAGED_COPIES = 150;
+    private static final int MAX_SAMPLE_BYTES = 100_000;
 
     @Test
     void smallFilesOfEveryFormAreRead() {
@@ -53,23 +40,44 @@ class DamagedFormsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
-    void damagedFilesAreReadOrRefusedWithinASecond(long seed) throws IOException {
-        SplittableRandom random = new SplittableRandom(seed);
-        for (Map.Entry<String, byte[]> sample : samples().entrySet()) {
-            int damages = sample.getKey().startsWith("real") ? DAMAGES / 25 : DAMAGES;
-            for (int damage = 0; damage < damages; damage++) {
-                byte[] damaged = Damage.to(sample.getValue(), random);
-                String which = sample.getKey() + ", seed " + seed + ", damage " + damage;
-                Wanted wanted = damage % 4 == 3 ? Wanted.BANDWIDTH : Wanted.LATENCY;
-                double seconds;
-                try {
-                    seconds = Damage.seconds(() -> FuzzedForms.read(damaged, wanted));
-                } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-                    throw new AssertionError(which + ": " + new String(damaged, StandardCharsets.ISO_8859_1), e);
+    void damagedFilesAreReadOrRejected(long seed) {
+        damage(SmallForms.all(), DAMAGED_COPIES, seed, Runnable::run);
+    }
+
+    @Test
+    @Tag("live")
+    void damagedFilesAreReadOrRejectedWithinASecond() {
+        damage(SmallForms.all(), DAMAGED_COPIES, 3, read -> assertTrue(Damage.seconds(read) < Damage.MOST_SECONDS));
+    }
+
+    @Test
+    @Tag("public-data")
+    void damagedPublicFilesAreReadOrRejected() throws IOException {
+        Map<String, byte[]> samples = new TreeMap<>();
+        try (Stream<Path> files = Files.list(PublicData.path("data-forms"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (Files.size(file) < MAX_SAMPLE_BYTES) {
+                    samples.put(file.getFileName().toString(), Files.readAllBytes(file));
                 }
-                assertTrue(seconds < Damage.MOST_SECONDS, which + " took " + seconds + " s");
             }
         }
+        damage(samples, 12, 1, Runnable::run);
+    }
+
+    private static void damage(Map<String, byte[]> samples, int copies, long seed, Consumer<Runnable> runner) {
+        SplittableRandom random = new SplittableRandom(seed);
+        samples.forEach((name, sample) -> {
+            for (int copy = 0; copy < copies; copy++) {
+                byte[] damaged = Damage.to(sample, random);
+                Wanted wanted = copy % 4 == 3 ? Wanted.BANDWIDTH : Wanted.LATENCY;
+                try {
+                    runner.accept(() -> FuzzedForms.read(damaged, wanted));
+                } catch (RuntimeException | StackOverflowError | OutOfMemoryError | AssertionError e) {
+                    String text = new String(damaged, StandardCharsets.ISO_8859_1);
+                    throw new AssertionError(name + ", seed " + seed + ", copy " + copy + ": " + text, e);
+                }
+            }
+        });
     }
 
     /** Jazzer, led by what code its inputs reach, in a process of its own, as it loads itself into the JVM. */

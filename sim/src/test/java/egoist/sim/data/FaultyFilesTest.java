@@ -4,24 +4,30 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import egoist.sim.PublicData;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The files people gave that an earlier version misread or refused. */
+/**
+ * Files that an earlier version misread or rejected. Those with 40 nodes are excerpts of WonderNetwork's measurements, so they are not
+ * part of the project and their tests are tagged {@code public-data}.
+ */
 class FaultyFilesTest {
-    private static final Path FOLDER = Path.of("../../shared/faults/data");
-
     private static Measurements read(String name) {
-        Path file = FOLDER.resolve(name);
-        assumeTrue(Files.exists(file), "there is no " + file);
-        return Forms.read(DataFile.of(file), Wanted.LATENCY);
+        return Forms.read(DataFile.of(Path.of("src/test/resources/tables", name)), Wanted.LATENCY);
+    }
+
+    private static Measurements excerpt(String name) {
+        return Forms.read(DataFile.of(PublicData.path("faults/data/" + name)), Wanted.LATENCY);
     }
 
     @ParameterizedTest
@@ -38,9 +44,10 @@ class FaultyFilesTest {
                 "refused-numpy-savetxt.txt",
                 "refused-wondernetwork.csv"
             })
+    @Tag("public-data")
     void areTheReference(String name) {
         assertArrayEquals(
-                read("GOOD-reference-plain-ms.csv").values(), read(name).values());
+                excerpt("GOOD-reference-plain-ms.csv").values(), excerpt(name).values());
     }
 
     @ParameterizedTest
@@ -50,11 +57,13 @@ class FaultyFilesTest {
                 "SILENT-zeros-for-missing-pairs.csv",
                 "refused-minus1-for-missing.csv"
             })
+    @Tag("public-data")
     void areTheReferenceWithItsGaps(String name) {
-        assertArrayEquals(read("unclear-nan-peers40.csv").values(), read(name).values());
+        assertArrayEquals(
+                excerpt("unclear-nan-peers40.csv").values(), excerpt(name).values());
         assertEquals(
                 name.startsWith("SILENT") ? 1 : 0,
-                read(name).understood().warnings().size());
+                excerpt(name).understood().warnings().size());
     }
 
     @ParameterizedTest
@@ -67,6 +76,21 @@ class FaultyFilesTest {
             })
     void areTheSmallMatrix(String name) {
         assertArrayEquals(read("matrix-8-complete.csv").values(), read(name).values());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"99999", "0", "-1"})
+    void placeholdersForMissingValuesAreGaps(String placeholder, @TempDir Path folder) throws IOException {
+        String complete = Files.readString(Path.of("src/test/resources/tables/matrix-8-complete.csv"));
+        Path file = Files.writeString(folder.resolve("gaps.csv"), complete.replace("82.2", placeholder));
+        int[][] expected = read("matrix-8-complete.csv").values();
+        expected[0][3] = -1;
+        expected[3][0] = -1;
+        Measurements network = Forms.read(DataFile.of(file), Wanted.LATENCY);
+        assertArrayEquals(expected, network.values());
+        assertEquals(
+                placeholder.equals("-1") ? 0 : 1,
+                network.understood().warnings().size());
     }
 
     @Test
@@ -84,9 +108,10 @@ class FaultyFilesTest {
     }
 
     @Test
+    @Tag("public-data")
     void roundedNumbersHaveTheSameGaps() {
-        int[][] exact = read("unclear-nan-peers40.csv").values();
-        int[][] rounded = read("refused-planetlab-whitespace-minus1.txt").values();
+        int[][] exact = excerpt("unclear-nan-peers40.csv").values();
+        int[][] rounded = excerpt("refused-planetlab-whitespace-minus1.txt").values();
         for (int a = 0; a < exact.length; a++) {
             for (int b = 0; b < exact.length; b++) {
                 assertEquals(exact[a][b], rounded[a][b], 25);
@@ -96,8 +121,9 @@ class FaultyFilesTest {
     }
 
     @Test
+    @Tag("public-data")
     void probesAndTheirTargetsAreNodes() {
-        Measurements read = read("refused-ripe-atlas.jsonl");
+        Measurements read = excerpt("refused-ripe-atlas.jsonl");
         assertEquals(40, read.size());
         List<String> names = read.nodes().stream().map(Node::name).toList();
         assertEquals(20_371, read.values()[names.indexOf("probe 6000")][names.indexOf("probe 6001")]);
@@ -124,9 +150,10 @@ class FaultyFilesTest {
     }
 
     @Test
+    @Tag("public-data")
     void aHalfIsMirrored() {
-        int[][] whole = read("GOOD-reference-plain-ms.csv").values();
-        int[][] half = read("SILENT-upper-triangular-lower-half-zero.csv").values();
+        int[][] whole = excerpt("GOOD-reference-plain-ms.csv").values();
+        int[][] half = excerpt("SILENT-upper-triangular-lower-half-zero.csv").values();
         for (int a = 0; a < whole.length; a++) {
             for (int b = 0; b < whole.length; b++) {
                 assertEquals(whole[Math.min(a, b)][Math.max(a, b)], half[a][b]);
@@ -135,12 +162,17 @@ class FaultyFilesTest {
     }
 
     @Test
-    void unitsAreSeenOrAskedFor() {
-        Understood micros = read("SILENT-microseconds-europe-18-nodes.csv").understood();
+    @Tag("public-data")
+    void microsecondsAreDetectedWithAWarning() {
+        Understood micros = excerpt("SILENT-microseconds-europe-18-nodes.csv").understood();
         assertEquals(30.5, micros.spread().median(), 0.1);
         assertTrue(
                 micros.warnings().get(0).contains("'unit' says otherwise"),
                 micros.warnings().toString());
+    }
+
+    @Test
+    void secondsCauseAWarningThatNamesTheSetting() {
         Understood seconds = read("matrix-in-seconds.csv").understood();
         assertTrue(
                 seconds.warnings().get(0).contains("'unit: s'"),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.metric.PathAlgebra;
+import egoist.sim.PublicData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -25,13 +26,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Real files of researchers, in the forms they have them, give the reading that is stated beside them. */
+@Tag("public-data")
 class SampleFormsTest {
-    static final Path FOLDER = Path.of(System.getProperty("egoist.forms", "../../shared/data-forms"));
-
-    static Measurements read(String file, Wanted wanted) {
-        Path path = FOLDER.resolve(file);
-        Assumptions.assumeTrue(Files.exists(path), "the sample files are not here");
-        return Forms.read(DataFile.of(path), wanted);
+    private static Measurements read(String file, Wanted wanted) {
+        return Forms.read(DataFile.of(PublicData.path("data-forms/" + file)), wanted);
     }
 
     /** Files that are no network of delays; the tests below, and those of churn, have them. */
@@ -51,8 +49,7 @@ class SampleFormsTest {
 
     /** The files and the right readings that the page beside them states. */
     static List<Arguments> stated() throws IOException {
-        Path page = FOLDER.resolve("README.md");
-        Assumptions.assumeTrue(Files.exists(page), "the sample files are not here");
+        Path page = PublicData.path("data-forms/README.md");
         List<Arguments> stated = new ArrayList<>();
         Set<String> all = new TreeSet<>(OTHERS);
         for (String line : Files.readAllLines(page)) {
@@ -68,7 +65,7 @@ class SampleFormsTest {
                         row.group(7)));
             }
         }
-        try (Stream<Path> files = Files.list(FOLDER)) {
+        try (Stream<Path> files = Files.list(page.getParent())) {
             files.map(file -> file.getFileName().toString())
                     .filter(file -> !file.equals("README.md"))
                     .forEach(file -> assertTrue(all.contains(file), file + " is left out"));
