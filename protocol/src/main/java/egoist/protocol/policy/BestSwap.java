@@ -1,28 +1,32 @@
 package egoist.protocol.policy;
 
 /**
- * The best swap found so far. Gains are compared first by the weight of targets that become reachable, then by the sum of
- * lengths. Among equal swaps the smaller id of the entering peer wins, then of the leaving one.
+ * The best swap found so far. Swaps are compared first by the weight of the targets that become reachable, then by the
+ * reduction in total path length. Ties go to the smaller id of the entering peer, then of the leaving peer.
  */
 final class BestSwap {
-    /** Weight of the targets that become reachable, less that of those lost. */
+    /** Weight of the targets that become reachable, minus the weight of those that become unreachable. */
     long reach;
-    /** Reduction of the weighted sum of lengths. */
+    /** Reduction of the weighted sum of path lengths. */
     long sum;
-    /** The peer to link to, or {@link LinkSlots#EMPTY} if no swap gains anything. */
+    /** The peer to link to, or {@link LinkSlots#EMPTY} if no improving swap has been found. */
     int entering;
-    /** The slot whose link it replaces. */
+    /** The slot whose link is replaced. */
     int slot;
 
     private int leaving;
 
+    /** Resets the result to "no swap". */
     void none() {
         reach = 0;
         sum = 0;
         entering = LinkSlots.EMPTY;
     }
 
-    /** Whether no swap with {@code peer} entering can be better than this one, if its gain is at most the given one. */
+    /**
+     * Returns whether this swap is at least as good as any swap that brings in {@code peer} and gains at most the
+     * given amounts.
+     */
     boolean beats(long otherReach, long otherSum, int peer) {
         if (otherReach != reach) {
             return otherReach < reach;
@@ -30,6 +34,7 @@ final class BestSwap {
         return otherSum < sum || (otherSum == sum && (entering < 0 || entering < peer));
     }
 
+    /** Replaces the result if the given swap is better. */
     void offer(long newReach, long newSum, int peer, int fromSlot, int leavingPeer) {
         boolean tied = newReach == reach && newSum == sum;
         boolean better = tied

@@ -7,17 +7,18 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Chooses candidates when there are too many members to measure. Half are the nearest by network coordinates, which need no
- * measurement. The other half is random and new for each decision, so that every peer is considered at some time.
+ * Selects candidate neighbours when there are too many members to measure. Half are the nearest by network
+ * coordinates, which need no measurement. The other half is drawn at random for each decision, so that every peer is
+ * eventually considered.
  */
 public final class CandidateFilter {
     private CandidateFilter() {}
 
     /**
-     * The candidates of a peer, ascending: at most {@code count} of those present, and its neighbours.
+     * Returns a peer's candidates in ascending order: its current neighbours and at most {@code count} other members.
      *
-     * @param foretold for each peer id the link cost predicted by coordinates, or {@link PathAlgebra#NO_LINK}
-     * @param count number of candidates besides the present neighbours, at least 1
+     * @param foretold for each peer id, the link cost predicted by coordinates, or {@link PathAlgebra#NO_LINK}
+     * @param count number of candidates to select in addition to the current neighbours, at least 1
      */
     public static int[] candidates(int peer, int[] foretold, int count, int[] present, int[] neighbours, long seed) {
         int[] known = Arrays.stream(present)

@@ -3,40 +3,42 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * Computes the gain of one more first hop (step 4 of {@link SwapEngine}): the targets with a shorter path over it than over their
- * present second-best link. The search walks from the candidate and stops at peers without such a gain. No target behind them can
- * have one, because second-best lengths obey the triangle inequality along links.
+ * Evaluates one candidate neighbour (step 4 of {@link SwapEngine}). A <em>walk</em> is a shortest-path search from the
+ * candidate that finds the targets for which it beats the current second-best path. The walk stops at any peer where
+ * it does not. Nothing beyond that peer can be improved through it, because second-best lengths obey the triangle
+ * inequality along links.
  *
- * <p>The lead is the reduction against the second-best path, summed over all targets. It is an upper bound for the gain of any
- * swap with this candidate, before subtracting the cost of the lost link. The walk gives it at no extra cost, and it excludes
- * most candidates. For the others, {@link #split} divides the lead of each target: one part is gained if its nearest link stays,
- * the other saves the loss if that link leaves. So one walk gives the net gain for each leaving link.
+ * <p>The candidate's <em>lead</em> is its advantage over the second-best paths, summed over all targets. The lead
+ * minus the loss of a link is an upper bound on the gain of swapping that link for the candidate, and this bound rules
+ * out most candidates. For the rest, {@link #split} divides the lead at each target into a gain over the best path,
+ * and a part that counts only if the best path's link is removed. One walk thus yields the net gain for every link
+ * that could be removed.
  */
 final class CandidateSearch {
     private ResidualGraph graph = new ResidualGraph();
     /**
-     * Length to beat at each peer: that of the second-best path for a swap, that of the best path for an added link.
+     * The length to beat at each peer: that of the second-best path for a swap, or of the best path for an added link.
      */
     private int[] bar = {};
-    /** Length of the walk's path to each peer, or the bar if the walk did not reach it. */
+    /** Length of the walk's path to each peer; equal to {@link #bar} where the walk found no shorter path. */
     private int[] arrival = {};
-    /** Peers in the order in which they were reached. A peer may occur more than once. */
+    /** The walk's queue: peers in the order reached, possibly with repeats. */
     private int[] reached = {};
 
-    /** What {@link #find} found last. */
+    /** The result of the last call of {@link #find}. */
     FoundPaths found = new FoundPaths(0);
 
     private final ForestWalk forest = new ForestWalk();
-    /** Whether the forest is that of the present bar. */
+    /** Whether {@link #forest} has been built for the current {@link #bar}. */
     private boolean planted;
 
     private int count;
     private boolean overflowed;
     private long lead;
-    /** The gains of the last walk that was split. */
+    /** The result of the last call of {@link #split}. */
     final SwapGains gains = new SwapGains();
 
-    /** Begins a decision. */
+    /** Starts a decision on the given graph. */
     void open(ResidualGraph residual) {
         graph = residual;
         overflowed = false;
@@ -47,19 +49,19 @@ final class CandidateSearch {
         }
     }
 
-    /** Begins the search for a swap of the present links. */
+    /** Prepares to evaluate swaps against the current links. */
     void start(TargetLengths now, int slots) {
         gains.start(graph, now, slots);
         startFrom(now.second);
     }
 
-    /** Begins the search for an added link, which takes an empty slot. */
+    /** Prepares to evaluate adding a link in an empty slot. */
     void startAdding(TargetLengths now, int slots) {
         gains.start(graph, now, slots);
         startFrom(now.nearest);
     }
 
-    /** Begins the search for paths shorter than the given lengths. */
+    /** Prepares to search for paths that are shorter than the given lengths. */
     void startFrom(int[] toBeat) {
         bar = toBeat;
         planted = false;
@@ -67,9 +69,10 @@ final class CandidateSearch {
     }
 
     /**
-     * Makes a {@link PathForest} of the paths to beat, which pays if many walks are to come.
+     * Builds a {@link PathForest} of the paths to beat, which pays off if many walks follow. Does nothing for
+     * bandwidth.
      *
-     * @param least for each peer a length that no walk beats
+     * @param least for each peer, a lower bound on the length of any path from self
      */
     void plantForest(int[] least) {
         planted = graph.additive;
@@ -78,15 +81,16 @@ final class CandidateSearch {
         }
     }
 
-    /** Whether the length of a path did not fit an int. */
+    /** Returns whether a path was too long for the int arithmetic used here. */
     boolean overflowed() {
         return overflowed;
     }
 
     /**
-     * Walks from {@code start}, the end of a link of the given length. A call that undoes the walk must follow.
+     * Walks from {@code start}, reached by a direct link of the given length. The caller must then reset the workspace
+     * with {@link #takeArrivals} or {@link #list}.
      *
-     * @return the lead over second-best paths, summed over all targets without their weights
+     * @return the lead, summed over all targets without their weights
      */
     long walk(int start, int length) {
         arrival[start] = length;
@@ -102,7 +106,10 @@ final class CandidateSearch {
         return lead;
     }
 
-    /** The inner loop has no branch on whether a peer improved, because processors could not predict it. */
+    /**
+     * Walks with additive lengths. The inner loop avoids a branch on whether a peer improved, which the CPU could not
+     * predict.
+     */
     private void walkShortest() {
         int[] targets = graph.targets;
         int[] costs = graph.costs;
@@ -175,15 +182,22 @@ final class CandidateSearch {
         }
     }
 
-    /** Copies the smaller of the walk's length and the bar for every peer, and undoes the walk. */
+    /**
+     * Copies into {@code row} the shorter of the walk's length and the length to beat for each peer, and resets the
+     * workspace.
+     */
     void takeArrivals(int[] row) {
         System.arraycopy(arrival, 0, row, 0, graph.peers);
         System.arraycopy(bar, 0, arrival, 0, graph.peers);
     }
 
-    /** Finds the paths over {@code start}, the end of a link of the given length. Returns their lead. */
+    /**
+     * Stores in {@link #found} the improving paths through {@code start}, reached by a direct link of the given
+     * length, and returns their lead.
+     */
     long find(int start, int length) {
-        // Only paths from a peer without one to beat can overflow, and such a peer has no subtree.
+        // Only the plain walk detects overflow. Overflow needs a start with no path to beat, and such a start has no
+        // subtree to exploit anyway.
         if (planted && bar[start] != graph.far) {
             forest.walk(start, bar[start] - length, found);
         } else {
@@ -193,7 +207,7 @@ final class CandidateSearch {
         return found.lead;
     }
 
-    /** Lists the paths of the walk, and undoes it. */
+    /** Moves the walk's paths to {@link #found} and resets the workspace. */
     private void list() {
         long[] paths = found.paths;
         int[] arrivals = arrival;
@@ -208,7 +222,7 @@ final class CandidateSearch {
         found.count = listed;
     }
 
-    /** Splits the lead of the paths found into gains and savings. An added link has only gains. */
+    /** Computes {@link #gains} from the paths in {@link #found}. */
     void split() {
         gains.clear();
         gains.addShorter(found.paths, 0, found.count, bar);

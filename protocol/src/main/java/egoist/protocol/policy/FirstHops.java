@@ -3,9 +3,10 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * Finds the candidates that can be worth a link (step 2 of {@link SwapEngine}), by the path lengths to every peer if self had a
- * link to all of them. A candidate with a shorter path through another first hop is <em>dominated</em>. That hop gives a strictly
- * shorter path to every target the candidate could serve, so the candidate never wins a swap, not even a tie.
+ * Filters the candidates (step 2 of {@link SwapEngine}) by computing the path lengths that self would have with links
+ * to all of them. A candidate is <em>dominated</em> if the path to it through another first hop is shorter than the
+ * direct link. With additive costs, that hop offers a strictly shorter path to every target that the candidate could
+ * serve, so the candidate cannot be part of the best swap.
  */
 final class FirstHops {
     private ResidualGraph graph = new ResidualGraph();
@@ -14,32 +15,32 @@ final class FirstHops {
     private int[] queue = {};
     private boolean overflowed;
 
-    /** Whether the length of a path did not fit an int. */
+    /** Returns whether a path was too long for the int arithmetic used here. */
     boolean overflowed() {
         return overflowed;
     }
 
-    /** Whether a direct link is at least as short as the path to {@code peer} through any other first hop. */
+    /** Returns whether the search found no path to {@code peer} that is shorter than the direct link. */
     boolean undominated(int peer) {
         return undominated[peer];
     }
 
-    /** For each peer a length that no path from self beats. */
+    /** Returns, for each peer, a lower bound on the length of any path from self. */
     int[] least() {
         return reach;
     }
 
     /**
-     * Whether a swap with {@code peer} entering can be the best one. That holds for undominated peers, and for bandwidth also for
-     * peers without weight, which can tie with the hop that dominates them.
+     * Returns whether the best swap may bring in {@code peer}. This holds for undominated peers. For bandwidth it also
+     * holds for peers of weight 0, because they can tie with the hop that dominates them.
      */
     boolean mayWin(int peer) {
         return undominated(peer) || (!graph.additive && graph.weights[peer] == 0);
     }
 
     /**
-     * Follows links from all first hops at once until no length decreases. A peer whose length decreased is visited again, first
-     * in, first out.
+     * Searches from all first hops at once. This is a FIFO label-correcting search: a peer is revisited whenever its
+     * length decreases.
      */
     void search(ResidualGraph residual) {
         open(residual);
@@ -51,8 +52,9 @@ final class FirstHops {
     }
 
     /**
-     * The same, but only along paths that are shorter than the second-best ones of the present links. From a sample of candidates
-     * these reach few peers. A candidate that none of them reaches counts as undominated, which costs time but no swap.
+     * Like {@link #search}, but follows only paths that beat the current second-best paths. This is much faster if the
+     * candidates are a small sample. A candidate that no such path reaches counts as undominated, which may waste time
+     * but never loses a swap.
      */
     void searchBelow(ResidualGraph residual, int[] second) {
         open(residual);

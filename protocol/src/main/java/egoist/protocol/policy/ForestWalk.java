@@ -3,32 +3,37 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * The walk of {@link CandidateSearch} by whole subtrees of a {@link PathForest}. A walk keeps its lead on the links of the forest, and
- * reaches nine peers in ten by them. So it enters subtrees, and reads their peers and links in a row. It enters them in bands of
- * leads, the greatest first, so that few are entered twice.
+ * A faster form of the walk in {@link CandidateSearch} that processes whole subtrees of a {@link PathForest}. Along a
+ * forest link, the walk's lead over the path to beat does not change, and about nine in ten peers are reached along
+ * such links. The walk can therefore assign one lead to a whole subtree in a sequential scan. It takes subtrees from a
+ * bucket queue, largest lead first, so that few are scanned twice.
  */
 final class ForestWalk {
     private static final int BAND_BITS = 6;
 
     private final PathForest forest = new PathForest();
-    /** The greatest lead found for each place, which is no less than that of its parent; 0 between walks. */
+    /**
+     * The largest lead found at each preorder position, which is at least that of its parent. All zero between walks.
+     */
     private int[] leads = {};
-    /** Places to enter: the lead in the upper half, the place in the lower. */
+    /** The subtrees to scan: the lead in the upper 32 bits, the root's position in the lower. */
     private long[] queue = new long[2];
 
     private int tail;
-    /** For each band of leads its last entry of the queue, and for each entry the one before it in its band; 0 for none. */
+    /**
+     * The buckets as linked lists: the last queue entry of each bucket, and each entry's predecessor; 0 ends a list.
+     */
     private final int[] lastOfBand = new int[1 << BAND_BITS];
 
     private int[] previous = new int[2];
-    /** A lead shifted by so many bits is its band. */
+    /** A lead shifted right by this many bits is its bucket. */
     private int bandShift;
-    /** The places with a lead. */
+    /** The positions that have a positive lead. */
     private int[] reached = {};
 
     private int count;
 
-    /** Prepares walks, with the arguments of {@link PathForest#read}. */
+    /** Builds the forest. The arguments are those of {@link PathForest#read}. */
     void start(ResidualGraph graph, int[] bar, int[] least) {
         forest.read(graph, bar, least);
         if (leads.length <= graph.peers) {
@@ -37,7 +42,7 @@ final class ForestWalk {
         }
     }
 
-    /** Finds the paths over a peer at which a walk has that lead. */
+    /** Stores in {@code found} the improving paths through {@code start}, where the lead is {@code startLead}. */
     void walk(int start, int startLead, FoundPaths found) {
         bandShift = Math.max(0, Integer.SIZE - BAND_BITS - Integer.numberOfLeadingZeros(startLead));
         count = 0;
@@ -58,7 +63,7 @@ final class ForestWalk {
         list(found);
     }
 
-    /** Puts the queue from there on into bands, and returns a bit for each of these. */
+    /** Links the queue entries from index {@code from} into their buckets, and returns a bit mask of those buckets. */
     private long band(int from) {
         long bands = 0;
         for (int at = from; at < tail; at++) {
@@ -70,7 +75,7 @@ final class ForestWalk {
         return bands;
     }
 
-    /** Gives a lead to the places of a subtree that have less, range by range. */
+    /** Raises the leads in a subtree to at least {@code lead}, skipping nested subtrees that already have as much. */
     private void enter(int root, int lead) {
         int[] known = leads;
         int[] places = reached;
@@ -90,7 +95,10 @@ final class ForestWalk {
         count = found;
     }
 
-    /** Queues the far ends of those links that bring them a greater lead. */
+    /**
+     * Queues the targets of those non-forest links, from index {@code from} to {@code to}, that improve their target's
+     * lead.
+     */
     private void follow(int from, int to, int lead) {
         if (tail + to - from > queue.length) {
             queue = Arrays.copyOf(queue, 2 * (tail + to - from));

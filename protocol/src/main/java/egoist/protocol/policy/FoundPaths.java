@@ -1,12 +1,12 @@
 package egoist.protocol.policy;
 
-/** The paths of one candidate that beat the present ones, each target once. */
+/** The paths through one candidate that beat the current ones, at most one per target. */
 final class FoundPaths {
-    /** The length in the upper half, the target in the lower. */
+    /** Each entry has the path length in the upper 32 bits and the target in the lower. */
     final long[] paths;
 
     int count;
-    /** By how much they are shorter, summed without the weights of targets. */
+    /** Total amount by which the paths beat the current ones, ignoring the weights of targets. */
     long lead;
 
     FoundPaths(int peers) {

@@ -3,8 +3,9 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * Path lengths from self to all targets over each first hop, one row for each. A row is computed at its first use and kept for
- * the decision. The memory grows with the square of the number of peers, so this is for searches that use most rows many times.
+ * A lazily filled matrix of path lengths from self: one row per first hop, one column per target. A row is computed on
+ * first use and kept until the next decision. Memory is quadratic in the number of peers, so this pays off only for
+ * searches that reuse most rows many times.
  */
 final class HopRows {
     private final CandidateSearch walk = new CandidateSearch();
@@ -14,7 +15,7 @@ final class HopRows {
     private boolean[] found = {};
     private boolean started;
 
-    /** Begins a decision. */
+    /** Starts a decision and discards the cached rows. */
     void open(ResidualGraph residual) {
         graph = residual;
         started = false;
@@ -35,7 +36,10 @@ final class HopRows {
         walk.startFrom(none);
     }
 
-    /** Path length to each peer over a hop; {@code far} if there is no path, 0 for self. */
+    /**
+     * Returns the path length to each peer through {@code hop}: {@link ResidualGraph#far} if there is no path, and 0
+     * for self.
+     */
     int[] row(int hop) {
         if (!started) {
             start();
@@ -51,7 +55,7 @@ final class HopRows {
         return rows[hop];
     }
 
-    /** Whether the length of a path did not fit an int. Then all results are invalid. */
+    /** Returns whether a path was too long for int arithmetic, in which case all results are invalid. */
     boolean overflowed() {
         return walk.overflowed();
     }

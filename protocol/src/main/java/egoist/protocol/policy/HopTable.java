@@ -6,15 +6,16 @@ import egoist.protocol.overlay.SortedLinks;
 import java.util.Arrays;
 
 /**
- * Path lengths of one peer through each first hop it may choose, as a whole table. It serves objectives other than the sum, for
- * which there is {@link SwapEngine}. Memory and time grow with the square of the number of peers.
+ * The full matrix of a peer's path lengths through each possible first hop, with local-search moves that minimise the
+ * longest path. ({@link SwapEngine} minimises the sum.) Memory and time are quadratic in the number of peers.
  *
- * <p>Under both algebras shorter is better: the length of a width is {@link PathAlgebra#MAX_WIDTH} minus the width.
+ * <p>Shorter is better under both algebras: the length of a bandwidth is {@link PathAlgebra#MAX_WIDTH} minus that
+ * bandwidth.
  */
 final class HopTable {
     private static final long NEVER = Long.MAX_VALUE / 2;
 
-    /** Peers that may be linked to, ascending. */
+    /** The possible first hops, in ascending order. */
     final int[] hops;
 
     private final WiringProblem problem;
@@ -42,8 +43,8 @@ final class HopTable {
     }
 
     /**
-     * The value of a set of links by its worst target: first the number of unreachable targets, then the longest path, then the
-     * sum of lengths. Targets without weight do not count.
+     * The cost of a set of links, compared by the number of unreachable targets, then the longest path, then the sum
+     * of path lengths. Targets of weight 0 are ignored.
      */
     record Worst(long missed, long longest, long sum) {
         boolean betterThan(Worst other) {
@@ -53,7 +54,7 @@ final class HopTable {
             return longest != other.longest ? longest < other.longest : sum < other.sum;
         }
 
-        /** Whether every target has a path of at most that length. */
+        /** Returns whether every target has a path of at most the given length. */
         boolean within(long target) {
             return missed == 0 && longest <= target;
         }
@@ -83,7 +84,8 @@ final class HopTable {
     }
 
     /**
-     * The links with the best additional one; among equals that with the smallest id. The same links if there is no other.
+     * Returns the links with the best one added, preferring the smallest id on a tie; {@code links} itself if none can
+     * be added.
      */
     int[] bestAdded(int[] links) {
         int[] best = links;
@@ -101,7 +103,7 @@ final class HopTable {
         return best;
     }
 
-    /** The links after the best swap, or the same links if no swap helps. */
+    /** Returns the links after the best swap, or {@code links} itself if no swap improves them. */
     int[] bestSwapped(int[] links) {
         int[] best = links;
         Worst least = worst(links);
@@ -121,7 +123,7 @@ final class HopTable {
         return best;
     }
 
-    /** The links without the one whose loss costs least. */
+    /** Returns the links without the one whose removal costs least. */
     int[] bestDropped(int[] links) {
         int[] best = links;
         Worst least = null;

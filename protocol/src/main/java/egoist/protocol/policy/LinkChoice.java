@@ -5,19 +5,20 @@ import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 
 /**
- * The links that a search for a wiring may choose from: fixed ones, the first ones of the search, and candidates.
+ * The search space of one decision: the fixed links, the starting links and the candidates.
  *
- * @param fixed peers whose links always stay (donated links), ascending, at most the problem's degree
- * @param start present neighbours that may be kept, ascending, without the fixed ones; there may be more than {@code free}
+ * @param fixed peers whose links must stay (donated links), ascending; at most the problem's degree
+ * @param start current neighbours that may be kept, ascending, excluding the fixed ones; there may be more than
+ *     {@code free}
  * @param enterable candidates, ascending, including {@code start} but not the fixed ones
- * @param free number of links to choose: the degree without the fixed links, or the number of candidates if that is less
+ * @param free number of links to choose: the degree minus the fixed links, or the number of candidates if that is less
  */
 record LinkChoice(int[] fixed, int[] start, int[] enterable, int free) {
     /**
-     * The choice in a problem.
+     * Returns the search space of a problem.
      *
-     * @param donated peers to link to in any case, the most important first; those without a link cost are skipped, and so are
-     *     the last ones if there are more than the degree
+     * @param donated peers that must be linked to, most important first; those without a link cost or beyond the
+     *     degree are skipped
      */
     static LinkChoice of(WiringProblem problem, int[] donated) {
         int[] fixed = Arrays.stream(donated)
@@ -53,7 +54,7 @@ record LinkChoice(int[] fixed, int[] start, int[] enterable, int free) {
         return Arrays.copyOf(left, count);
     }
 
-    /** The same choice with other first links. */
+    /** Returns the same search space with different starting links. */
     LinkChoice startingFrom(int[] links) {
         return new LinkChoice(fixed, links, enterable, free);
     }

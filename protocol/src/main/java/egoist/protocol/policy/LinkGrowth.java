@@ -3,19 +3,19 @@ package egoist.protocol.policy;
 import egoist.protocol.overlay.PathSums;
 
 /**
- * Finds the best links to add if links are missing, one after another. The gain of a candidate never grows when another link is
- * added, because that one shortens paths that the candidate would have shortened. So an earlier gain is an upper bound, and after
- * the first search only few candidates need another look.
+ * Fills missing links greedily, one at a time, with lazy evaluation. Adding a link never increases the gain of another
+ * candidate (the gain is submodular). An earlier gain is therefore an upper bound, and after the first round only a
+ * few candidates need to be re-evaluated.
  */
 final class LinkGrowth {
     private int[] candidates = {};
     private int count;
     private long[] boundReach = {};
     private long[] boundSum = {};
-    /** Whether all candidates have a bound from an earlier search. */
+    /** Whether every candidate has a bound from an earlier round. */
     private boolean bounded;
 
-    /** Begins a decision with the first {@code candidateCount} peers of the array as candidates. */
+    /** Starts a decision whose candidates are the first {@code candidateCount} elements of {@code mayEnter}. */
     void start(int[] mayEnter, int candidateCount) {
         candidates = mayEnter;
         count = candidateCount;
@@ -27,11 +27,11 @@ final class LinkGrowth {
     }
 
     /**
-     * Finds the candidate with the greatest gain besides the present links; among equals the smallest id wins.
+     * Finds the candidate whose addition gains most. Ties go to the smallest id.
      *
-     * @param search begun for an added link
-     * @param best receives the result, or no peer if no candidate helps
-     * @param slot the empty slot for the link
+     * @param search a search prepared by {@link CandidateSearch#startAdding}
+     * @param best receives the result, which names no peer if no candidate gains anything
+     * @param slot the empty slot for the new link
      */
     void findBest(
             ResidualGraph graph,
@@ -63,12 +63,12 @@ final class LinkGrowth {
         bounded = true;
     }
 
-    /** Whether the next search walks from all candidates. */
+    /** Returns whether the next round must evaluate every candidate. */
     boolean walksAll() {
         return !bounded;
     }
 
-    /** Finds the first link of a newcomer, without any walk. */
+    /** Finds a newcomer's first link from precomputed path sums, without searching the graph. */
     void findFirst(ResidualGraph graph, PathSums others, BestSwap best, int slot) {
         best.none();
         for (int at = 0; at < count; at++) {
@@ -80,7 +80,7 @@ final class LinkGrowth {
         bounded = true;
     }
 
-    /** Index of the candidate with the largest bound. */
+    /** Returns the index of the unlinked candidate with the largest bound. */
     private int mostPromising(LinkSlots links) {
         int most = 0;
         for (int i = 1; i < count; i++) {

@@ -3,50 +3,53 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * The two best links of self for every target, with their path lengths (step 1 of {@link SwapEngine}). It is a label-correcting
- * search in which every peer keeps its best path and the best one that begins with another link.
+ * Finds the best and second-best first link for every target, with their path lengths (step 1 of {@link SwapEngine}).
+ * It is a label-correcting shortest-path search in which each peer keeps two labels: its best path, and its best path
+ * that starts with a different link.
  *
- * <p>A label is {@code length << bits | slot}: the length of a path and the slot of the link it begins with. Extending a path
- * keeps the slot, and comparing labels compares lengths. Labels spread in bands of length, the shortest first, so that
- * few spread that a better one replaces later. The two best are selected by minima and masks
- * without branches, because processors could not predict them.
+ * <p>A label is {@code length << bits | slot}, where the slot identifies the first link. Extending a path keeps the
+ * slot, and comparing labels compares lengths. Labels are propagated from a bucket queue, shortest first, so that few
+ * are propagated and later replaced. The two best are selected with minima and masks, because the CPU could not
+ * predict branches here.
  */
 final class LinkLabels {
     private static final int NO_LABEL = Integer.MAX_VALUE;
     private static final int BANDS = Long.SIZE;
-    /** So many peers' links tell how wide a band is. */
+    /** Number of peers whose links are sampled to choose the bucket width. */
     private static final int SAMPLE = 16;
 
     private ResidualGraph graph = new ResidualGraph();
     private int bits;
     private int noSlot;
-    /** Number of bits for a length. */
+    /** Number of bits available for the length in a label. */
     private int room;
 
     private boolean overflowed;
     private int[] best = {};
     private int[] other = {};
-    /** Labels to spread: label in the upper half, peer in the lower. */
+    /** The labels to propagate: the label in the upper 32 bits, the peer in the lower. */
     private long[] queue = {};
 
     private int tail;
-    /** For each band its last label in the queue, and for each label the one before it in its band; -1 for none. */
+    /**
+     * The buckets as linked lists: the last queue entry of each bucket, and each entry's predecessor; -1 ends a list.
+     */
     private final int[] lastOfBand = new int[BANDS];
 
     private int[] previous = {};
-    /** A label shifted by so many bits is its band. */
+    /** A label shifted right by this many bits is its bucket. */
     private int bandShift;
-    /** The labels of one band that are still among the two best. */
+    /** The entries of the current bucket that are still among their peer's two best labels. */
     private long[] due = {};
 
     private int[] bereft = {};
-    /** Links into peers that lost a label: source in the upper half, number of the link in the lower. */
+    /** Links into peers that lost a label: the source in the upper 32 bits, the link's index in the lower. */
     private long[] bereftLinks = {};
 
     /**
-     * Starts without links.
+     * Resets the labels to those of a peer without links.
      *
-     * @param slots number of slots for links
+     * @param slots number of link slots
      */
     void start(ResidualGraph residual, int slots) {
         graph = residual;
@@ -67,7 +70,7 @@ final class LinkLabels {
         bandShift = Math.min(Integer.SIZE - 1, bits + bandBits());
     }
 
-    /** A band is an eighth to a quarter as wide as a link is long. */
+    /** Returns log2 of the bucket width, which is an eighth to a quarter of the mean link length. */
     private int bandBits() {
         long sum = 0;
         int count = 0;
@@ -79,27 +82,30 @@ final class LinkLabels {
         return Long.SIZE - Long.numberOfLeadingZeros(sum / Math.max(1, count) / 8);
     }
 
-    /** Whether a length did not fit the labels for this number of slots. Then all results are invalid. */
+    /** Returns whether a length did not fit in a label, in which case all results are invalid. */
     boolean overflowed() {
         return overflowed;
     }
 
-    /** Length of the best path to {@code peer}, or far. */
+    /** Returns the length of the best path to {@code peer}, or {@link ResidualGraph#far}. */
     int nearest(int peer) {
         return best[peer] == NO_LABEL ? graph.far : best[peer] >> bits;
     }
 
-    /** Length of the best path to {@code peer} that begins with another link than the nearest, or far. */
+    /**
+     * Returns the length of the best path to {@code peer} that starts with a different link, or
+     * {@link ResidualGraph#far}.
+     */
     int second(int peer) {
         return other[peer] == NO_LABEL ? graph.far : other[peer] >> bits;
     }
 
-    /** Slot of the first link of the best path to {@code peer}; undefined if there is no path. */
+    /** Returns the slot of the first link on the best path to {@code peer}; undefined if there is no path. */
     int slot(int peer) {
         return best[peer] & noSlot;
     }
 
-    /** Puts links into all the given slots at once. */
+    /** Adds the links of all non-empty slots in a single search. */
     void addAll(int[] peerOfSlot, int slots) {
         tail = 0;
         for (int slot = 0; slot < slots; slot++) {
@@ -110,7 +116,7 @@ final class LinkLabels {
         spread();
     }
 
-    /** Puts a link into an empty slot. */
+    /** Adds a link in an empty slot. */
     void add(int slot, int peer) {
         tail = 0;
         relaxDirect(peer, slot);
@@ -118,7 +124,7 @@ final class LinkLabels {
     }
 
     /**
-     * Replaces the link in a slot by another, or by none.
+     * Updates the labels after the link in a slot was replaced or removed.
      *
      * @param peerOfSlot the links after the change; negative for an empty slot
      */
@@ -143,7 +149,7 @@ final class LinkLabels {
         }
     }
 
-    /** Removes all labels of a slot, and records the peers that lost one. */
+    /** Removes all labels of a slot, and marks the peers that lost one. */
     private void bereave(int slot) {
         for (int peer = 0; peer < graph.peers; peer++) {
             int first = best[peer];
@@ -156,7 +162,7 @@ final class LinkLabels {
         }
     }
 
-    /** Offers each peer that lost a label those of all peers that link to it. */
+    /** Relaxes all links into the peers that lost a label. */
     private void relaxBereft() {
         int[] targets = graph.targets;
         int count = 0;
@@ -200,7 +206,7 @@ final class LinkLabels {
         tail += ((newFirst - first) | (newSecond - second)) >>> 31;
     }
 
-    /** The worse of two labels, or none if both have the same slot. */
+    /** Returns the worse of two labels, or {@code NO_LABEL} if they have the same slot and so cannot both be kept. */
     private static int loser(int first, int label, int slotMask) {
         int sameSlot = (((first ^ label) & slotMask) - 1) >> 31;
         return Math.max(first, label) | (sameSlot & NO_LABEL);
@@ -224,7 +230,7 @@ final class LinkLabels {
         }
     }
 
-    /** Puts the labels from that place of the queue on into their bands, and returns a bit for each of these. */
+    /** Links the queue entries from index {@code from} into their buckets, and returns a bit mask of those buckets. */
     private long band(int from) {
         long bands = 0;
         for (int at = from; at < tail; at++) {
@@ -236,7 +242,7 @@ final class LinkLabels {
         return bands;
     }
 
-    /** Empties a band into {@link #due}, and returns the number of labels there. */
+    /** Moves a bucket's entries that are still current to {@link #due}, and returns their number. */
     private int take(int band) {
         int count = 0;
         for (int at = lastOfBand[band]; at >= 0; at = previous[at]) {

@@ -5,8 +5,8 @@ import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 
 /**
- * The links of the deciding peer during a decision, each in a numbered slot: first the fixed (donated) ones, then those that may
- * be swapped. Slots may be empty. It also holds the candidates.
+ * The deciding peer's links during a decision, and its candidates. Each link is in a numbered slot: first the fixed
+ * (donated) links, then those that may be swapped. Slots may be empty.
  */
 final class LinkSlots {
     /** Marks an empty slot. */
@@ -14,23 +14,23 @@ final class LinkSlots {
 
     /** The peer in each slot, or {@link #EMPTY}. */
     int[] peers = {};
-    /** Whether the link in a slot may be removed now. */
+    /** For each slot, whether the next swap may remove its link. */
     boolean[] leavable = {};
     /** Number of slots. */
     int count;
-    /** Number of slots with fixed links. */
+    /** Number of slots with fixed links. They come first. */
     int fixed;
     /** Number of links above the limit; negative if links are missing. */
     int excess;
-    /** Whether a peer is linked to. */
+    /** For each peer id, whether a slot links to it. */
     boolean[] linked = {};
-    /** Candidates, ascending. */
+    /** The candidates, in ascending order. */
     int[] enterable = {};
 
     int enterableCount;
     private int[] saved = {};
 
-    /** Reads the links of a problem, and stores their lengths in the graph. */
+    /** Loads the links and candidates of a problem, and stores their direct lengths in {@code graph}. */
     void read(WiringProblem problem, int[] donated, ResidualGraph graph) {
         int[] linkCosts = problem.linkCosts();
         Wiring current = problem.current();
@@ -78,7 +78,7 @@ final class LinkSlots {
         linked[peer] = true;
     }
 
-    /** Puts another peer, or {@link #EMPTY}, into a slot. */
+    /** Sets a slot to a peer or {@link #EMPTY}. */
     void put(int slot, int peer) {
         if (peers[slot] != EMPTY) {
             linked[peers[slot]] = false;
@@ -89,7 +89,7 @@ final class LinkSlots {
         }
     }
 
-    /** Replaces all links that are not fixed by the first of {@code others}. */
+    /** Replaces the links that are not fixed with the first elements of {@code others}. */
     void putAll(int[] others) {
         int next = 0;
         for (int slot = fixed; slot < count; slot++) {
@@ -103,7 +103,7 @@ final class LinkSlots {
         }
     }
 
-    /** Number of links that are not fixed. */
+    /** Returns the number of links that are not fixed. */
     int free() {
         int free = 0;
         for (int slot = fixed; slot < count; slot++) {
@@ -120,7 +120,7 @@ final class LinkSlots {
         return slot;
     }
 
-    /** The slot of the {@code rank}-th link by peer id, from 0, among those that are not fixed. */
+    /** Returns the slot of the non-fixed link with the given rank by peer id, counting from 0. */
     int slotAt(int rank) {
         for (int slot = fixed; slot < count; slot++) {
             int smaller = 0;
@@ -143,25 +143,25 @@ final class LinkSlots {
         throw new IllegalStateException("no peer left to link to");
     }
 
-    /** Allows only the link of one slot to be removed. */
+    /** Lets the next swap remove only the link in {@code slot}. */
     void allowOnly(int slot) {
         Arrays.fill(leavable, 0, count, false);
         leavable[slot] = true;
     }
 
-    /** Allows every link that is not fixed to be removed. */
+    /** Lets the next swap remove any link that is not fixed. */
     void allowAll() {
         for (int slot = 0; slot < count; slot++) {
             leavable[slot] = slot >= fixed && peers[slot] != EMPTY;
         }
     }
 
-    /** Stores the present links for {@link #restore}. */
+    /** Saves the current links for {@link #restore}. */
     void save() {
         System.arraycopy(peers, 0, saved, 0, count);
     }
 
-    /** Restores the stored links. */
+    /** Restores the saved links. */
     void restore() {
         for (int slot = fixed; slot < count; slot++) {
             if (peers[slot] != EMPTY) {

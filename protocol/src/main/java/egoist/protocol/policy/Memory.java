@@ -1,11 +1,11 @@
 package egoist.protocol.policy;
 
 /**
- * What a {@link WiringPolicy} remembers from one decision to the next: an immutable value that only the policy itself can read.
- * The peer keeps it, and loses it when it stops.
+ * State that a {@link WiringPolicy} carries from one decision to the next: an immutable value that only the policy
+ * interprets. The peer stores it, and loses it when it stops.
  */
 public interface Memory {
-    /** No memory: for newcomers, and for policies that need none. */
+    /** The empty memory, for a peer's first decision and for stateless policies. */
     Memory NONE = new Memory() {
         @Override
         public String toString() {

@@ -3,18 +3,22 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * What the walks of {@link CandidateSearch} found, as upper bounds for gains after further swaps. They are much tighter than
- * {@link SwapBounds}, and take a fraction of the time of a walk.
+ * Caches the paths found by earlier walks of {@link CandidateSearch}, to bound a candidate's gain after further swaps.
+ * The bounds are much tighter than those of {@link SwapBounds} and cost a fraction of a new walk.
  *
- * <p>A candidate's paths never change. Its walk found those that beat the second-best paths of that round. Each of the others is
- * at least as long as the second-best path was, and counts as just that long.
+ * <p>The paths through a candidate do not depend on self's other links. Its walk found those that beat the second-best
+ * paths of that round. Every other path is at least as long as the second-best path was then. Assuming exactly that
+ * length can only overstate the gain.
  */
 final class PastWalks {
-    /** Greatest number of paths kept, which then take 8 MB. */
+    /** Maximum number of cached paths; they take 8 MB. */
     private static final int MOST_PATHS = 1 << 20;
-    /** The same for each peer, so that small overlays take little memory. Walks from a good wiring find fewer. */
+    /**
+     * Maximum number of cached paths per peer in the overlay, so that small overlays use little memory. Walks from a
+     * good wiring find fewer.
+     */
     private static final int MOST_PER_PEER = 256;
-    /** Walks of later rounds are not kept. */
+    /** Number of rounds whose walks are cached. */
     private static final int ROUNDS = 32;
 
     private static final int NEVER = -1;
@@ -23,26 +27,29 @@ final class PastWalks {
     private TargetLengths lengths = new TargetLengths();
     private int slots;
     private final Round[] rounds = new Round[ROUNDS];
-    /** Number of swaps since the search began. */
+    /** The current round, which is the number of swaps made in this search. */
     private int round;
 
-    /** The length of a path in the upper half, its target in the lower. */
+    /** The cached paths: the length in the upper 32 bits, the target in the lower. */
     private long[] paths = {};
 
     private int used;
-    /** For each candidate the round of its last walk that was kept, and where the paths of that begin and end. */
+    /** For each candidate, the round of its last cached walk and that walk's range in {@link #paths}. */
     private int[] walked = {};
 
     private int[] first = {};
     private int[] end = {};
     private final SwapGains gains = new SwapGains();
-    /** The second-best paths of an earlier round that beat the present ones. */
+    /** Workspace for the second-best paths of an earlier round that are shorter than the current ones. */
     private long[] lost = {};
 
-    /** The time between two swaps. */
+    /** The state between two swaps. */
     private static final class Round {
         private int[] second = {};
-        /** The gains of a candidate whose paths have these lengths, in the round {@link #rated}. */
+        /**
+         * The gains, evaluated in round {@link #rated}, of an imaginary candidate whose paths have the lengths in
+         * {@code second}.
+         */
         private final SwapGains gains = new SwapGains();
 
         private int rated;
@@ -52,7 +59,7 @@ final class PastWalks {
         Arrays.setAll(rounds, i -> new Round());
     }
 
-    /** Begins a search, in which no candidate has been walked from. */
+    /** Starts a search with an empty cache. */
     void start(ResidualGraph residual, TargetLengths now, int slotCount, int candidates) {
         graph = residual;
         lengths = now;
@@ -69,7 +76,7 @@ final class PastWalks {
         gains.start(graph, lengths, slots);
     }
 
-    /** A swap is about to be made. */
+    /** Saves the current second-best lengths. Must be called before each swap. */
     void endRound() {
         if (round < ROUNDS) {
             Round past = rounds[round];
@@ -82,7 +89,7 @@ final class PastWalks {
         round++;
     }
 
-    /** Keeps the paths of a walk, if there is room. */
+    /** Caches the paths of a walk if there is room. */
     void keep(int candidate, FoundPaths found) {
         int count = found.count;
         int most = MOST_PER_PEER * Math.min(graph.peers, MOST_PATHS / MOST_PER_PEER);
@@ -99,12 +106,15 @@ final class PastWalks {
         end[candidate] = used;
     }
 
-    /** Whether a walk of an earlier round is kept. */
+    /** Returns whether a walk from an earlier round is cached for the candidate. */
     boolean has(int candidate) {
         return walked[candidate] != NEVER && walked[candidate] < round;
     }
 
-    /** Upper bounds for the gains of a candidate that this {@link #has}; valid until the next call. */
+    /**
+     * Returns upper bounds on the gains of a candidate for which {@link #has} is true. The next call overwrites the
+     * result.
+     */
     SwapGains mostGains(int candidate) {
         Round past = rounds[walked[candidate]];
         if (past.rated != round) {

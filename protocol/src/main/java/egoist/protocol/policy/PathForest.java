@@ -3,34 +3,39 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * The paths to beat as a forest, for {@link ForestWalk}. Peers have places in preorder, so each subtree is a range of places, and its
- * links are a range too. The detour of a link is how much longer the path to beat gets by it than the one to beat at its far end. A
- * link of the forest has none.
+ * The paths to beat, arranged as a forest for {@link ForestWalk}. Peers are numbered in preorder, so each subtree is a
+ * contiguous range of positions, and so are its outgoing links.
+ *
+ * <p>The <em>detour</em> of a link from u to v is the length to beat at u, plus the link's length, minus the length to
+ * beat at v. It is the amount of lead that a walk loses on that link. Forest links have a detour of 0.
  */
 final class PathForest {
     int[] placeOf = {};
-    /** For each place the length to beat in the upper half, and the peer in the lower. */
+    /** For each position, the length to beat in the upper 32 bits and the peer in the lower. */
     long[] paths = {};
-    /** For each place the first one behind its subtree. */
+    /** For each position, the first position after its subtree. */
     int[] end = {};
-    /** For each place, and one more, where its links begin. */
+    /** For each position, the index of its first entry in {@link #links}. One extra element marks the end. */
     int[] firstLink = {};
-    /** Links outside the forest: the detour in the upper half, the place of the far end in the lower. */
+    /**
+     * The links that leave their source's subtree: the detour in the upper 32 bits, the target's position in the
+     * lower.
+     */
     long[] links = {};
 
-    /** By peer. The parent of all roots is one beyond the last peer. */
+    /** The parent of each peer. Roots have the virtual parent {@code graph.peers}. */
     private int[] parent = {};
 
     private int[] children = {};
     private int[] size = {};
-    /** The peers, each behind its children. */
+    /** The peers, ordered so that children precede their parents. */
     private int[] upwards = {};
 
     /**
-     * Reads an additive graph, without the links that no walk can follow.
+     * Builds the forest for an additive graph, omitting links whose detour exceeds any possible lead.
      *
-     * @param bar length to beat at each peer
-     * @param least for each peer a length that no walk beats
+     * @param bar the length to beat at each peer
+     * @param least for each peer, a lower bound on the length of any path from self
      */
     void read(ResidualGraph graph, int[] bar, int[] least) {
         int room = graph.peers + 2;
@@ -53,7 +58,10 @@ final class PathForest {
         listLinks(graph, least);
     }
 
-    /** Links without a cost stay outside the forest, because they may form a cycle. */
+    /**
+     * Chooses each peer's parent among the links without a detour. Links of cost 0 are excluded because they may form
+     * a cycle.
+     */
     private void findParents(ResidualGraph graph, int[] bar) {
         int[] targets = graph.targets;
         int[] costs = graph.costs;
@@ -71,7 +79,7 @@ final class PathForest {
         }
     }
 
-    /** Finds the sizes of subtrees, from the leaves up. */
+    /** Computes the size of each subtree, from the leaves up. */
     private void measure(int peers) {
         Arrays.fill(children, 0, peers + 1, 0);
         Arrays.fill(size, 0, peers + 1, 1);

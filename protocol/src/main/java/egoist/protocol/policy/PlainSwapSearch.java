@@ -7,18 +7,17 @@ import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 
 /**
- * The definition of a best response by local search (EGOIST, CoNEXT 2008, section 2.1): it computes all path costs of the
- * residual graph, then makes the best swap of a single link until no swap helps. It is readable and slow. Every faster search
- * must give exactly the same wiring.
+ * The reference implementation of best response by local search (EGOIST, CoNEXT 2008, section 2.1). It computes the
+ * path costs through every first hop, then repeats the best single-link swap until none improves the cost. It is
+ * simple and slow. Every faster search must return exactly the same wiring.
  *
- * <p>A decision has these steps. Among equally good steps the smallest id wins, first of the entering peer, then of the leaving
- * one.
+ * <p>A decision has the following steps. Ties go to the smallest id of the entering peer, then of the leaving peer.
  *
  * <ol>
- * <li>If there are more links than allowed, those whose loss costs least are removed, one at a time.
- * <li>If there are fewer, those with the greatest gain are added, one at a time, even if the gain is 0.
- * <li>The best swap of one link for another is made, until no swap helps or the rule gives up.
- * <li>If all swaps together do not reduce the cost by more than the threshold, none is kept.
+ *   <li>While there are too many links, remove the one whose loss costs least.
+ *   <li>While there are too few, add the one that gains most, even if it gains nothing.
+ *   <li>Make the best swap, until no swap improves the cost or the rule stops early.
+ *   <li>Undo all swaps unless together they improve the cost by more than the threshold.
  * </ol>
  */
 final class PlainSwapSearch implements SwapSearch {
@@ -102,7 +101,7 @@ final class PlainSwapSearch implements SwapSearch {
             return costs;
         }
 
-        /** Removes or adds links up to the allowed number. */
+        /** Removes or adds links until their number is right. */
         void resize() {
             while (chosen.length > choice.free()) {
                 int least = chosen[0];
@@ -118,7 +117,7 @@ final class PlainSwapSearch implements SwapSearch {
             }
         }
 
-        /** Swaps until no swap helps. */
+        /** Swaps links until no swap improves the cost or the rule stops early. */
         void descend(SearchRule rule) {
             if (rule.order() == SwapOrder.BLOCK) {
                 barDominated();
@@ -140,7 +139,7 @@ final class PlainSwapSearch implements SwapSearch {
             }
         }
 
-        /** Excludes candidates with a shorter path through another first hop than by a direct link. */
+        /** Excludes candidates that are reached better through another first hop than by a direct link. */
         private void barDominated() {
             for (int peer : choice.enterable()) {
                 for (long[] other : through) {
@@ -150,8 +149,8 @@ final class PlainSwapSearch implements SwapSearch {
         }
 
         /**
-         * Makes the best swap of one of {@code leavable} for a peer with an id from {@code from} to {@code to}, exclusive.
-         * Returns false if none helps.
+         * Makes the best swap of one of {@code leavable} for a peer with an id from {@code from} to {@code to}
+         * (exclusive). Returns false if no swap improves the cost.
          */
         boolean swapBest(int[] leavable, int from, int to) {
             int[] bestLinks = chosen;
@@ -177,7 +176,8 @@ final class PlainSwapSearch implements SwapSearch {
         }
 
         /**
-         * The best peer to add to {@code links} with an id from {@code from} to {@code to}, exclusive; negative if there is none.
+         * Returns the best peer to add to {@code links} among the ids from {@code from} to {@code to} (exclusive), or
+         * -1 if there is none.
          */
         private int bestToEnter(int[] links, int from, int to) {
             reach(links);
@@ -210,7 +210,7 @@ final class PlainSwapSearch implements SwapSearch {
             return WiringCost.of(problem, best);
         }
 
-        /** The best path to every target over {@code links} and the fixed ones. */
+        /** Computes into {@link #best} the best path to every target through {@code links} and the fixed links. */
         private void reach(int[] links) {
             Arrays.fill(best, algebra.unreachable());
             for (int hop : links) {

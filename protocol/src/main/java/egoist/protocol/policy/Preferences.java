@@ -4,19 +4,27 @@ import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
 import java.util.List;
 
-/** The preference models by name: write a {@link Preference} and add its line here. */
+/** The registry of preference models. To add one, implement {@link Preference} and register it here. */
 public final class Preferences {
     private static final int MAX_SHUFFLE = 1_000_000_000;
 
-    /** Reads a text file for the model {@code file}, because the core itself reads no files. */
+    /** Reads a text file for the {@code file} model. The caller supplies it because this module does no I/O. */
     public interface Lines {
-        /** @throws IllegalArgumentException saying what is wrong, if the file cannot be read */
+        /**
+         * Returns the lines of a file.
+         *
+         * @throws IllegalArgumentException if the file cannot be read; the message gives the cause
+         */
         List<String> of(String file);
     }
 
     private Preferences() {}
 
-    /** @param lines how to read the file of the model {@code file} */
+    /**
+     * Returns a new registry of all preference models.
+     *
+     * @param lines reads the file of the {@code file} model
+     */
     public static Registry<Preference> registry(Lines lines) {
         return new Registry<Preference>("preference model")
                 .add("uniform", "all targets have the same weight", List.of(), p -> Preference.UNIFORM)

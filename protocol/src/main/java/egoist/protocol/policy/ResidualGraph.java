@@ -5,19 +5,19 @@ import egoist.protocol.overlay.Overlay;
 import java.util.Arrays;
 
 /**
- * The overlay without the deciding peer's own links, for the steps of {@link SwapEngine}. It uses the overlay's own arrays and
- * copies nothing.
+ * The overlay without the deciding peer's own links, as {@link SwapEngine} reads it. It shares the overlay's arrays
+ * instead of copying them. The deciding peer is called <em>self</em>.
  *
- * <p>Both algebras look the same here: a path has a <em>length</em>, and shorter is better. For delay and load it is the path
- * cost. For bandwidth the length of a link is {@link PathAlgebra#MAX_LINK_COST} minus its width, and the length of a path is that
- * of its longest link. {@link #far} means unreachable and is longer than any path, except a path of bandwidth 0, which has the
- * same length.
+ * <p>Both algebras are mapped to a <em>length</em>, where shorter is better. For delay and load, the length is the
+ * cost. For bandwidth, a link's length is {@link PathAlgebra#MAX_LINK_COST} minus its bandwidth, and a path's length
+ * is that of its longest link. {@link #far} means unreachable. It exceeds the length of every path except one of
+ * bandwidth 0, which it equals.
  */
 final class ResidualGraph {
-    /** Length limit for an int. For longer paths {@link PlainSwapSearch} is used. */
+    /** The length that means unreachable with additive costs. */
     private static final int FAR_ADDITIVE = 1 << 30;
 
-    /** Longest additive path whose length is safe. */
+    /** Longest additive path that is safe from overflow. {@link PlainSwapSearch} takes over for longer ones. */
     static final int LONGEST_ADDITIVE = FAR_ADDITIVE / 2;
 
     int peers;
@@ -27,20 +27,22 @@ final class ResidualGraph {
     int[] costs = {};
     int self;
     boolean additive;
-    /** Converts a link cost into a length by exclusive or. */
+    /** The XOR mask that converts a link cost to a length. */
     int flip;
-    /** Length of a missing path. */
+    /** The length that means unreachable. */
     int far;
-    /** A longer path could reach {@link #far} with one more link although it exists. */
+    /** Longest safe path. Extending a longer one could reach {@link #far} and be mistaken for unreachable. */
     int longest;
-    /** Length to add for an unreachable target in a sum of lengths, besides counting it as unreachable. */
+    /** What an unreachable target contributes to a sum of lengths, in addition to being counted as unreachable. */
     int farSum;
-    /** Weight of each target; 0 for self and absent peers. */
+    /** Weight of each target; 0 for self and non-members. */
     int[] weights = {};
     /** Length of the direct link to each candidate; {@link #far} for other peers. */
     int[] direct = {};
 
-    /** Whether a link is wider than {@link PathAlgebra#MAX_LINK_COST}, so that lengths do not fit. */
+    /**
+     * Whether a link's bandwidth exceeds {@link PathAlgebra#MAX_LINK_COST}, so that it cannot be mapped to a length.
+     */
     boolean tooWide;
 
     /** Whether all weights are 0 or 1. */
@@ -99,7 +101,7 @@ final class ResidualGraph {
         weights[self] = 0;
     }
 
-    /** Length of a link of the given cost. */
+    /** Returns the length of a link with the given cost. */
     int length(int linkCost) {
         return linkCost ^ flip;
     }

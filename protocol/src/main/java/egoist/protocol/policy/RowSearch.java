@@ -3,16 +3,17 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * A search for swaps with the lengths of all paths in memory ({@link HopRows}). It makes the same swaps as {@link SwapEngine},
- * and is faster if many searches share the rows, as restarts do.
+ * A swap search that keeps all path lengths in memory ({@link HopRows}). It makes the same swaps as
+ * {@link SwapEngine}, and is faster if many searches share the rows, as random restarts do.
  *
- * <p>Two upper bounds on the gain of a swap exclude most candidates. One is the lead over second-best paths minus the least loss
- * of a link. The other is the gain over the present best paths, because a candidate can at most make up for a loss. Each bound is
- * a plain loop over a row without branches, which compilers turn into vector instructions. The lead of an earlier pass is used
- * again while second-best lengths grow little. The candidate with the greatest bound comes first, so that few others need a look.
+ * <p>Two upper bounds on a swap's gain rule out most candidates. The first is the candidate's lead (see
+ * {@link CandidateSearch}) minus the smallest loss of any link. The second is its gain over the current best paths,
+ * which holds because removing a link never helps. Each bound is a branch-free loop over a row, which the JIT compiler
+ * vectorizes. A lead from an earlier pass is reused, corrected by the growth of the second-best lengths. The candidate
+ * with the largest bound is evaluated first, so that it rules out most others.
  */
 final class RowSearch {
-    /** Greater than any lead. */
+    /** Stands for a lead that has not been computed; greater than any real lead. */
     private static final long UNKNOWN = Long.MAX_VALUE / 2;
 
     private final HopRows rows;
@@ -23,13 +24,16 @@ final class RowSearch {
     private TargetLengths lengths = new TargetLengths();
     private int[] candidates = {};
     private int count;
-    /** Lead of each candidate when last computed, minus the growth of second-best lengths until then. */
+    /** Each candidate's last computed lead, minus {@link TargetLengths#risen} at that time. */
     private long[] leads = {};
-    /** Upper bound for the gain of each candidate, if it makes no further target reachable. */
+    /** Upper bound on each candidate's gain, valid if the candidate makes no additional target reachable. */
     private long[] bounds = {};
-    /** Whether all weights are 0 or 1, all targets have a second-best path, and sums over targets fit an int. */
+    /**
+     * Whether the fast int sums apply: all weights are 0 or 1, every target has a second-best path, and sums fit an
+     * int.
+     */
     private boolean summable;
-    /** For each slot the lengths of the best paths without its link. */
+    /** For each slot, the lengths of the best paths without its link. */
     private int[][] without = {};
 
     RowSearch(HopRows rows) {
@@ -37,9 +41,9 @@ final class RowSearch {
     }
 
     /**
-     * Begins a decision.
+     * Starts a decision.
      *
-     * @param mayEnter array whose first {@code candidateCount} elements are the candidates, ascending
+     * @param mayEnter an array whose first {@code candidateCount} elements are the candidates, ascending
      */
     void open(ResidualGraph residual, LinkSlots slots, TargetLengths now, int[] mayEnter, int candidateCount) {
         graph = residual;
@@ -53,7 +57,7 @@ final class RowSearch {
         }
     }
 
-    /** Swaps links up to a local optimum. */
+    /** Swaps links until it reaches a local optimum. */
     void descend(SearchRule rule) {
         Arrays.fill(leads, 0, count, UNKNOWN);
         readLengths();
@@ -90,7 +94,10 @@ final class RowSearch {
         }
     }
 
-    /** Length of the best path to each target without the link of a slot; 0 for targets without weight. */
+    /**
+     * Writes into {@code left} the best path length to each target without the link in {@code slot}; 0 for targets of
+     * weight 0.
+     */
     private void leave(int slot, int[] left) {
         int[] slotOf = lengths.slotOf;
         int[] second = lengths.second;
@@ -102,7 +109,7 @@ final class RowSearch {
         }
     }
 
-    /** Number of candidates with smaller ids. */
+    /** Returns the number of candidates with an id below {@code peer}. */
     private int rank(int peer) {
         int at = Arrays.binarySearch(candidates, 0, count, peer);
         return at < 0 ? -1 - at : at;
@@ -124,7 +131,7 @@ final class RowSearch {
         }
     }
 
-    /** Computes an upper bound for the gain of a candidate, from stored values if they suffice. */
+    /** Computes an upper bound on a candidate's gain. Uses the cached lead if that already rules the candidate out. */
     private void bound(int i, long leastLoss) {
         bounds[i] = links.linked[candidates[i]] ? Long.MIN_VALUE : leads[i] + lengths.risen - leastLoss;
         if (links.linked[candidates[i]] || !graph.uniform || dismissed(i, bounds[i])) {
@@ -156,7 +163,9 @@ final class RowSearch {
         }
     }
 
-    /** The reduction of lengths by a row, summed over the targets that it shortens. */
+    /**
+     * Returns by how much {@code row} is shorter than {@code lengthsNow}, summed over the targets where it is shorter.
+     */
     private long ahead(int[] lengthsNow, int[] row) {
         return summable ? aheadInts(lengthsNow, row, graph.peers) : aheadLongs(lengthsNow, row, graph.peers);
     }
@@ -178,7 +187,7 @@ final class RowSearch {
         return sum;
     }
 
-    /** Divides the lead of a candidate into gains and saved losses. */
+    /** Computes {@link #gains} for the candidate with the given row. */
     private void split(int[] row) {
         gains.clear();
         int[] second = lengths.second;

@@ -6,18 +6,19 @@ import egoist.protocol.random.SplitMix64;
 /**
  * The settings of a local search.
  *
- * @param threshold share of its cost that a peer must save by all swaps of a decision together, 0 to 1
- * @param starts number of searches: the first from the present wiring, the others from random ones; the best result wins, and the
- *     earliest among equals
+ * @param threshold fraction of its cost, from 0 to 1, that a decision's swaps must together save for the peer to adopt
+ *     them
+ * @param starts number of searches: the first from the current wiring, the others from random ones; the best result
+ *     wins, and the earliest on a tie
  * @param order order in which swaps are tried
- * @param earlyStop number of further swaps, each as good as the last one, that a search hopes for. If even these would not exceed
- *     the threshold, it ends; 0 for a search to the end
+ * @param earlyStop the search stops if this many further swaps, each as good as the last, would still not exceed the
+ *     threshold; 0 never stops early
  */
 record SearchRule(double threshold, int starts, SwapOrder order, int earlyStop) {
-    /** Every gain counts, one search, steepest descent. */
+    /** One steepest descent that accepts any gain. */
     static final SearchRule PLAIN = new SearchRule(0, 1, SwapOrder.STEEPEST);
 
-    /** Number of blocks that {@link SwapOrder#BLOCK} divides the ids into. */
+    /** Number of blocks into which {@link SwapOrder#BLOCK} divides the ids. */
     private static final int BLOCKS = 32;
 
     SearchRule {
@@ -32,35 +33,37 @@ record SearchRule(double threshold, int starts, SwapOrder order, int earlyStop) 
         }
     }
 
-    /** A search to the end. */
+    /** Creates a rule that never stops early. */
     SearchRule(double threshold, int starts, SwapOrder order) {
         this(threshold, starts, order, 0);
     }
 
     /**
-     * Whether a search ends before its next swap, because its gain will hardly exceed the threshold.
+     * Returns whether to stop because the total gain is unlikely to exceed the threshold. Applies only while the swaps
+     * have made no additional target reachable.
      *
-     * @param before cost before the search; as many targets are reachable now
-     * @param gain reduction of that cost by all swaps so far
-     * @param last share of the last one
+     * @param before cost before the search
+     * @param gain total gain of the swaps so far
+     * @param last gain of the last swap
      */
     boolean givesUp(WiringCost before, long gain, long last) {
         return earlyStop > 0 && gain + (double) earlyStop * last <= threshold * before.sum();
     }
 
-    /** Number of blocks of ids. */
+    /** Returns the number of blocks of ids. */
     int blocks() {
         return order == SwapOrder.BLOCK ? BLOCKS : 1;
     }
 
-    /** First id of a block. */
+    /** Returns the first id of a block. */
     int blockStart(int block, int peers) {
         int size = (peers + blocks() - 1) / blocks();
         return Math.min(peers, block * size);
     }
 
     /**
-     * Chooses a random wiring to start from: moves {@code links} of the {@code count} peers to the front of the array.
+     * Draws a random starting wiring by moving {@code links} of the first {@code count} peers to the front of the
+     * array.
      *
      * @param start number of the search, 1 for the first random one
      */

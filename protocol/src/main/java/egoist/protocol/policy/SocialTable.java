@@ -5,33 +5,37 @@ import egoist.protocol.overlay.PrimitiveDijkstra;
 import java.util.Arrays;
 
 /**
- * Computes how much the links of one peer, self, shorten the paths of all peers together. A path to a target either stays as it
- * is in the residual graph, or leads to self and on over one of its links. So only the distance from self to each target matters.
- * The gain of all other peers follows from that distance and sorted thresholds, without another path search.
+ * Computes how much the links of one peer (self) shorten the paths of all peers together. A path either stays as it is
+ * in the residual graph, or leads to self and continues over one of self's links. The total gain for a target thus
+ * depends only on the distance from self to that target. It is a piecewise linear function of that distance, evaluated
+ * by binary search without another path search.
  *
- * <p>Under both algebras shorter is better: the length of a width is {@link PathAlgebra#MAX_WIDTH} minus the width. All pairs
- * have the same weight, because the preferences of other peers are not known. Memory and time grow with the square of the number
- * of peers.
+ * <p>Shorter is better under both algebras: the length of a bandwidth is {@link PathAlgebra#MAX_WIDTH} minus that
+ * bandwidth. All pairs have the same weight, because other peers' preferences are unknown. Memory and time are
+ * quadratic in the number of peers.
  */
 final class SocialTable {
     /**
-     * The length that counts for a missing path: twelve days. Sums over all pairs of {@link SocialBestResponse#MOST_PEERS} peers
-     * still fit a long.
+     * The length used for a missing path: over twelve days in microseconds. Sums over all pairs of
+     * {@link SocialBestResponse#MOST_PEERS} peers still fit a long.
      */
     static final long MISSING = 1L << 40;
 
-    /** Peers that may be linked to, ascending. */
+    /** The possible first hops, in ascending order. */
     final int[] hops;
 
     private final PathAlgebra algebra;
     private final int[] members;
     private final int self;
-    /** For each hop, by id, the length from self over it to each target, by position among the members. */
+    /**
+     * Path lengths from self, indexed by the id of the first hop and then by the target's index in {@code members}.
+     */
     private final long[][] over;
-    /** For each target the gain of all sources, as a function of its distance from self. */
+    /** For each target, the total gain of all sources as a function of the target's distance from self. */
     private final Hinges[] gains;
     /**
-     * With {@link PathAlgebra#BOTTLENECK}, the part of that gain that sources do not get, because their path to self is narrower.
+     * For {@link PathAlgebra#BOTTLENECK}, the part of that gain that is lost because a source's path to self is the
+     * bottleneck.
      */
     private final Hinges[] losses;
 
@@ -53,7 +57,7 @@ final class SocialTable {
         }
     }
 
-    /** Lengths of the paths between all members without self's links, by position. */
+    /** Returns the lengths between all members in the residual graph, by their indexes in {@code members}. */
     private long[][] residualLengths(WiringProblem problem) {
         PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
         long[] costs = new long[problem.overlay().peers()];
@@ -84,7 +88,8 @@ final class SocialTable {
     }
 
     /**
-     * A source gains the difference between its present path and the one over self. From a certain distance on it gains nothing.
+     * Builds a target's gain function. Each source gains the amount by which the path through self beats its residual
+     * path, or nothing if it does not.
      */
     private void hinge(long[][] from, int target, int own) {
         long[] until = new long[members.length];
@@ -102,7 +107,7 @@ final class SocialTable {
         losses[target] = new Hinges(algebra == PathAlgebra.ADDITIVE ? new long[0] : Arrays.copyOf(since, count));
     }
 
-    /** The distances from self to all targets without any link. */
+    /** Returns the distances from self to all targets if self has no links. */
     long[] nothing() {
         long[] far = new long[members.length];
         Arrays.fill(far, MISSING);
@@ -110,7 +115,7 @@ final class SocialTable {
         return far;
     }
 
-    /** The distances from self to all targets with one more link. */
+    /** Returns the distances from self to all targets after adding a link to {@code hop}. */
     long[] with(long[] lengths, int hop) {
         long[] row = over[hop];
         long[] both = new long[lengths.length];
@@ -120,7 +125,7 @@ final class SocialTable {
         return both;
     }
 
-    /** The total gain of all peers, self included, for these distances. */
+    /** Returns the total gain of all peers, including self, for the given distances from self. */
     long gain(long[] lengths) {
         long sum = 0;
         for (int target = 0; target < lengths.length; target++) {
@@ -129,7 +134,7 @@ final class SocialTable {
         return sum;
     }
 
-    /** The additional total gain of a link to {@code hop}. */
+    /** Returns the additional total gain from adding a link to {@code hop}. */
     long gainBy(int hop, long[] lengths) {
         long[] row = over[hop];
         long sum = 0;
@@ -145,10 +150,10 @@ final class SocialTable {
         return gains[target].above(length) - losses[target].above(length);
     }
 
-    /** A set of numbers that gives the sum of all excesses over a given value. */
+    /** A sum of hinge functions: {@link #above} maps x to the sum of max(0, a - x) over a fixed set of numbers a. */
     private static final class Hinges {
         private final long[] ascending;
-        /** The sum from each number on. */
+        /** Suffix sums of {@link #ascending}. */
         private final long[] sums;
 
         Hinges(long[] numbers) {

@@ -3,11 +3,12 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * Upper bounds for the gains of swaps that were rated before the last ones were made, so that few candidates need another walk.
+ * Carries upper bounds on each candidate's gains from one round of swaps to the next, so that few candidates need a
+ * new walk.
  *
- * <p>After a swap, each target is reached over the candidate or over the links that stay. The candidate's paths never change. So
- * the cost after the swap falls by no more than the paths over the links that stay got shorter. A gain has two parts, as in
- * {@link BestSwap}.
+ * <p>After swapping a candidate into a slot, each target is reached through either the candidate or the remaining
+ * links. The candidate's paths never change. The resulting cost can therefore fall between rounds by at most as much
+ * as the paths through the remaining links shortened. Gains have two components, as in {@link BestSwap}.
  */
 final class SwapBounds {
     private static final long UNKNOWN = Long.MAX_VALUE / 2;
@@ -15,21 +16,24 @@ final class SwapBounds {
     private ResidualGraph graph = new ResidualGraph();
     private LinkSlots links = new LinkSlots();
     private TargetLengths lengths = new TargetLengths();
-    /** The bounds, those of one candidate for all slots side by side, less the growth until they were found. */
+    /**
+     * The bounds, indexed by candidate and then by slot. Each is stored minus its slot's growth at the time it was
+     * computed.
+     */
     private long[] reach = {};
 
     private long[] sum = {};
-    /** For each slot by how much gains can have grown since the search began. */
+    /** For each slot, the most by which the gain of a swap into it can have grown since the search started. */
     private long[] grownReach = {};
 
     private long[] grownSum = {};
-    /** The lengths until the last swap. */
+    /** Copies of the {@link TargetLengths} before the last swap. */
     private int[] nearest = {};
 
     private int[] second = {};
     private int[] slotOf = {};
 
-    /** Begins a search, in which nothing is known of any candidate. */
+    /** Starts a search with no known bounds. */
     void start(ResidualGraph residual, LinkSlots slots, TargetLengths now, int candidates) {
         graph = residual;
         links = slots;
@@ -52,14 +56,14 @@ final class SwapBounds {
         Arrays.fill(grownSum, 0);
     }
 
-    /** The gains of a candidate are known. */
+    /** Stores a candidate's gains, or upper bounds on them. */
     void rate(int candidate, SwapGains gains) {
         for (int slot = 0; slot < links.count; slot++) {
             put(candidate, slot, gains.reach + gains.savedReach[slot], gains.sum + gains.savedSum[slot]);
         }
     }
 
-    /** Only the lead of a candidate is known, and that it makes no target reachable. */
+    /** Stores bounds derived from the lead of a candidate that makes no additional target reachable. */
     void rate(int candidate, long lead) {
         for (int slot = 0; slot < links.count; slot++) {
             put(candidate, slot, 0, lead);
@@ -71,7 +75,12 @@ final class SwapBounds {
         sum[candidate * links.count + slot] = gainedSum - lengths.lossSum[slot] - grownSum[slot];
     }
 
-    /** Whether no swap with a candidate, which is that peer, can be better than the best one found so far. */
+    /**
+     * Returns whether the bounds prove that no swap with this candidate beats {@code best}.
+     *
+     * @param candidate the candidate's index
+     * @param peer the candidate's peer id
+     */
     boolean dismisses(int candidate, int peer, BestSwap best) {
         for (int slot = links.fixed; slot < links.count; slot++) {
             int at = candidate * links.count + slot;
@@ -82,14 +91,14 @@ final class SwapBounds {
         return true;
     }
 
-    /** A swap is about to be made. */
+    /** Saves the current lengths. Must be called before each swap. */
     void keepLengths() {
         System.arraycopy(lengths.nearest, 0, nearest, 0, graph.peers);
         System.arraycopy(lengths.second, 0, second, 0, graph.peers);
         System.arraycopy(lengths.slotOf, 0, slotOf, 0, graph.peers);
     }
 
-    /** The swap was made, and the lengths are read. */
+    /** Raises the bounds after a swap, once the lengths have been updated. */
     void grow(BestSwap made) {
         int all = links.count;
         grownReach[all] = -made.reach;

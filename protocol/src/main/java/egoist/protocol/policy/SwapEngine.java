@@ -8,34 +8,35 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Best response by local search without a matrix of path lengths. It gives the same wiring as {@link PlainSwapSearch}, some
- * hundred times as fast, with a workspace of O(n + links) and up to 8 MB for past walks.
- * The workspace is rebuilt for each decision, so it cannot be outdated.
- * Only restarts use a matrix (a {@link RowSearch}), up to 2,000 peers, because they begin far from the optimum and share one
- * residual graph.
+ * The fast implementation of best response by single-swap local search. It returns the same wiring as
+ * {@link PlainSwapSearch}, hundreds of times faster, without a matrix of path lengths.
+ * {@code protocol/docs/swap-search.md} explains the algorithm and its bounds.
  *
- * <p>A decision has these steps, one class each:
+ * <p>A decision has these steps:
  *
  * <ol>
- * <li>{@link LinkLabels}: the two best links of self for every target, by one search of the residual graph.
- * <li>{@link FirstHops}: the candidates that no other first hop dominates.
- * <li>{@link TargetLengths}: the cost of losing each link.
- * <li>{@link CandidateSearch}: the gain of each candidate for each leaving link, by a walk from the candidate as long as it beats
- * the second-best link. For most candidates an upper bound shows that no swap can win, and the rest is skipped.
- * <li>The best swap is made, the labels are updated, and step 3 follows again, until no swap helps. {@link SwapBounds} and
- * {@link PastWalks} spare nearly all candidates another walk.
+ *   <li>{@link LinkLabels} finds the two best first links for every target in one search of the residual graph.
+ *   <li>{@link FirstHops} discards candidates that another first hop dominates.
+ *   <li>{@link TargetLengths} computes the loss from removing each link.
+ *   <li>{@link CandidateSearch} computes each candidate's gain for every link that it could replace. For most
+ *       candidates, an upper bound shows early that they cannot win.
+ *   <li>The best swap is made and the labels are updated. The search continues at step 3 until no swap improves the
+ *       cost. {@link SwapBounds} and {@link PastWalks} avoid re-evaluating nearly all candidates.
  * </ol>
  *
- * For lengths beyond its 32-bit labels it uses {@link PlainSwapSearch}. One instance serves one thread at a time.
+ * <p>The workspace takes O(n + links) memory plus up to 8 MB for past walks, and keeps no results between decisions.
+ * Random restarts on up to 2,000 peers use a matrix ({@link RowSearch}), because they start far from an optimum and
+ * share one residual graph. If a length does not fit the 32-bit labels, the decision is repeated with
+ * {@link PlainSwapSearch}. This class is not thread-safe.
  */
 final class SwapEngine implements SwapSearch {
-    /** Greater than any lead. */
+    /** Stands for a lead that has not been computed; greater than any real lead. */
     private static final long UNKNOWN = Long.MAX_VALUE / 2;
 
-    /** Greatest number of peers for a matrix, which then takes 16 MB. */
+    /** Maximum number of peers for which restarts use a matrix; it then takes 16 MB. */
     private static final int MOST_ROWS = 2000;
 
-    /** From so many walks on, a {@link PathForest} spares more time than it takes. */
+    /** Number of walks from which building a {@link PathForest} saves more time than it costs. */
     private static final int MANY_WALKS = 100;
 
     private static final int[] NONE = {};
@@ -56,9 +57,9 @@ final class SwapEngine implements SwapSearch {
     private final int manyWalks;
     private int[] candidates = {};
     private int candidateCount;
-    /** Lead of each candidate at its last walk, minus the growth of second-best lengths until then. */
+    /** Each candidate's lead at its last walk, minus {@link TargetLengths#risen} at that time. */
     private long[] leads = {};
-    /** Known path sums for the first link of a newcomer. */
+    /** Precomputed path sums for choosing a newcomer's first link; null outside {@link #improveFirst}. */
     private @Nullable PathSums others;
 
     SwapEngine() {
@@ -66,8 +67,8 @@ final class SwapEngine implements SwapSearch {
     }
 
     /**
-     * @param mostRows greatest number of peers for which restarts keep a matrix of path lengths
-     * @param manyWalks least number of walks that get a {@link PathForest}
+     * @param mostRows maximum number of peers for which restarts use a matrix of path lengths
+     * @param manyWalks minimum number of walks for which a {@link PathForest} is built
      */
     SwapEngine(int mostRows, int manyWalks) {
         this.mostRows = mostRows;
@@ -138,12 +139,17 @@ final class SwapEngine implements SwapSearch {
                 : links.wiring();
     }
 
-    /** Whether a length was too large. Then all results of this decision are invalid. */
+    /** Returns whether a length was too large, in which case all results of this decision are invalid. */
     private boolean overflowed() {
         return labels.overflowed() || firstHops.overflowed() || search.overflowed() || rows.overflowed();
     }
 
-    /** @param steepest whether all candidates compete in each search, so that dominated ones may remain among them */
+    /**
+     * Runs steps 1 to 3 for a new decision.
+     *
+     * @param steepest whether all candidates compete in every round; dominated ones then cannot win, so a cheaper,
+     *     incomplete filter suffices
+     */
     private void open(WiringProblem problem, int[] donated, boolean steepest) {
         links.read(problem, donated, graph);
         labels.start(graph, links.count);
@@ -170,7 +176,7 @@ final class SwapEngine implements SwapSearch {
         }
     }
 
-    /** Removes dominated candidates. Without this they could win within a block. */
+    /** Removes the remaining dominated candidates, which could otherwise win in a block that lacks their dominator. */
     private void dropDominated() {
         int kept = 0;
         for (int i = 0; i < candidateCount; i++) {
@@ -181,7 +187,7 @@ final class SwapEngine implements SwapSearch {
         candidateCount = kept;
     }
 
-    /** Removes or adds links up to the allowed number. */
+    /** Removes or adds links until their number is right. */
     private void resize() {
         for (; links.excess > 0 && !overflowed(); links.excess--) {
             int least = LinkSlots.EMPTY;
@@ -210,7 +216,7 @@ final class SwapEngine implements SwapSearch {
         }
     }
 
-    /** Swaps to a local optimum, or until the rule gives up. */
+    /** Swaps links until it reaches a local optimum or the rule stops early. */
     private void descend(SearchRule rule, WiringCost before) {
         long gain = 0;
         boolean reachesMore = false;
@@ -238,7 +244,7 @@ final class SwapEngine implements SwapSearch {
         }
     }
 
-    /** Searches from random wirings, and stores the best result if its gain exceeds the threshold. */
+    /** Searches from random wirings, and saves the best result if its gain exceeds the threshold. */
     private void restart(WiringProblem problem, SearchRule rule, WiringCost before, WiringCost found) {
         WiringCost bestCost = found;
         int[] lots = new int[links.enterableCount];
@@ -293,6 +299,10 @@ final class SwapEngine implements SwapSearch {
         }
     }
 
+    /**
+     * Finds the best swap that brings in a peer with an id from {@code from} to {@code to} (exclusive). Tries cheap
+     * bounds first.
+     */
     private void findBest(int from, int to) {
         best.none();
         long leastLoss = lengths.leastLoss(links);

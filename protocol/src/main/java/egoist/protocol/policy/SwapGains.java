@@ -3,23 +3,24 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * The gains of a candidate: its gain if every link stays, and the loss that it makes up for if the link of a slot is removed.
- * Together with the losses of the links they give the net gains of all swaps with this candidate.
+ * The gains from adding one candidate: its gain if all links stay, and for each slot how much of that link's loss it
+ * would recover. The net gain of a swap is the gain, plus the slot's recovery, minus the slot's loss in
+ * {@link TargetLengths}.
  */
 final class SwapGains {
     private ResidualGraph graph = new ResidualGraph();
     private TargetLengths lengths = new TargetLengths();
     private int slots;
-    /** Weight of the targets that are unreachable now and become reachable. */
+    /** Weight of the currently unreachable targets that the candidate reaches. */
     long reach;
-    /** Reduction of the weighted sum of lengths. */
+    /** Reduction of the weighted sum of lengths if all links stay. */
     long sum;
-    /** For each slot the weight of the targets that only its link and the candidate reach. */
+    /** For each slot, the weight of the targets that only its link and the candidate reach. */
     long[] savedReach = {};
-    /** For each slot the reduction of its loss, as a weighted sum of lengths. */
+    /** For each slot, the part of its loss that the candidate recovers, as a weighted sum of lengths. */
     long[] savedSum = {};
 
-    /** Begins a search for a swap of the present links. */
+    /** Prepares to evaluate candidates against the current links. */
     void start(ResidualGraph residual, TargetLengths now, int slotCount) {
         slots = slotCount;
         graph = residual;
@@ -30,7 +31,7 @@ final class SwapGains {
         }
     }
 
-    /** Begins with the next candidate. */
+    /** Resets the gains to zero for the next candidate. */
     void clear() {
         reach = 0;
         sum = 0;
@@ -38,7 +39,7 @@ final class SwapGains {
         Arrays.fill(savedSum, 0);
     }
 
-    /** Begins with the gains of another candidate. */
+    /** Copies the gains of {@code other}. */
     void set(SwapGains other) {
         reach = other.reach;
         sum = other.sum;
@@ -47,10 +48,10 @@ final class SwapGains {
     }
 
     /**
-     * Some paths of the candidate are shorter than they have counted so far.
+     * Adds the gains from some of the candidate's paths being shorter than assumed so far.
      *
-     * @param paths the length in the upper half, the target in the lower; no target twice
-     * @param counted the length that has counted for each target
+     * @param paths each entry has the length in the upper 32 bits and the target in the lower; no target occurs twice
+     * @param counted for each target, the candidate's path length that the gains assume so far
      */
     void addShorter(long[] paths, int from, int to, int[] counted) {
         int[] second = lengths.second;
@@ -77,7 +78,7 @@ final class SwapGains {
         sum += gained;
     }
 
-    /** The candidate reaches a target without a second-best path, or without any. */
+    /** Adds the gain for a target that has no second-best path, or no path at all. */
     void addReached(int target, int length) {
         long weight = graph.weights[target];
         int near = lengths.nearest[target];
@@ -93,7 +94,7 @@ final class SwapGains {
         }
     }
 
-    /** Offers the swaps of {@code peer} for each link that may be removed. */
+    /** Offers {@code best} the swap of {@code peer} for each removable link. */
     void offer(int peer, LinkSlots links, BestSwap best) {
         for (int slot = links.fixed; slot < links.count; slot++) {
             if (links.leavable[slot]) {

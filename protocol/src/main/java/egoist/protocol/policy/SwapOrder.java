@@ -2,13 +2,14 @@ package egoist.protocol.policy;
 
 /** The order in which a local search tries swaps. */
 public enum SwapOrder {
-    /** Always the best of all swaps. */
+    /** Always makes the best of all swaps (steepest descent). */
     STEEPEST,
     /**
-     * The best swap with an entering peer from one block of ids, a thirty-second of all, then from the next block, until no swap
-     * helps. Peers with a shorter path through another first hop than by a direct link are no candidates. Each swap needs fewer
-     * comparisons, which saves time if there are many swaps: for newcomers, and above some thousand peers. The result is a local
-     * optimum of the same quality, but often a different one.
+     * Divides the peer ids into 32 blocks and cycles through them, making the best swap that brings in a peer from the
+     * current block, until no swap helps. Peers that are reached better through another first hop than by a direct
+     * link are not candidates. Each swap needs fewer comparisons, which saves time if there are many swaps: for
+     * newcomers, and above a few thousand peers. The result is a local optimum of the same quality, but often a
+     * different one.
      */
     BLOCK
 }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Preferences from a table: row i holds the weights of peer i for each peer j. */
+/** Preferences read from a table in which row i holds peer i's weight for each peer j. */
 public final class TablePreference implements Preference {
     private static final double SCALE = TOTAL / 2.0;
 
@@ -13,12 +13,12 @@ public final class TablePreference implements Preference {
     private final int[] entries;
 
     /**
-     * Reads numbers separated by commas, semicolons, tabs or spaces: one line for each peer with one number for each target, or a
-     * single line for all peers. Empty lines and lines that start with {@code #} are skipped.
+     * Parses numbers separated by commas, semicolons, tabs or spaces. There is one line per peer with one number per
+     * target, or a single line for all peers. Empty lines and lines that start with {@code #} are skipped.
      *
-     * @param name name of the table in messages
-     * @throws IllegalArgumentException naming the line if the table is empty, has lines of different lengths, or has a value that
-     *     is no number of 0 or more
+     * @param name the table's name in error messages
+     * @throws IllegalArgumentException if the table is empty or not square, or a value is not a number from 0 to 1e12;
+     *     the message names the line if one is at fault
      */
     public TablePreference(String name, List<String> lines) {
         double[][] read = new double[lines.size()][];

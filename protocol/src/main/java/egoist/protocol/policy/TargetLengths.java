@@ -4,35 +4,35 @@ import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 
 /**
- * The lengths of the best and second-best paths to every target, and the cost of losing each link. It is the state of a decision
- * between two swaps, computed from the labels.
+ * The lengths of the best and second-best paths to every target, and the <em>loss</em> from removing each link (step 3
+ * of {@link SwapEngine}). It is recomputed after every swap.
  */
 final class TargetLengths {
     /** Length of the best path to each peer; 0 for self. */
     int[] nearest = {};
-    /** Length of the best path to each peer that begins with another link than {@link #nearest}; 0 for self. */
+    /** Length of the best path to each peer that starts with a different link than {@link #nearest}; 0 for self. */
     int[] second = {};
-    /** Slot of the first link of the best path to each peer. */
+    /** For each peer, the slot of the first link on its best path. */
     int[] slotOf = {};
-    /** For each slot the weight of the targets that only its link reaches. */
+    /** For each slot, the weight of the targets that only its link reaches. */
     long[] lossReach = {};
-    /** For each slot the increase of the weighted sum of lengths without its link. */
+    /** For each slot, the increase in the weighted sum of lengths if its link is removed. */
     long[] lossSum = {};
 
     /**
-     * Growth of second-best lengths since the decision began, summed over targets; decreases are not subtracted. The lead of a
-     * candidate cannot have grown by more.
+     * Total increase of the second-best lengths over all targets since the decision started, ignoring decreases. No
+     * candidate's lead can have grown by more.
      */
     long risen;
 
-    /** A candidate with a smaller lead reaches no target that lacks a second-best path. */
+    /** A lead below this value proves that the candidate reaches no target that lacks a second-best path. */
     private long leadOfReach;
 
     private int longestSecond;
-    /** The former second-best lengths during an update. */
+    /** The previous second-best lengths, during an update. */
     private int[] former = {};
 
-    /** Reads the labels of the present links. */
+    /** Recomputes the lengths and losses from the labels. */
     void read(ResidualGraph graph, LinkLabels labels, int slots) {
         open(graph, slots);
         int far = graph.far;
@@ -51,7 +51,7 @@ final class TargetLengths {
         close(graph, anyFar);
     }
 
-    /** Ranks the present links by their rows. */
+    /** Recomputes the lengths and losses from the matrix rows of the current links. */
     void read(ResidualGraph graph, HopRows rows, LinkSlots links) {
         open(graph, links.count);
         int peers = graph.peers;
@@ -123,12 +123,12 @@ final class TargetLengths {
         second[graph.self] = 0;
     }
 
-    /** The longest of all second-best paths, after ranking by rows. */
+    /** Returns the longest second-best length. Valid only after reading from matrix rows. */
     int longestSecond() {
         return longestSecond;
     }
 
-    /** The least gain in lengths with which a candidate can win if it makes no further target reachable. */
+    /** Returns the smallest loss among the removable links whose removal leaves all targets reachable. */
     long leastLoss(LinkSlots links) {
         long least = Long.MAX_VALUE / 2;
         for (int slot = links.fixed; slot < links.count; slot++) {
@@ -140,16 +140,17 @@ final class TargetLengths {
     }
 
     /**
-     * Whether no swap with a candidate can be better than the best one found so far.
+     * Returns whether the bounds prove that no swap with a candidate beats {@code best}. Always false unless all
+     * weights are 0 or 1.
      *
-     * @param lead its lead over second-best paths, summed over targets without their weights, or an upper bound
-     * @param gain an upper bound for its gain in lengths, if it makes no further target reachable
+     * @param lead an upper bound on the candidate's unweighted lead over the second-best paths
+     * @param gain an upper bound on its net gain in length, valid if it makes no additional target reachable
      */
     boolean dismisses(ResidualGraph graph, long lead, long gain, BestSwap best, int peer) {
         return graph.uniform && lead < leadOfReach && (best.reach > 0 || best.beats(0, gain, peer));
     }
 
-    /** The cost of the present links. */
+    /** Returns the cost of the current links. */
     WiringCost cost(ResidualGraph graph) {
         long unreachable = 0;
         long sum = 0;
@@ -164,7 +165,9 @@ final class TargetLengths {
         return new WiringCost(unreachable, sum);
     }
 
-    /** Whether losing the link of one slot costs strictly less than losing that of another. */
+    /**
+     * Returns whether removing the link in {@code slot} costs strictly less than removing the one in {@code other}.
+     */
     boolean losesLess(int slot, int other) {
         return lossReach[slot] != lossReach[other]
                 ? lossReach[slot] < lossReach[other]

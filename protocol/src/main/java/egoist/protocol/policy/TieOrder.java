@@ -4,11 +4,14 @@ import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.function.IntToLongFunction;
 
-/** The order in which a peer prefers others that are equally good to it; see {@link WiringProblem#tieOrder}. */
+/** The order in which a peer prefers equally good candidates; see {@link WiringProblem#tieOrder}. */
 final class TieOrder {
     private TieOrder() {}
 
-    /** Rank of a peer among equals in the order of that number; the lower half of the rank is its id. */
+    /**
+     * Returns the tie-breaking rank of a peer under the seed {@code ties}. The low 32 bits of the rank are the peer's
+     * id.
+     */
     static long place(long ties, int peer) {
         return ties == WiringProblem.TIES_BY_ID ? peer : mix(mix(ties) + peer) << 32 | peer;
     }
@@ -17,7 +20,7 @@ final class TieOrder {
         return SplitMix64.mix((number + 1) * 0x9E3779B97F4A7C15L);
     }
 
-    /** The peers by ascending key, which is at least 0 and below 2^31; equals in that order. */
+    /** Returns the peers sorted by key, then by tie-breaking rank. Keys must be from 0 to 2^31 - 1. */
     static int[] sorted(long ties, int[] peers, IntToLongFunction key) {
         long[] keyed = new long[peers.length];
         for (int i = 0; i < peers.length; i++) {

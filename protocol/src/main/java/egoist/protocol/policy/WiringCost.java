@@ -5,22 +5,22 @@ import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
 
 /**
- * The cost of a wiring for its owner (the C_i of EGOIST, CoNEXT 2008, section 2): first the weight of unreachable targets, then
- * the weighted sum of path costs to the others. The second number decides only if the first is equal, so no penalty constant is
- * needed for unreachable targets.
+ * The cost of a wiring for its owner (C_i in EGOIST, CoNEXT 2008, section 2). Costs are compared first by the weight
+ * of the unreachable targets, then by the weighted sum of path costs to the others. This order makes a penalty
+ * constant for unreachable targets unnecessary.
  *
- * @param unreachable sum of the weights of unreachable targets; less is better
- * @param sum sum of weight times path cost over the reachable targets; less is better for {@link PathAlgebra#ADDITIVE}, more for
- *     {@link PathAlgebra#BOTTLENECK}
+ * @param unreachable total weight of the unreachable targets; less is better
+ * @param sum sum of weight times path cost over the reachable targets; less is better for
+ *     {@link PathAlgebra#ADDITIVE}, more for {@link PathAlgebra#BOTTLENECK}
  */
 public record WiringCost(long unreachable, long sum) {
     /**
-     * Greatest path cost that counts, 71 minutes in microseconds. Longer paths count the same, so that sums never overflow with
-     * weights of up to 2^30 together.
+     * The cap on a path cost, 71 minutes in microseconds. It keeps sums from overflowing with a total weight of up to
+     * 2^30.
      */
     public static final long LONGEST = 1L << 32;
 
-    /** The cost of {@code wiring} for {@code problem.self()}. Neighbours without a link cost are skipped. */
+    /** Returns the cost of {@code wiring} for {@code problem.self()}. Neighbours without a link cost are ignored. */
     public static WiringCost of(WiringProblem problem, Wiring wiring) {
         long[] paths = new long[problem.overlay().peers()];
         new PrimitiveDijkstra()
@@ -29,9 +29,9 @@ public record WiringCost(long unreachable, long sum) {
     }
 
     /**
-     * The cost of the given paths.
+     * Returns the cost of the given paths.
      *
-     * @param paths for each peer id the cost of the path from self
+     * @param paths for each peer id, the cost of the path from self
      */
     public static WiringCost of(WiringProblem problem, long[] paths) {
         long unreachable = 0;
@@ -51,7 +51,7 @@ public record WiringCost(long unreachable, long sum) {
         return new WiringCost(unreachable, sum);
     }
 
-    /** Whether this is strictly better than {@code other}. */
+    /** Returns whether this cost is strictly better than {@code other}. */
     public boolean betterThan(WiringCost other, PathAlgebra algebra) {
         return unreachable != other.unreachable
                 ? unreachable < other.unreachable
@@ -59,8 +59,8 @@ public record WiringCost(long unreachable, long sum) {
     }
 
     /**
-     * Whether this is better than {@code other} by more than the share {@code threshold} (BR(epsilon), section 4.3). It always is
-     * if more targets are reachable, and never if fewer are.
+     * Returns whether this cost beats {@code other} by more than the fraction {@code threshold} (BR(epsilon), section
+     * 4.3). A difference in the weight of unreachable targets decides regardless of the threshold.
      */
     public boolean betterThan(WiringCost other, PathAlgebra algebra, double threshold) {
         if (unreachable != other.unreachable) {

@@ -4,8 +4,8 @@ import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 
 /**
- * Popularity falls with rank: q_r is proportional to 1 / r^alpha, and p_ij = q_j / (1 - q_i) (EGOIST, ToN 2011, section IV).
- * The rank is the order of peer ids, or a shuffle of it.
+ * Preferences that follow Zipf's law: the popularity q_r of the peer of rank r is proportional to 1 / r^alpha, and
+ * p_ij = q_j / (1 - q_i) (EGOIST, ToN 2011, section IV). Peers are ranked by id or in a seeded random order.
  */
 public final class ZipfPreference implements Preference {
     private static final int TABLE = 4096;
@@ -16,8 +16,8 @@ public final class ZipfPreference implements Preference {
     private final double[] popularity = new double[TABLE];
 
     /**
-     * @param alpha 0 (all equal) to 1
-     * @param shuffle 0 ranks peers by id; any other number seeds a random order
+     * @param alpha the skew, from 0 (uniform) to 1
+     * @param shuffle 0 to rank peers by id; any other number seeds a random order
      */
     public ZipfPreference(double alpha, long shuffle) {
         if (!(alpha >= 0 && alpha <= 1)) {
