@@ -113,7 +113,7 @@ public class EngineStepsBenchmark {
         lengths.read(graph, labels, links.count);
         search.open(graph);
         search.start(lengths, links.count);
-        search.plantForest(firstHops.least());
+        search.buildForest(firstHops.least());
         long most = Long.MIN_VALUE;
         for (int i = 0; i < links.enterableCount; i++) {
             int peer = links.enterable[i];

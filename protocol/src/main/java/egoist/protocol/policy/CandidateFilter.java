@@ -17,14 +17,14 @@ public final class CandidateFilter {
     /**
      * Returns a peer's candidates in ascending order: its current neighbours and at most {@code count} other members.
      *
-     * @param foretold for each peer id, the link cost predicted by coordinates, or {@link PathAlgebra#NO_LINK}
+     * @param predicted for each peer id, the link cost predicted by coordinates, or {@link PathAlgebra#NO_LINK}
      * @param count number of candidates to select in addition to the current neighbours, at least 1
      */
-    public static int[] candidates(int peer, int[] foretold, int count, int[] present, int[] neighbours, long seed) {
+    public static int[] candidates(int peer, int[] predicted, int count, int[] present, int[] neighbours, long seed) {
         int[] known = Arrays.stream(present)
-                .filter(other -> other != peer && foretold[other] != PathAlgebra.NO_LINK)
+                .filter(other -> other != peer && predicted[other] != PathAlgebra.NO_LINK)
                 .toArray();
-        int[] ranked = TieOrder.sorted(peer, known, other -> foretold[other]);
+        int[] ranked = TieOrder.sorted(peer, known, other -> predicted[other]);
         int near = Math.min(ranked.length, (count + 1) / 2);
         int drawn = Math.min(ranked.length, count);
         RandomSample.draw(ranked, near, drawn, ranked.length, new SplitMix64(seed));

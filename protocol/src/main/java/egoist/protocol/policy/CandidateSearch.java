@@ -19,8 +19,8 @@ final class CandidateSearch {
     /**
      * The length to beat at each peer: that of the second-best path for a swap, or of the best path for an added link.
      */
-    private int[] bar = {};
-    /** Length of the walk's path to each peer; equal to {@link #bar} where the walk found no shorter path. */
+    private int[] cutoff = {};
+    /** Length of the walk's path to each peer; equal to {@link #cutoff} where the walk found no shorter path. */
     private int[] arrival = {};
     /** The walk's queue: peers in the order reached, possibly with repeats. */
     private int[] reached = {};
@@ -29,8 +29,8 @@ final class CandidateSearch {
     FoundPaths found = new FoundPaths(0);
 
     private final ForestWalk forest = new ForestWalk();
-    /** Whether {@link #forest} has been built for the current {@link #bar}. */
-    private boolean planted;
+    /** Whether {@link #forest} has been built for the current {@link #cutoff}. */
+    private boolean forestBuilt;
 
     private int count;
     private boolean overflowed;
@@ -63,9 +63,9 @@ final class CandidateSearch {
 
     /** Prepares to search for paths that are shorter than the given lengths. */
     void startFrom(int[] toBeat) {
-        bar = toBeat;
-        planted = false;
-        System.arraycopy(bar, 0, arrival, 0, graph.peers);
+        cutoff = toBeat;
+        forestBuilt = false;
+        System.arraycopy(cutoff, 0, arrival, 0, graph.peers);
     }
 
     /**
@@ -74,10 +74,10 @@ final class CandidateSearch {
      *
      * @param least for each peer, a lower bound on the length of any path from self
      */
-    void plantForest(int[] least) {
-        planted = graph.additive;
-        if (planted) {
-            forest.start(graph, bar, least);
+    void buildForest(int[] least) {
+        forestBuilt = graph.additive;
+        if (forestBuilt) {
+            forest.start(graph, cutoff, least);
         }
     }
 
@@ -94,9 +94,9 @@ final class CandidateSearch {
      */
     long walk(int start, int length) {
         arrival[start] = length;
-        lead = (long) bar[start] - length;
+        lead = (long) cutoff[start] - length;
         count = 1;
-        makeRoom();
+        ensureCapacity();
         reached[0] = start;
         if (graph.additive) {
             walkShortest();
@@ -128,7 +128,7 @@ final class CandidateSearch {
             int end = link + degrees[peer];
             if (tail + stride > queue.length) {
                 count = tail;
-                makeRoom();
+                ensureCapacity();
                 queue = reached;
             }
             for (; link < end; link++) {
@@ -159,7 +159,7 @@ final class CandidateSearch {
             int end = link + graph.degrees[peer];
             if (tail + graph.stride > reached.length) {
                 count = tail;
-                makeRoom();
+                ensureCapacity();
             }
             for (; link < end; link++) {
                 int target = targets[link];
@@ -175,7 +175,7 @@ final class CandidateSearch {
         count = tail;
     }
 
-    private void makeRoom() {
+    private void ensureCapacity() {
         int needed = count + graph.stride;
         if (reached.length < needed) {
             reached = Arrays.copyOf(reached, 2 * needed + graph.peers);
@@ -188,7 +188,7 @@ final class CandidateSearch {
      */
     void takeArrivals(int[] row) {
         System.arraycopy(arrival, 0, row, 0, graph.peers);
-        System.arraycopy(bar, 0, arrival, 0, graph.peers);
+        System.arraycopy(cutoff, 0, arrival, 0, graph.peers);
     }
 
     /**
@@ -198,8 +198,8 @@ final class CandidateSearch {
     long find(int start, int length) {
         // Only the plain walk detects overflow. Overflow needs a start with no path to beat, and such a start has no
         // subtree to exploit anyway.
-        if (planted && bar[start] != graph.far) {
-            forest.walk(start, bar[start] - length, found);
+        if (forestBuilt && cutoff[start] != graph.infinity) {
+            forest.walk(start, cutoff[start] - length, found);
         } else {
             found.lead = walk(start, length);
             list();
@@ -215,9 +215,9 @@ final class CandidateSearch {
         for (int i = 0; i < count; i++) {
             int target = reached[i];
             int length = arrivals[target];
-            arrivals[target] = bar[target];
+            arrivals[target] = cutoff[target];
             paths[listed] = ((long) length << 32) | target;
-            listed += (length - bar[target]) >>> 31;
+            listed += (length - cutoff[target]) >>> 31;
         }
         found.count = listed;
     }
@@ -225,6 +225,6 @@ final class CandidateSearch {
     /** Computes {@link #gains} from the paths in {@link #found}. */
     void split() {
         gains.clear();
-        gains.addShorter(found.paths, 0, found.count, bar);
+        gains.addShorter(found.paths, 0, found.count, cutoff);
     }
 }

@@ -45,7 +45,7 @@ final class FirstHops {
     void search(ResidualGraph residual) {
         open(residual);
         System.arraycopy(graph.direct, 0, reach, 0, graph.peers);
-        spread();
+        propagate();
         for (int peer = 0; peer < graph.peers; peer++) {
             undominated[peer] = reach[peer] == graph.direct[peer];
         }
@@ -62,7 +62,7 @@ final class FirstHops {
         for (int peer = 0; peer < graph.peers; peer++) {
             reach[peer] = Math.min(direct[peer], second[peer]);
         }
-        spread();
+        propagate();
         for (int peer = 0; peer < graph.peers; peer++) {
             undominated[peer] = reach[peer] == second[peer] || reach[peer] == direct[peer];
         }
@@ -76,13 +76,13 @@ final class FirstHops {
         }
     }
 
-    private void spread() {
+    private void propagate() {
         int peers = graph.peers;
         reach[graph.self] = -1;
         int tail = 0;
         int longest = 0;
         for (int peer = 0; peer < peers; peer++) {
-            if (peer != graph.self && reach[peer] == graph.direct[peer] && reach[peer] != graph.far) {
+            if (peer != graph.self && reach[peer] == graph.direct[peer] && reach[peer] != graph.infinity) {
                 longest = Math.max(longest, reach[peer]);
                 tail = follow(peer, tail);
             }

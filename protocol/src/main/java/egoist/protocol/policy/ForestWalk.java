@@ -9,7 +9,7 @@ import java.util.Arrays;
  * bucket queue, largest lead first, so that few are scanned twice.
  */
 final class ForestWalk {
-    private static final int BAND_BITS = 6;
+    private static final int BUCKET_BITS = 6;
 
     private final PathForest forest = new PathForest();
     /**
@@ -23,19 +23,19 @@ final class ForestWalk {
     /**
      * The buckets as linked lists: the last queue entry of each bucket, and each entry's predecessor; 0 ends a list.
      */
-    private final int[] lastOfBand = new int[1 << BAND_BITS];
+    private final int[] lastInBucket = new int[1 << BUCKET_BITS];
 
     private int[] previous = new int[2];
     /** A lead shifted right by this many bits is its bucket. */
-    private int bandShift;
+    private int bucketShift;
     /** The positions that have a positive lead. */
     private int[] reached = {};
 
     private int count;
 
     /** Builds the forest. The arguments are those of {@link PathForest#read}. */
-    void start(ResidualGraph graph, int[] bar, int[] least) {
-        forest.read(graph, bar, least);
+    void start(ResidualGraph graph, int[] cutoff, int[] least) {
+        forest.read(graph, cutoff, least);
         if (leads.length <= graph.peers) {
             leads = new int[graph.peers + 1];
             reached = new int[graph.peers + 1];
@@ -44,53 +44,53 @@ final class ForestWalk {
 
     /** Stores in {@code found} the improving paths through {@code start}, where the lead is {@code startLead}. */
     void walk(int start, int startLead, FoundPaths found) {
-        bandShift = Math.max(0, Integer.SIZE - BAND_BITS - Integer.numberOfLeadingZeros(startLead));
+        bucketShift = Math.max(0, Integer.SIZE - BUCKET_BITS - Integer.numberOfLeadingZeros(startLead));
         count = 0;
-        queue[1] = ((long) startLead << 32) | forest.placeOf[start];
+        queue[1] = ((long) startLead << 32) | forest.positionOf[start];
         tail = 2;
-        long bands = band(1);
-        while (bands != 0) {
-            int band = Long.SIZE - 1 - Long.numberOfLeadingZeros(bands);
-            int banded = tail;
-            for (int at = lastOfBand[band]; at > 0; at = previous[at]) {
+        long buckets = bucket(1);
+        while (buckets != 0) {
+            int bucket = Long.SIZE - 1 - Long.numberOfLeadingZeros(buckets);
+            int bucketed = tail;
+            for (int at = lastInBucket[bucket]; at > 0; at = previous[at]) {
                 if ((int) (queue[at] >> 32) > leads[(int) queue[at]]) {
-                    enter((int) queue[at], (int) (queue[at] >> 32));
+                    scanSubtree((int) queue[at], (int) (queue[at] >> 32));
                 }
             }
-            lastOfBand[band] = 0;
-            bands = (bands ^ (1L << band)) | band(banded);
+            lastInBucket[bucket] = 0;
+            buckets = (buckets ^ (1L << bucket)) | bucket(bucketed);
         }
         list(found);
     }
 
     /** Links the queue entries from index {@code from} into their buckets, and returns a bit mask of those buckets. */
-    private long band(int from) {
-        long bands = 0;
+    private long bucket(int from) {
+        long buckets = 0;
         for (int at = from; at < tail; at++) {
-            int band = (int) (queue[at] >> 32) >> bandShift;
-            previous[at] = lastOfBand[band];
-            lastOfBand[band] = at;
-            bands |= 1L << band;
+            int bucket = (int) (queue[at] >> 32) >> bucketShift;
+            previous[at] = lastInBucket[bucket];
+            lastInBucket[bucket] = at;
+            buckets |= 1L << bucket;
         }
-        return bands;
+        return buckets;
     }
 
     /** Raises the leads in a subtree to at least {@code lead}, skipping nested subtrees that already have as much. */
-    private void enter(int root, int lead) {
+    private void scanSubtree(int root, int lead) {
         int[] known = leads;
-        int[] places = reached;
+        int[] positions = reached;
         int found = count;
         int end = forest.end[root];
-        int place = root;
-        while (place < end) {
-            int from = place;
-            for (int before = known[place]; ((place - end) & (before - lead)) < 0; before = known[++place]) {
-                known[place] = lead;
-                places[found] = place;
+        int position = root;
+        while (position < end) {
+            int from = position;
+            for (int before = known[position]; ((position - end) & (before - lead)) < 0; before = known[++position]) {
+                known[position] = lead;
+                positions[found] = position;
                 found += (before - 1) >>> 31;
             }
-            follow(forest.firstLink[from], forest.firstLink[place], lead);
-            place = place < end ? forest.end[place] : end;
+            follow(forest.firstLink[from], forest.firstLink[position], lead);
+            position = position < end ? forest.end[position] : end;
         }
         count = found;
     }
@@ -120,10 +120,10 @@ final class ForestWalk {
     private void list(FoundPaths found) {
         long sum = 0;
         for (int i = 0; i < count; i++) {
-            int place = reached[i];
-            long lead = leads[place];
-            leads[place] = 0;
-            found.paths[i] = forest.paths[place] - (lead << 32);
+            int position = reached[i];
+            long lead = leads[position];
+            leads[position] = 0;
+            found.paths[i] = forest.paths[position] - (lead << 32);
             sum += lead;
         }
         found.count = count;

@@ -31,13 +31,13 @@ final class HopRows {
             found = new boolean[peers];
         }
         Arrays.fill(found, 0, peers, false);
-        Arrays.fill(none, 0, peers, graph.far);
+        Arrays.fill(none, 0, peers, graph.infinity);
         none[graph.self] = 0;
         walk.startFrom(none);
     }
 
     /**
-     * Returns the path length to each peer through {@code hop}: {@link ResidualGraph#far} if there is no path, and 0
+     * Returns the path length to each peer through {@code hop}: {@link ResidualGraph#infinity} if there is no path, and 0
      * for self.
      */
     int[] row(int hop) {

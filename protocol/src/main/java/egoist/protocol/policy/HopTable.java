@@ -13,7 +13,7 @@ import java.util.Arrays;
  * bandwidth.
  */
 final class HopTable {
-    private static final long NEVER = Long.MAX_VALUE / 2;
+    private static final long UNREACHABLE = Long.MAX_VALUE / 2;
 
     /** The possible first hops, in ascending order. */
     final int[] hops;
@@ -31,7 +31,7 @@ final class HopTable {
             long[] row = new long[lengths.length];
             dijkstra.from(problem.overlay(), algebra, hop, problem.self(), row);
             for (int target = 0; target < row.length; target++) {
-                row[target] = row[target] == algebra.unreachable() ? NEVER : length(algebra, row[target], hop);
+                row[target] = row[target] == algebra.unreachable() ? UNREACHABLE : length(algebra, row[target], hop);
             }
             lengths[hop] = row;
         }
@@ -69,11 +69,11 @@ final class HopTable {
             if (target == problem.self() || (weights != null && weights[target] == 0)) {
                 continue;
             }
-            long best = NEVER;
+            long best = UNREACHABLE;
             for (int hop : links) {
                 best = Math.min(best, lengths[hop][target]);
             }
-            if (best == NEVER) {
+            if (best == UNREACHABLE) {
                 missed++;
             } else {
                 longest = Math.max(longest, best);

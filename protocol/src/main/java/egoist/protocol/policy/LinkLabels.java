@@ -14,7 +14,7 @@ import java.util.Arrays;
  */
 final class LinkLabels {
     private static final int NO_LABEL = Integer.MAX_VALUE;
-    private static final int BANDS = Long.SIZE;
+    private static final int BUCKETS = Long.SIZE;
     /** Number of peers whose links are sampled to choose the bucket width. */
     private static final int SAMPLE = 16;
 
@@ -22,7 +22,7 @@ final class LinkLabels {
     private int bits;
     private int noSlot;
     /** Number of bits available for the length in a label. */
-    private int room;
+    private int lengthBits;
 
     private boolean overflowed;
     private int[] best = {};
@@ -34,17 +34,17 @@ final class LinkLabels {
     /**
      * The buckets as linked lists: the last queue entry of each bucket, and each entry's predecessor; -1 ends a list.
      */
-    private final int[] lastOfBand = new int[BANDS];
+    private final int[] lastInBucket = new int[BUCKETS];
 
     private int[] previous = {};
     /** A label shifted right by this many bits is its bucket. */
-    private int bandShift;
+    private int bucketShift;
     /** The entries of the current bucket that are still among their peer's two best labels. */
     private long[] due = {};
 
-    private int[] bereft = {};
+    private int[] lostLabel = {};
     /** Links into peers that lost a label: the source in the upper 32 bits, the link's index in the lower. */
-    private long[] bereftLinks = {};
+    private long[] linksToRelax = {};
 
     /**
      * Resets the labels to those of a peer without links.
@@ -59,19 +59,19 @@ final class LinkLabels {
         if (best.length < peers) {
             best = new int[peers];
             other = new int[peers];
-            bereft = new int[peers];
+            lostLabel = new int[peers];
         }
         Arrays.fill(best, 0, peers, NO_LABEL);
         Arrays.fill(other, 0, peers, NO_LABEL);
         best[graph.self] = -1;
         other[graph.self] = -1;
-        room = (graph.additive ? 30 : 31) - bits;
-        overflowed = room < 1;
-        bandShift = Math.min(Integer.SIZE - 1, bits + bandBits());
+        lengthBits = (graph.additive ? 30 : 31) - bits;
+        overflowed = lengthBits < 1;
+        bucketShift = Math.min(Integer.SIZE - 1, bits + bucketBits());
     }
 
     /** Returns log2 of the bucket width, which is an eighth to a quarter of the mean link length. */
-    private int bandBits() {
+    private int bucketBits() {
         long sum = 0;
         int count = 0;
         for (int peer = 0; peer < Math.min(SAMPLE, graph.peers); peer++) {
@@ -87,17 +87,17 @@ final class LinkLabels {
         return overflowed;
     }
 
-    /** Returns the length of the best path to {@code peer}, or {@link ResidualGraph#far}. */
+    /** Returns the length of the best path to {@code peer}, or {@link ResidualGraph#infinity}. */
     int nearest(int peer) {
-        return best[peer] == NO_LABEL ? graph.far : best[peer] >> bits;
+        return best[peer] == NO_LABEL ? graph.infinity : best[peer] >> bits;
     }
 
     /**
      * Returns the length of the best path to {@code peer} that starts with a different link, or
-     * {@link ResidualGraph#far}.
+     * {@link ResidualGraph#infinity}.
      */
     int second(int peer) {
-        return other[peer] == NO_LABEL ? graph.far : other[peer] >> bits;
+        return other[peer] == NO_LABEL ? graph.infinity : other[peer] >> bits;
     }
 
     /** Returns the slot of the first link on the best path to {@code peer}; undefined if there is no path. */
@@ -113,14 +113,14 @@ final class LinkLabels {
                 relaxDirect(peerOfSlot[slot], slot);
             }
         }
-        spread();
+        propagate();
     }
 
     /** Adds a link in an empty slot. */
     void add(int slot, int peer) {
         tail = 0;
         relaxDirect(peer, slot);
-        spread();
+        propagate();
     }
 
     /**
@@ -130,19 +130,19 @@ final class LinkLabels {
      */
     void replace(int slot, int[] peerOfSlot, int slots) {
         tail = 0;
-        bereave(slot);
+        removeLabels(slot);
         for (int link = 0; link < slots; link++) {
             if (peerOfSlot[link] >= 0) {
                 relaxDirect(peerOfSlot[link], link);
             }
         }
-        relaxBereft();
-        spread();
+        relaxIntoLost();
+        propagate();
     }
 
     private void relaxDirect(int peer, int slot) {
         int length = graph.direct[peer];
-        if (overflowed || length >>> room != 0) {
+        if (overflowed || length >>> lengthBits != 0) {
             overflowed = true;
         } else {
             relax(peer, (length << bits) | slot);
@@ -150,7 +150,7 @@ final class LinkLabels {
     }
 
     /** Removes all labels of a slot, and marks the peers that lost one. */
-    private void bereave(int slot) {
+    private void removeLabels(int slot) {
         for (int peer = 0; peer < graph.peers; peer++) {
             int first = best[peer];
             int second = other[peer];
@@ -158,23 +158,23 @@ final class LinkLabels {
             boolean lost = lostFirst || (second & noSlot) == slot;
             best[peer] = lostFirst ? second : first;
             other[peer] = lost ? NO_LABEL : second;
-            bereft[peer] = lost ? 1 : 0;
+            lostLabel[peer] = lost ? 1 : 0;
         }
     }
 
     /** Relaxes all links into the peers that lost a label. */
-    private void relaxBereft() {
+    private void relaxIntoLost() {
         int[] targets = graph.targets;
         int count = 0;
-        if (bereftLinks.length < graph.peers * graph.stride) {
-            bereftLinks = new long[graph.peers * graph.stride];
+        if (linksToRelax.length < graph.peers * graph.stride) {
+            linksToRelax = new long[graph.peers * graph.stride];
         }
-        long[] links = bereftLinks;
+        long[] links = linksToRelax;
         for (int peer = 0; peer < graph.peers; peer++) {
             int link = peer * graph.stride;
             for (int end = link + graph.degrees[peer]; link < end; link++) {
                 links[count] = ((long) peer << 32) | link;
-                count += bereft[targets[link]];
+                count += lostLabel[targets[link]];
             }
         }
         for (int i = 0; i < count; i++) {
@@ -195,7 +195,7 @@ final class LinkLabels {
     }
 
     private void relax(int peer, int label) {
-        makeRoom(1);
+        ensureCapacity(1);
         int first = best[peer];
         int second = other[peer];
         int newFirst = Math.min(first, label);
@@ -212,7 +212,7 @@ final class LinkLabels {
         return Math.max(first, label) | (sameSlot & NO_LABEL);
     }
 
-    private void makeRoom(int more) {
+    private void ensureCapacity(int more) {
         if (tail + more > queue.length) {
             queue = Arrays.copyOf(queue, 2 * (tail + more) + graph.peers);
             previous = Arrays.copyOf(previous, queue.length);
@@ -220,38 +220,38 @@ final class LinkLabels {
         }
     }
 
-    private void spread() {
-        Arrays.fill(lastOfBand, -1);
-        long bands = band(0);
-        while (bands != 0 && !overflowed) {
-            int banded = tail;
-            follow(take(Long.numberOfTrailingZeros(bands)));
-            bands = (bands & (bands - 1)) | band(banded);
+    private void propagate() {
+        Arrays.fill(lastInBucket, -1);
+        long buckets = bucket(0);
+        while (buckets != 0 && !overflowed) {
+            int bucketed = tail;
+            follow(take(Long.numberOfTrailingZeros(buckets)));
+            buckets = (buckets & (buckets - 1)) | bucket(bucketed);
         }
     }
 
     /** Links the queue entries from index {@code from} into their buckets, and returns a bit mask of those buckets. */
-    private long band(int from) {
-        long bands = 0;
+    private long bucket(int from) {
+        long buckets = 0;
         for (int at = from; at < tail; at++) {
-            int band = Math.min(BANDS - 1, (int) (queue[at] >>> 32 >>> bandShift));
-            previous[at] = lastOfBand[band];
-            lastOfBand[band] = at;
-            bands |= 1L << band;
+            int bucket = Math.min(BUCKETS - 1, (int) (queue[at] >>> 32 >>> bucketShift));
+            previous[at] = lastInBucket[bucket];
+            lastInBucket[bucket] = at;
+            buckets |= 1L << bucket;
         }
-        return bands;
+        return buckets;
     }
 
     /** Moves a bucket's entries that are still current to {@link #due}, and returns their number. */
-    private int take(int band) {
+    private int take(int bucket) {
         int count = 0;
-        for (int at = lastOfBand[band]; at >= 0; at = previous[at]) {
+        for (int at = lastInBucket[bucket]; at >= 0; at = previous[at]) {
             long entry = queue[at];
             due[count] = entry;
             int label = (int) (entry >>> 32);
             count += (((best[(int) entry] ^ label) - 1) | ((other[(int) entry] ^ label) - 1)) >>> 31;
         }
-        lastOfBand[band] = -1;
+        lastInBucket[bucket] = -1;
         return count;
     }
 
@@ -271,7 +271,7 @@ final class LinkLabels {
             int label = (int) (due[head] >>> 32);
             if (end + stride > queue.length) {
                 tail = end;
-                makeRoom(stride);
+                ensureCapacity(stride);
             }
             long[] waiting = queue;
             int met = label >>> shift;
@@ -290,7 +290,7 @@ final class LinkLabels {
                 waiting[end] = ((long) longer << 32) | target;
                 end += ((newFirst - first) | (newSecond - second)) >>> 31;
             }
-            if (met >>> room != 0) {
+            if (met >>> lengthBits != 0) {
                 overflowed = true;
                 return;
             }

@@ -15,7 +15,7 @@ final class LinkSlots {
     /** The peer in each slot, or {@link #EMPTY}. */
     int[] peers = {};
     /** For each slot, whether the next swap may remove its link. */
-    boolean[] leavable = {};
+    boolean[] removable = {};
     /** Number of slots. */
     int count;
     /** Number of slots with fixed links. They come first. */
@@ -34,11 +34,11 @@ final class LinkSlots {
     void read(WiringProblem problem, int[] donated, ResidualGraph graph) {
         int[] linkCosts = problem.linkCosts();
         Wiring current = problem.current();
-        int most = donated.length + current.size() + Math.min(problem.degree(), graph.peers);
-        if (peers.length < most) {
-            peers = new int[most];
-            saved = new int[most];
-            leavable = new boolean[most];
+        int maxSlots = donated.length + current.size() + Math.min(problem.degree(), graph.peers);
+        if (peers.length < maxSlots) {
+            peers = new int[maxSlots];
+            saved = new int[maxSlots];
+            removable = new boolean[maxSlots];
         }
         if (linked.length < graph.peers) {
             linked = new boolean[graph.peers];
@@ -145,14 +145,14 @@ final class LinkSlots {
 
     /** Lets the next swap remove only the link in {@code slot}. */
     void allowOnly(int slot) {
-        Arrays.fill(leavable, 0, count, false);
-        leavable[slot] = true;
+        Arrays.fill(removable, 0, count, false);
+        removable[slot] = true;
     }
 
     /** Lets the next swap remove any link that is not fixed. */
     void allowAll() {
         for (int slot = 0; slot < count; slot++) {
-            leavable[slot] = slot >= fixed && peers[slot] != EMPTY;
+            removable[slot] = slot >= fixed && peers[slot] != EMPTY;
         }
     }
 

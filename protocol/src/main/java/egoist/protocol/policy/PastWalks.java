@@ -12,12 +12,12 @@ import java.util.Arrays;
  */
 final class PastWalks {
     /** Maximum number of cached paths; they take 8 MB. */
-    private static final int MOST_PATHS = 1 << 20;
+    private static final int MAX_PATHS = 1 << 20;
     /**
      * Maximum number of cached paths per peer in the overlay, so that small overlays use little memory. Walks from a
      * good wiring find fewer.
      */
-    private static final int MOST_PER_PEER = 256;
+    private static final int MAX_PATHS_PER_PEER = 256;
     /** Number of rounds whose walks are cached. */
     private static final int ROUNDS = 32;
 
@@ -47,12 +47,12 @@ final class PastWalks {
     private static final class Round {
         private int[] second = {};
         /**
-         * The gains, evaluated in round {@link #rated}, of an imaginary candidate whose paths have the lengths in
+         * The gains, evaluated in round {@link #evaluatedRound}, of an imaginary candidate whose paths have the lengths in
          * {@code second}.
          */
         private final SwapGains gains = new SwapGains();
 
-        private int rated;
+        private int evaluatedRound;
     }
 
     PastWalks() {
@@ -84,7 +84,7 @@ final class PastWalks {
                 past.second = new int[graph.peers];
             }
             System.arraycopy(lengths.second, 0, past.second, 0, graph.peers);
-            past.rated = NEVER;
+            past.evaluatedRound = NEVER;
         }
         round++;
     }
@@ -92,12 +92,12 @@ final class PastWalks {
     /** Caches the paths of a walk if there is room. */
     void keep(int candidate, FoundPaths found) {
         int count = found.count;
-        int most = MOST_PER_PEER * Math.min(graph.peers, MOST_PATHS / MOST_PER_PEER);
-        if (round >= ROUNDS || used + count > most) {
+        int limit = MAX_PATHS_PER_PEER * Math.min(graph.peers, MAX_PATHS / MAX_PATHS_PER_PEER);
+        if (round >= ROUNDS || used + count > limit) {
             return;
         }
         if (used + count > paths.length) {
-            paths = Arrays.copyOf(paths, Math.min(most, 2 * (used + count)));
+            paths = Arrays.copyOf(paths, Math.min(limit, 2 * (used + count)));
         }
         System.arraycopy(found.paths, 0, paths, used, count);
         walked[candidate] = round;
@@ -115,10 +115,10 @@ final class PastWalks {
      * Returns upper bounds on the gains of a candidate for which {@link #has} is true. The next call overwrites the
      * result.
      */
-    SwapGains mostGains(int candidate) {
+    SwapGains gainBounds(int candidate) {
         Round past = rounds[walked[candidate]];
-        if (past.rated != round) {
-            past.rated = round;
+        if (past.evaluatedRound != round) {
+            past.evaluatedRound = round;
             past.gains.start(graph, lengths, slots);
             past.gains.clear();
             int count = listLost(past.second);

@@ -10,7 +10,7 @@ import java.util.Arrays;
  * beat at v. It is the amount of lead that a walk loses on that link. Forest links have a detour of 0.
  */
 final class PathForest {
-    int[] placeOf = {};
+    int[] positionOf = {};
     /** For each position, the length to beat in the upper 32 bits and the peer in the lower. */
     long[] paths = {};
     /** For each position, the first position after its subtree. */
@@ -29,32 +29,32 @@ final class PathForest {
     private int[] children = {};
     private int[] size = {};
     /** The peers, ordered so that children precede their parents. */
-    private int[] upwards = {};
+    private int[] bottomUp = {};
 
     /**
      * Builds the forest for an additive graph, omitting links whose detour exceeds any possible lead.
      *
-     * @param bar the length to beat at each peer
+     * @param cutoff the length to beat at each peer
      * @param least for each peer, a lower bound on the length of any path from self
      */
-    void read(ResidualGraph graph, int[] bar, int[] least) {
-        int room = graph.peers + 2;
-        if (placeOf.length < room) {
-            placeOf = new int[room];
-            paths = new long[room];
-            end = new int[room];
-            firstLink = new int[room];
-            parent = new int[room];
-            children = new int[room];
-            size = new int[room];
-            upwards = new int[room];
+    void read(ResidualGraph graph, int[] cutoff, int[] least) {
+        int capacity = graph.peers + 2;
+        if (positionOf.length < capacity) {
+            positionOf = new int[capacity];
+            paths = new long[capacity];
+            end = new int[capacity];
+            firstLink = new int[capacity];
+            parent = new int[capacity];
+            children = new int[capacity];
+            size = new int[capacity];
+            bottomUp = new int[capacity];
         }
         if (links.length < graph.peers * graph.stride) {
             links = new long[graph.peers * graph.stride];
         }
-        findParents(graph, bar);
-        measure(graph.peers);
-        place(graph.peers, bar);
+        findParents(graph, cutoff);
+        computeSizes(graph.peers);
+        assignPositions(graph.peers, cutoff);
         listLinks(graph, least);
     }
 
@@ -62,25 +62,25 @@ final class PathForest {
      * Chooses each peer's parent among the links without a detour. Links of cost 0 are excluded because they may form
      * a cycle.
      */
-    private void findParents(ResidualGraph graph, int[] bar) {
+    private void findParents(ResidualGraph graph, int[] cutoff) {
         int[] targets = graph.targets;
         int[] costs = graph.costs;
         int[] parents = parent;
-        int spare = graph.peers;
+        int virtualRoot = graph.peers;
         Arrays.fill(parents, 0, graph.peers, graph.peers);
         for (int peer = 0; peer < graph.peers; peer++) {
-            int here = bar[peer];
+            int here = cutoff[peer];
             int link = peer * graph.stride;
             for (int stop = peer == graph.self ? link : link + graph.degrees[peer]; link < stop; link++) {
                 int target = targets[link];
-                int inForest = ((here + costs[link] - bar[target] - 1) & -costs[link]) >> 31;
-                parents[spare + ((target - spare) & inForest)] = peer;
+                int inForest = ((here + costs[link] - cutoff[target] - 1) & -costs[link]) >> 31;
+                parents[virtualRoot + ((target - virtualRoot) & inForest)] = peer;
             }
         }
     }
 
     /** Computes the size of each subtree, from the leaves up. */
-    private void measure(int peers) {
+    private void computeSizes(int peers) {
         Arrays.fill(children, 0, peers + 1, 0);
         Arrays.fill(size, 0, peers + 1, 1);
         for (int peer = 0; peer < peers; peer++) {
@@ -88,27 +88,27 @@ final class PathForest {
         }
         int tail = 0;
         for (int peer = 0; peer < peers; peer++) {
-            upwards[tail] = peer;
+            bottomUp[tail] = peer;
             tail += (children[peer] - 1) >>> 31;
         }
         for (int head = 0; head < peers; head++) {
-            int above = parent[upwards[head]];
-            size[above] += size[upwards[head]];
-            upwards[tail] = above;
+            int above = parent[bottomUp[head]];
+            size[above] += size[bottomUp[head]];
+            bottomUp[tail] = above;
             tail += (--children[above] - 1) >>> 31;
         }
     }
 
-    private void place(int peers, int[] bar) {
+    private void assignPositions(int peers, int[] cutoff) {
         int[] nextFree = children;
         for (int i = peers - 1; i >= 0; i--) {
-            int peer = upwards[i];
-            int place = nextFree[parent[peer]];
-            nextFree[parent[peer]] = place + size[peer];
-            nextFree[peer] = place + 1;
-            placeOf[peer] = place;
-            paths[place] = ((long) bar[peer] << 32) | peer;
-            end[place] = place + size[peer];
+            int peer = bottomUp[i];
+            int position = nextFree[parent[peer]];
+            nextFree[parent[peer]] = position + size[peer];
+            nextFree[peer] = position + 1;
+            positionOf[peer] = position;
+            paths[position] = ((long) cutoff[peer] << 32) | peer;
+            end[position] = position + size[peer];
         }
     }
 
@@ -117,20 +117,20 @@ final class PathForest {
         int[] costs = graph.costs;
         long[] kept = links;
         int count = 0;
-        for (int place = 0; place < graph.peers; place++) {
-            int peer = (int) paths[place];
-            int here = (int) (paths[place] >> 32);
-            int mostLead = Math.max(0, here - least[peer]);
-            int last = end[place] - 1;
+        for (int position = 0; position < graph.peers; position++) {
+            int peer = (int) paths[position];
+            int here = (int) (paths[position] >> 32);
+            int maxLead = Math.max(0, here - least[peer]);
+            int last = end[position] - 1;
             int link = peer * graph.stride;
             for (int stop = peer == graph.self ? link : link + graph.degrees[peer]; link < stop; link++) {
-                int there = placeOf[targets[link]];
+                int there = positionOf[targets[link]];
                 int detour = here + costs[link] - (int) (paths[there] >> 32);
-                int leavesSubtree = (there - place) | (last - there);
+                int leavesSubtree = (there - position) | (last - there);
                 kept[count] = ((long) detour << 32) | there;
-                count += ((detour - mostLead) & leavesSubtree) >>> 31;
+                count += ((detour - maxLead) & leavesSubtree) >>> 31;
             }
-            firstLink[place + 1] = count;
+            firstLink[position + 1] = count;
         }
     }
 }

@@ -30,55 +30,55 @@ final class PlainSwapSearch implements SwapSearch {
     @Override
     public Wiring improve(WiringProblem problem, int[] donated, SearchRule rule) {
         LinkChoice choice = LinkChoice.of(problem, donated);
-        Turn turn = new Turn(problem, choice);
-        turn.resize();
-        int[] before = turn.chosen;
-        WiringCost costBefore = turn.cost(before);
-        turn.descend(rule);
-        int[] best = turn.chosen;
+        Decision decision = new Decision(problem, choice);
+        decision.resize();
+        int[] before = decision.chosen;
+        WiringCost costBefore = decision.cost(before);
+        decision.descend(rule);
+        int[] best = decision.chosen;
         for (int start = 1; start < rule.starts(); start++) {
-            int[] lots = choice.enterable().clone();
-            SearchRule.draw(lots, lots.length, before.length, problem.seed(), start);
-            turn.chosen = Arrays.copyOf(lots, before.length);
-            Arrays.sort(turn.chosen);
-            turn.descend(rule);
-            if (turn.cost(turn.chosen).betterThan(turn.cost(best), problem.algebra())) {
-                best = turn.chosen;
+            int[] shuffled = choice.enterable().clone();
+            SearchRule.draw(shuffled, shuffled.length, before.length, problem.seed(), start);
+            decision.chosen = Arrays.copyOf(shuffled, before.length);
+            Arrays.sort(decision.chosen);
+            decision.descend(rule);
+            if (decision.cost(decision.chosen).betterThan(decision.cost(best), problem.algebra())) {
+                best = decision.chosen;
             }
         }
-        boolean worthIt = turn.cost(best).betterThan(costBefore, problem.algebra(), rule.threshold());
+        boolean worthIt = decision.cost(best).betterThan(costBefore, problem.algebra(), rule.threshold());
         return Wiring.of(worthIt ? best : before, choice.fixed());
     }
 
     @Override
-    public Wiring improveOne(WiringProblem problem, int[] donated, long lot) {
+    public Wiring improveOne(WiringProblem problem, int[] donated, long random) {
         LinkChoice choice = LinkChoice.of(problem, donated);
-        Turn turn = new Turn(problem, choice);
-        turn.resize();
-        if (turn.chosen.length > 0) {
-            int leaving = turn.chosen[(int) Long.remainderUnsigned(lot, turn.chosen.length)];
-            turn.swapBest(new int[] {leaving}, 0, Integer.MAX_VALUE);
+        Decision decision = new Decision(problem, choice);
+        decision.resize();
+        if (decision.chosen.length > 0) {
+            int leaving = decision.chosen[(int) Long.remainderUnsigned(random, decision.chosen.length)];
+            decision.swapBest(new int[] {leaving}, 0, Integer.MAX_VALUE);
         }
-        return Wiring.of(turn.chosen, choice.fixed());
+        return Wiring.of(decision.chosen, choice.fixed());
     }
 
     /** The state of one decision: path costs through every possible first hop, and the links chosen so far. */
-    private final class Turn {
+    private final class Decision {
         private final WiringProblem problem;
         private final LinkChoice choice;
         private final PathAlgebra algebra;
         private final long[][] through;
         private final long[] best;
-        private final boolean[] barred;
+        private final boolean[] excluded;
         private int[] chosen;
 
-        Turn(WiringProblem problem, LinkChoice choice) {
+        Decision(WiringProblem problem, LinkChoice choice) {
             this.problem = problem;
             this.choice = choice;
             this.algebra = problem.algebra();
             this.through = new long[problem.overlay().peers()][];
             this.best = new long[problem.overlay().peers()];
-            this.barred = new boolean[problem.overlay().peers()];
+            this.excluded = new boolean[problem.overlay().peers()];
             this.chosen = choice.start().clone();
             for (int hop : choice.fixed()) {
                 through[hop] = pathsThrough(hop);
@@ -120,7 +120,7 @@ final class PlainSwapSearch implements SwapSearch {
         /** Swaps links until no swap improves the cost or the rule stops early. */
         void descend(SearchRule rule) {
             if (rule.order() == SwapOrder.BLOCK) {
-                barDominated();
+                excludeDominated();
             }
             WiringCost before = cost(chosen);
             WiringCost last = before;
@@ -131,7 +131,8 @@ final class PlainSwapSearch implements SwapSearch {
                 clean = swapBest(chosen, from, to) ? 0 : clean + 1;
                 WiringCost now = cost(chosen);
                 boolean hopeless = now.unreachable() == before.unreachable()
-                        && rule.givesUp(before, Math.abs(before.sum() - now.sum()), Math.abs(last.sum() - now.sum()));
+                        && rule.stopsEarly(
+                                before, Math.abs(before.sum() - now.sum()), Math.abs(last.sum() - now.sum()));
                 if (hopeless) {
                     return;
                 }
@@ -140,23 +141,23 @@ final class PlainSwapSearch implements SwapSearch {
         }
 
         /** Excludes candidates that are reached better through another first hop than by a direct link. */
-        private void barDominated() {
+        private void excludeDominated() {
             for (int peer : choice.enterable()) {
                 for (long[] other : through) {
-                    barred[peer] |= other != null && algebra.better(other[peer], problem.linkCosts()[peer]);
+                    excluded[peer] |= other != null && algebra.better(other[peer], problem.linkCosts()[peer]);
                 }
             }
         }
 
         /**
-         * Makes the best swap of one of {@code leavable} for a peer with an id from {@code from} to {@code to}
+         * Makes the best swap of one of {@code removable} for a peer with an id from {@code from} to {@code to}
          * (exclusive). Returns false if no swap improves the cost.
          */
-        boolean swapBest(int[] leavable, int from, int to) {
+        boolean swapBest(int[] removable, int from, int to) {
             int[] bestLinks = chosen;
             WiringCost bestCost = cost(chosen);
             int bestEntering = Integer.MAX_VALUE;
-            for (int leaving : leavable) {
+            for (int leaving : removable) {
                 int[] rest = without(leaving);
                 int entering = bestToEnter(rest, from, to);
                 if (entering < 0) {
@@ -188,7 +189,7 @@ final class PlainSwapSearch implements SwapSearch {
             for (int entering : choice.enterable()) {
                 if (entering < from
                         || entering >= to
-                        || barred[entering]
+                        || excluded[entering]
                         || Arrays.binarySearch(chosen, entering) >= 0) {
                     continue;
                 }

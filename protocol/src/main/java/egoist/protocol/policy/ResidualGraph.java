@@ -10,15 +10,15 @@ import java.util.Arrays;
  *
  * <p>Both algebras are mapped to a <em>length</em>, where shorter is better. For delay and load, the length is the
  * cost. For bandwidth, a link's length is {@link PathAlgebra#MAX_LINK_COST} minus its bandwidth, and a path's length
- * is that of its longest link. {@link #far} means unreachable. It exceeds the length of every path except one of
+ * is that of its longest link. {@link #infinity} means unreachable. It exceeds the length of every path except one of
  * bandwidth 0, which it equals.
  */
 final class ResidualGraph {
     /** The length that means unreachable with additive costs. */
-    private static final int FAR_ADDITIVE = 1 << 30;
+    private static final int INFINITY_ADDITIVE = 1 << 30;
 
     /** Longest additive path that is safe from overflow. {@link PlainSwapSearch} takes over for longer ones. */
-    static final int LONGEST_ADDITIVE = FAR_ADDITIVE / 2;
+    static final int LONGEST_ADDITIVE = INFINITY_ADDITIVE / 2;
 
     int peers;
     int stride;
@@ -30,14 +30,14 @@ final class ResidualGraph {
     /** The XOR mask that converts a link cost to a length. */
     int flip;
     /** The length that means unreachable. */
-    int far;
-    /** Longest safe path. Extending a longer one could reach {@link #far} and be mistaken for unreachable. */
+    int infinity;
+    /** Longest safe path. Extending a longer one could reach {@link #infinity} and be mistaken for unreachable. */
     int longest;
     /** What an unreachable target contributes to a sum of lengths, in addition to being counted as unreachable. */
-    int farSum;
+    int unreachableLength;
     /** Weight of each target; 0 for self and non-members. */
     int[] weights = {};
-    /** Length of the direct link to each candidate; {@link #far} for other peers. */
+    /** Length of the direct link to each candidate; {@link #infinity} for other peers. */
     int[] direct = {};
 
     /**
@@ -58,15 +58,15 @@ final class ResidualGraph {
         self = problem.self();
         additive = problem.algebra() == PathAlgebra.ADDITIVE;
         flip = additive ? 0 : PathAlgebra.MAX_LINK_COST;
-        far = additive ? FAR_ADDITIVE : PathAlgebra.MAX_LINK_COST;
-        longest = additive ? LONGEST_ADDITIVE : far;
-        farSum = additive ? 0 : far;
+        infinity = additive ? INFINITY_ADDITIVE : PathAlgebra.MAX_LINK_COST;
+        longest = additive ? LONGEST_ADDITIVE : infinity;
+        unreachableLength = additive ? 0 : infinity;
         if (weights.length < peers) {
             weights = new int[peers];
             direct = new int[peers];
         }
         readWeights(problem);
-        Arrays.fill(direct, 0, peers, far);
+        Arrays.fill(direct, 0, peers, infinity);
         tooWide = !additive && (hasWide(problem.linkCosts()) || hasWideLink());
     }
 
@@ -92,12 +92,12 @@ final class ResidualGraph {
     private void readWeights(WiringProblem problem) {
         Arrays.fill(weights, 0, peers, 0);
         int[] given = problem.weights();
-        int most = 1;
+        int maxWeight = 1;
         for (int member : problem.members()) {
             weights[member] = given == null ? 1 : given[member];
-            most = Math.max(most, weights[member]);
+            maxWeight = Math.max(maxWeight, weights[member]);
         }
-        uniform = most == 1;
+        uniform = maxWeight == 1;
         weights[self] = 0;
     }
 

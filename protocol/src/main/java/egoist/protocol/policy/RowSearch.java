@@ -24,7 +24,7 @@ final class RowSearch {
     private TargetLengths lengths = new TargetLengths();
     private int[] candidates = {};
     private int count;
-    /** Each candidate's last computed lead, minus {@link TargetLengths#risen} at that time. */
+    /** Each candidate's last computed lead, minus {@link TargetLengths#secondGrowth} at that time. */
     private long[] leads = {};
     /** Upper bound on each candidate's gain, valid if the candidate makes no additional target reachable. */
     private long[] bounds = {};
@@ -61,7 +61,7 @@ final class RowSearch {
     void descend(SearchRule rule) {
         Arrays.fill(leads, 0, count, UNKNOWN);
         readLengths();
-        lengths.risen = 0;
+        lengths.secondGrowth = 0;
         links.allowAll();
         int blocks = rule.blocks();
         int clean = 0;
@@ -81,7 +81,7 @@ final class RowSearch {
         lengths.read(graph, rows, links);
         gains.start(graph, lengths, links.count);
         int longest = lengths.longestSecond();
-        summable = graph.uniform && longest < graph.far && longest <= Integer.MAX_VALUE / graph.peers;
+        summable = graph.uniform && longest < graph.infinity && longest <= Integer.MAX_VALUE / graph.peers;
         if (!summable) {
             return;
         }
@@ -90,7 +90,7 @@ final class RowSearch {
             without = new int[links.count][graph.peers];
         }
         for (int slot = links.fixed; slot < links.count; slot++) {
-            leave(slot, without[slot]);
+            lengthsWithout(slot, without[slot]);
         }
     }
 
@@ -98,7 +98,7 @@ final class RowSearch {
      * Writes into {@code left} the best path length to each target without the link in {@code slot}; 0 for targets of
      * weight 0.
      */
-    private void leave(int slot, int[] left) {
+    private void lengthsWithout(int slot, int[] left) {
         int[] slotOf = lengths.slotOf;
         int[] second = lengths.second;
         int[] nearest = lengths.nearest;
@@ -117,34 +117,34 @@ final class RowSearch {
 
     private void findBest(int from, int to) {
         best.none();
-        long leastLoss = lengths.leastLoss(links);
+        long minLoss = lengths.minLoss(links);
         int first = from;
         for (int i = from; i < to; i++) {
-            bound(i, leastLoss);
+            bound(i, minLoss);
             first = bounds[i] > bounds[first] ? i : first;
         }
         for (int i = from; i < to; i++) {
             int at = i == from ? first : i <= first ? i - 1 : i;
-            if (!links.linked[candidates[at]] && !dismissed(at, bounds[at])) {
+            if (!links.linked[candidates[at]] && !pruned(at, bounds[at])) {
                 offer(at, rows.row(candidates[at]));
             }
         }
     }
 
     /** Computes an upper bound on a candidate's gain. Uses the cached lead if that already rules the candidate out. */
-    private void bound(int i, long leastLoss) {
-        bounds[i] = links.linked[candidates[i]] ? Long.MIN_VALUE : leads[i] + lengths.risen - leastLoss;
-        if (links.linked[candidates[i]] || !graph.uniform || dismissed(i, bounds[i])) {
+    private void bound(int i, long minLoss) {
+        bounds[i] = links.linked[candidates[i]] ? Long.MIN_VALUE : leads[i] + lengths.secondGrowth - minLoss;
+        if (links.linked[candidates[i]] || !graph.uniform || pruned(i, bounds[i])) {
             return;
         }
         int[] row = rows.row(candidates[i]);
-        long lead = ahead(lengths.second, row);
-        leads[i] = lead - lengths.risen;
-        bounds[i] = Math.min(lead - leastLoss, ahead(lengths.nearest, row));
+        long lead = advantage(lengths.second, row);
+        leads[i] = lead - lengths.secondGrowth;
+        bounds[i] = Math.min(lead - minLoss, advantage(lengths.nearest, row));
     }
 
-    private boolean dismissed(int i, long bound) {
-        return lengths.dismisses(graph, leads[i] + lengths.risen, bound, best, candidates[i]);
+    private boolean pruned(int i, long bound) {
+        return lengths.prunes(graph, leads[i] + lengths.secondGrowth, bound, best, candidates[i]);
     }
 
     private void offer(int i, int[] row) {
@@ -154,11 +154,11 @@ final class RowSearch {
             gains.offer(peer, links, best);
             return;
         }
-        long lead = leads[i] + lengths.risen;
+        long lead = leads[i] + lengths.secondGrowth;
         for (int slot = links.fixed; slot < links.count; slot++) {
             long loss = lengths.lossSum[slot];
-            if (links.leavable[slot] && !best.beats(0, Math.min(bounds[i], lead - loss), peer)) {
-                best.offer(0, aheadInts(without[slot], row, graph.peers) - loss, peer, slot, links.peers[slot]);
+            if (links.removable[slot] && !best.beats(0, Math.min(bounds[i], lead - loss), peer)) {
+                best.offer(0, advantageInts(without[slot], row, graph.peers) - loss, peer, slot, links.peers[slot]);
             }
         }
     }
@@ -166,20 +166,20 @@ final class RowSearch {
     /**
      * Returns by how much {@code row} is shorter than {@code lengthsNow}, summed over the targets where it is shorter.
      */
-    private long ahead(int[] lengthsNow, int[] row) {
-        return summable ? aheadInts(lengthsNow, row, graph.peers) : aheadLongs(lengthsNow, row, graph.peers);
+    private long advantage(int[] lengthsNow, int[] row) {
+        return summable ? advantageInts(lengthsNow, row, graph.peers) : advantageLongs(lengthsNow, row, graph.peers);
     }
 
-    private static int aheadInts(int[] lengthsNow, int[] row, int peers) {
+    private static int advantageInts(int[] lengthsNow, int[] row, int peers) {
         int sum = 0;
         for (int target = 0; target < peers; target++) {
-            int ahead = lengthsNow[target] - row[target];
-            sum += ahead & ~(ahead >> 31);
+            int advantage = lengthsNow[target] - row[target];
+            sum += advantage & ~(advantage >> 31);
         }
         return sum;
     }
 
-    private static long aheadLongs(int[] lengthsNow, int[] row, int peers) {
+    private static long advantageLongs(int[] lengthsNow, int[] row, int peers) {
         long sum = 0;
         for (int target = 0; target < peers; target++) {
             sum += Math.max(0, lengthsNow[target] - row[target]);
@@ -194,8 +194,8 @@ final class RowSearch {
         int[] nearest = lengths.nearest;
         int[] slotOf = lengths.slotOf;
         int[] weights = graph.weights;
-        long[] saved = gains.savedSum;
-        int far = graph.far;
+        long[] recovered = gains.recoveredSum;
+        int infinity = graph.infinity;
         long sum = 0;
         for (int target = 0; target < graph.peers; target++) {
             int next = second[target];
@@ -203,13 +203,13 @@ final class RowSearch {
             if (length >= next) {
                 continue;
             }
-            if (next == far) {
+            if (next == infinity) {
                 gains.addReached(target, length);
             } else {
                 int gain = Math.max(0, nearest[target] - length);
                 long weight = weights[target];
                 sum += weight * gain;
-                saved[slotOf[target]] += weight * (next - length - gain);
+                recovered[slotOf[target]] += weight * (next - length - gain);
             }
         }
         gains.sum += sum;

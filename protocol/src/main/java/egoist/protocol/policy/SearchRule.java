@@ -46,7 +46,7 @@ record SearchRule(double threshold, int starts, SwapOrder order, int earlyStop) 
      * @param gain total gain of the swaps so far
      * @param last gain of the last swap
      */
-    boolean givesUp(WiringCost before, long gain, long last) {
+    boolean stopsEarly(WiringCost before, long gain, long last) {
         return earlyStop > 0 && gain + (double) earlyStop * last <= threshold * before.sum();
     }
 

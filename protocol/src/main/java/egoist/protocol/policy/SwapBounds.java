@@ -57,14 +57,14 @@ final class SwapBounds {
     }
 
     /** Stores a candidate's gains, or upper bounds on them. */
-    void rate(int candidate, SwapGains gains) {
+    void store(int candidate, SwapGains gains) {
         for (int slot = 0; slot < links.count; slot++) {
-            put(candidate, slot, gains.reach + gains.savedReach[slot], gains.sum + gains.savedSum[slot]);
+            put(candidate, slot, gains.reach + gains.recoveredReach[slot], gains.sum + gains.recoveredSum[slot]);
         }
     }
 
     /** Stores bounds derived from the lead of a candidate that makes no additional target reachable. */
-    void rate(int candidate, long lead) {
+    void store(int candidate, long lead) {
         for (int slot = 0; slot < links.count; slot++) {
             put(candidate, slot, 0, lead);
         }
@@ -81,10 +81,10 @@ final class SwapBounds {
      * @param candidate the candidate's index
      * @param peer the candidate's peer id
      */
-    boolean dismisses(int candidate, int peer, BestSwap best) {
+    boolean prunes(int candidate, int peer, BestSwap best) {
         for (int slot = links.fixed; slot < links.count; slot++) {
             int at = candidate * links.count + slot;
-            if (links.leavable[slot] && !best.beats(reach[at] + grownReach[slot], sum[at] + grownSum[slot], peer)) {
+            if (links.removable[slot] && !best.beats(reach[at] + grownReach[slot], sum[at] + grownSum[slot], peer)) {
                 return false;
             }
         }
@@ -127,8 +127,8 @@ final class SwapBounds {
 
     private void shorten(int slot, int before, int after, long weight) {
         if (after < before) {
-            grownReach[slot] += before == graph.far ? weight : 0;
-            grownSum[slot] += weight * ((before == graph.far ? graph.farSum : before) - after);
+            grownReach[slot] += before == graph.infinity ? weight : 0;
+            grownSum[slot] += weight * ((before == graph.infinity ? graph.unreachableLength : before) - after);
         }
     }
 }

@@ -34,10 +34,10 @@ final class SwapEngine implements SwapSearch {
     private static final long UNKNOWN = Long.MAX_VALUE / 2;
 
     /** Maximum number of peers for which restarts use a matrix; it then takes 16 MB. */
-    private static final int MOST_ROWS = 2000;
+    private static final int MAX_MATRIX_PEERS = 2000;
 
     /** Number of walks from which building a {@link PathForest} saves more time than it costs. */
-    private static final int MANY_WALKS = 100;
+    private static final int MIN_WALKS_FOR_FOREST = 100;
 
     private static final int[] NONE = {};
 
@@ -53,26 +53,26 @@ final class SwapEngine implements SwapSearch {
     private final BestSwap best = new BestSwap();
     private final HopRows rows = new HopRows();
     private final RowSearch rowSearch = new RowSearch(rows);
-    private final int mostRows;
-    private final int manyWalks;
+    private final int maxMatrixPeers;
+    private final int minWalksForForest;
     private int[] candidates = {};
     private int candidateCount;
-    /** Each candidate's lead at its last walk, minus {@link TargetLengths#risen} at that time. */
+    /** Each candidate's lead at its last walk, minus {@link TargetLengths#secondGrowth} at that time. */
     private long[] leads = {};
     /** Precomputed path sums for choosing a newcomer's first link; null outside {@link #improveFirst}. */
     private @Nullable PathSums others;
 
     SwapEngine() {
-        this(MOST_ROWS, MANY_WALKS);
+        this(MAX_MATRIX_PEERS, MIN_WALKS_FOR_FOREST);
     }
 
     /**
-     * @param mostRows maximum number of peers for which restarts use a matrix of path lengths
-     * @param manyWalks minimum number of walks for which a {@link PathForest} is built
+     * @param maxMatrixPeers maximum number of peers for which restarts use a matrix of path lengths
+     * @param minWalksForForest minimum number of walks for which a {@link PathForest} is built
      */
-    SwapEngine(int mostRows, int manyWalks) {
-        this.mostRows = mostRows;
-        this.manyWalks = manyWalks;
+    SwapEngine(int maxMatrixPeers, int minWalksForForest) {
+        this.maxMatrixPeers = maxMatrixPeers;
+        this.minWalksForForest = minWalksForForest;
     }
 
     @Override
@@ -117,16 +117,16 @@ final class SwapEngine implements SwapSearch {
     }
 
     @Override
-    public Wiring improveOne(WiringProblem problem, int[] donated, long lot) {
+    public Wiring improveOne(WiringProblem problem, int[] donated, long random) {
         graph.read(problem);
         if (graph.tooWide) {
-            return new PlainSwapSearch(new PrimitiveDijkstra()).improveOne(problem, donated, lot);
+            return new PlainSwapSearch(new PrimitiveDijkstra()).improveOne(problem, donated, random);
         }
         open(problem, donated, true);
         resize();
         int free = links.free();
         if (free > 0) {
-            links.allowOnly(links.slotAt((int) Long.remainderUnsigned(lot, free)));
+            links.allowOnly(links.slotAt((int) Long.remainderUnsigned(random, free)));
             startBounds();
             startSearch();
             findBest(0, graph.peers);
@@ -135,7 +135,7 @@ final class SwapEngine implements SwapSearch {
             }
         }
         return overflowed()
-                ? new PlainSwapSearch(new PrimitiveDijkstra()).improveOne(problem, donated, lot)
+                ? new PlainSwapSearch(new PrimitiveDijkstra()).improveOne(problem, donated, random)
                 : links.wiring();
     }
 
@@ -155,7 +155,7 @@ final class SwapEngine implements SwapSearch {
         labels.start(graph, links.count);
         labels.addAll(links.peers, links.count);
         lengths.read(graph, labels, links.count);
-        lengths.risen = 0;
+        lengths.secondGrowth = 0;
         search.open(graph);
         rows.open(graph);
         if (steepest) {
@@ -231,7 +231,7 @@ final class SwapEngine implements SwapSearch {
             if (best.entering != LinkSlots.EMPTY) {
                 gain += best.sum;
                 reachesMore |= best.reach > 0;
-                if (!reachesMore && rule.givesUp(before, gain, best.sum)) {
+                if (!reachesMore && rule.stopsEarly(before, gain, best.sum)) {
                     return;
                 }
                 bounds.keepLengths();
@@ -247,13 +247,13 @@ final class SwapEngine implements SwapSearch {
     /** Searches from random wirings, and saves the best result if its gain exceeds the threshold. */
     private void restart(WiringProblem problem, SearchRule rule, WiringCost before, WiringCost found) {
         WiringCost bestCost = found;
-        int[] lots = new int[links.enterableCount];
+        int[] shuffled = new int[links.enterableCount];
         rowSearch.open(graph, links, lengths, candidates, candidateCount);
         for (int start = 1; start < rule.starts() && !overflowed(); start++) {
-            System.arraycopy(links.enterable, 0, lots, 0, lots.length);
-            SearchRule.draw(lots, lots.length, links.free(), problem.seed(), start);
-            links.putAll(lots);
-            if (graph.peers <= mostRows) {
+            System.arraycopy(links.enterable, 0, shuffled, 0, shuffled.length);
+            SearchRule.draw(shuffled, shuffled.length, links.free(), problem.seed(), start);
+            links.putAll(shuffled);
+            if (graph.peers <= maxMatrixPeers) {
                 rowSearch.descend(rule);
             } else {
                 labels.start(graph, links.count);
@@ -285,17 +285,17 @@ final class SwapEngine implements SwapSearch {
     private void startSearch() {
         search.start(lengths, links.count);
         int walks = 0;
-        for (int i = 0; i < candidateCount && walks < manyWalks; i++) {
+        for (int i = 0; i < candidateCount && walks < minWalksForForest; i++) {
             int peer = candidates[i];
-            int bar = lengths.second[peer];
-            walks += !past.has(i) && graph.direct[peer] < bar && bar != graph.far ? 1 : 0;
+            int cutoff = lengths.second[peer];
+            walks += !past.has(i) && graph.direct[peer] < cutoff && cutoff != graph.infinity ? 1 : 0;
         }
         prepareWalks(walks);
     }
 
     private void prepareWalks(int walks) {
-        if (walks >= manyWalks && !overflowed()) {
-            search.plantForest(firstHops.least());
+        if (walks >= minWalksForForest && !overflowed()) {
+            search.buildForest(firstHops.least());
         }
     }
 
@@ -305,39 +305,39 @@ final class SwapEngine implements SwapSearch {
      */
     private void findBest(int from, int to) {
         best.none();
-        long leastLoss = lengths.leastLoss(links);
+        long minLoss = lengths.minLoss(links);
         int first = Arrays.binarySearch(candidates, 0, candidateCount, from);
         for (int i = first < 0 ? ~first : first; i < candidateCount && candidates[i] < to && !overflowed(); i++) {
             int peer = candidates[i];
             if (links.linked[peer]
                     || graph.direct[peer] >= lengths.second[peer]
-                    || dismissed(leads[i] + lengths.risen, leastLoss, peer)
-                    || bounds.dismisses(i, peer, best)
-                    || dismissedByPastWalk(i, peer)) {
+                    || pruned(leads[i] + lengths.secondGrowth, minLoss, peer)
+                    || bounds.prunes(i, peer, best)
+                    || prunedByPastWalk(i, peer)) {
                 continue;
             }
             long lead = search.find(peer, graph.direct[peer]);
-            leads[i] = lead - lengths.risen;
+            leads[i] = lead - lengths.secondGrowth;
             past.keep(i, search.found);
-            if (dismissed(lead, leastLoss, peer)) {
-                bounds.rate(i, lead);
+            if (pruned(lead, minLoss, peer)) {
+                bounds.store(i, lead);
             } else {
                 search.split();
-                bounds.rate(i, search.gains);
+                bounds.store(i, search.gains);
                 search.gains.offer(peer, links, best);
             }
         }
     }
 
-    private boolean dismissedByPastWalk(int candidate, int peer) {
+    private boolean prunedByPastWalk(int candidate, int peer) {
         if (!past.has(candidate)) {
             return false;
         }
-        bounds.rate(candidate, past.mostGains(candidate));
-        return bounds.dismisses(candidate, peer, best);
+        bounds.store(candidate, past.gainBounds(candidate));
+        return bounds.prunes(candidate, peer, best);
     }
 
-    private boolean dismissed(long lead, long leastLoss, int peer) {
-        return lengths.dismisses(graph, lead, lead - leastLoss, best, peer);
+    private boolean pruned(long lead, long minLoss, int peer) {
+        return lengths.prunes(graph, lead, lead - minLoss, best, peer);
     }
 }

@@ -16,18 +16,18 @@ final class SwapGains {
     /** Reduction of the weighted sum of lengths if all links stay. */
     long sum;
     /** For each slot, the weight of the targets that only its link and the candidate reach. */
-    long[] savedReach = {};
+    long[] recoveredReach = {};
     /** For each slot, the part of its loss that the candidate recovers, as a weighted sum of lengths. */
-    long[] savedSum = {};
+    long[] recoveredSum = {};
 
     /** Prepares to evaluate candidates against the current links. */
     void start(ResidualGraph residual, TargetLengths now, int slotCount) {
         slots = slotCount;
         graph = residual;
         lengths = now;
-        if (savedReach.length < slots) {
-            savedReach = new long[slots];
-            savedSum = new long[slots];
+        if (recoveredReach.length < slots) {
+            recoveredReach = new long[slots];
+            recoveredSum = new long[slots];
         }
     }
 
@@ -35,16 +35,16 @@ final class SwapGains {
     void clear() {
         reach = 0;
         sum = 0;
-        Arrays.fill(savedReach, 0);
-        Arrays.fill(savedSum, 0);
+        Arrays.fill(recoveredReach, 0);
+        Arrays.fill(recoveredSum, 0);
     }
 
     /** Copies the gains of {@code other}. */
     void set(SwapGains other) {
         reach = other.reach;
         sum = other.sum;
-        System.arraycopy(other.savedReach, 0, savedReach, 0, slots);
-        System.arraycopy(other.savedSum, 0, savedSum, 0, slots);
+        System.arraycopy(other.recoveredReach, 0, recoveredReach, 0, slots);
+        System.arraycopy(other.recoveredSum, 0, recoveredSum, 0, slots);
     }
 
     /**
@@ -58,21 +58,21 @@ final class SwapGains {
         int[] nearest = lengths.nearest;
         int[] slotOf = lengths.slotOf;
         int[] weights = graph.weights;
-        long[] saved = savedSum;
-        int far = graph.far;
+        long[] recovered = recoveredSum;
+        int infinity = graph.infinity;
         long gained = 0;
         for (int i = from; i < to; i++) {
             int target = (int) paths[i];
             int length = (int) (paths[i] >> 32);
             int before = Math.min(second[target], counted[target]);
-            if (before == far) {
+            if (before == infinity) {
                 addReached(target, length);
             } else {
                 long weight = weights[target];
                 int lead = Math.max(0, before - length);
                 int gain = Math.max(0, Math.min(lead, nearest[target] - length));
                 gained += weight * gain;
-                saved[slotOf[target]] += weight * (lead - gain);
+                recovered[slotOf[target]] += weight * (lead - gain);
             }
         }
         sum += gained;
@@ -82,24 +82,24 @@ final class SwapGains {
     void addReached(int target, int length) {
         long weight = graph.weights[target];
         int near = lengths.nearest[target];
-        if (near == graph.far) {
+        if (near == graph.infinity) {
             reach += weight;
-            sum += weight * (graph.farSum - length);
+            sum += weight * (graph.unreachableLength - length);
         } else {
             int gain = Math.max(0, near - length);
             int slot = lengths.slotOf[target];
             sum += weight * gain;
-            savedReach[slot] += weight;
-            savedSum[slot] += weight * (graph.farSum - length - gain);
+            recoveredReach[slot] += weight;
+            recoveredSum[slot] += weight * (graph.unreachableLength - length - gain);
         }
     }
 
     /** Offers {@code best} the swap of {@code peer} for each removable link. */
     void offer(int peer, LinkSlots links, BestSwap best) {
         for (int slot = links.fixed; slot < links.count; slot++) {
-            if (links.leavable[slot]) {
-                long netReach = reach + savedReach[slot] - lengths.lossReach[slot];
-                long netSum = sum + savedSum[slot] - lengths.lossSum[slot];
+            if (links.removable[slot]) {
+                long netReach = reach + recoveredReach[slot] - lengths.lossReach[slot];
+                long netSum = sum + recoveredSum[slot] - lengths.lossSum[slot];
                 best.offer(netReach, netSum, peer, slot, links.peers[slot]);
             }
         }

@@ -24,8 +24,8 @@ interface SwapSearch {
 
     /**
      * Returns the wiring after at most one swap. Adjusts the number of links, then replaces one link with the best
-     * candidate if that improves the cost. That link has index {@code lot} modulo the number of non-donated links, in
+     * candidate if that improves the cost. That link has index {@code random} modulo the number of non-donated links, in
      * order of peer id.
      */
-    Wiring improveOne(WiringProblem problem, int[] donated, long lot);
+    Wiring improveOne(WiringProblem problem, int[] donated, long random);
 }

@@ -23,10 +23,10 @@ final class TargetLengths {
      * Total increase of the second-best lengths over all targets since the decision started, ignoring decreases. No
      * candidate's lead can have grown by more.
      */
-    long risen;
+    long secondGrowth;
 
     /** A lead below this value proves that the candidate reaches no target that lacks a second-best path. */
-    private long leadOfReach;
+    private long minLeadToReach;
 
     private int longestSecond;
     /** The previous second-best lengths, during an update. */
@@ -35,20 +35,20 @@ final class TargetLengths {
     /** Recomputes the lengths and losses from the labels. */
     void read(ResidualGraph graph, LinkLabels labels, int slots) {
         open(graph, slots);
-        int far = graph.far;
-        boolean anyFar = false;
+        int infinity = graph.infinity;
+        boolean anyWithoutSecond = false;
         for (int peer = 0; peer < graph.peers; peer++) {
             int near = labels.nearest(peer);
             int next = labels.second(peer);
-            int slot = near == far ? 0 : labels.slot(peer);
-            risen += Math.max(0, next - second[peer]);
+            int slot = near == infinity ? 0 : labels.slot(peer);
+            secondGrowth += Math.max(0, next - second[peer]);
             nearest[peer] = near;
             second[peer] = next;
             slotOf[peer] = slot;
-            anyFar |= next == far && graph.weights[peer] > 0;
-            lose(graph, peer, near, next, slot);
+            anyWithoutSecond |= next == infinity && graph.weights[peer] > 0;
+            addLoss(graph, peer, near, next, slot);
         }
-        close(graph, anyFar);
+        close(graph, anyWithoutSecond);
     }
 
     /** Recomputes the lengths and losses from the matrix rows of the current links. */
@@ -56,8 +56,8 @@ final class TargetLengths {
         open(graph, links.count);
         int peers = graph.peers;
         System.arraycopy(second, 0, former, 0, peers);
-        Arrays.fill(nearest, 0, peers, graph.far);
-        Arrays.fill(second, 0, peers, graph.far);
+        Arrays.fill(nearest, 0, peers, graph.infinity);
+        Arrays.fill(second, 0, peers, graph.infinity);
         Arrays.fill(slotOf, 0, peers, 0);
         for (int slot = 0; slot < links.count; slot++) {
             if (links.peers[slot] != LinkSlots.EMPTY) {
@@ -66,17 +66,17 @@ final class TargetLengths {
         }
         nearest[graph.self] = 0;
         second[graph.self] = 0;
-        boolean anyFar = false;
+        boolean anyWithoutSecond = false;
         int longest = 0;
         for (int peer = 0; peer < peers; peer++) {
             int next = second[peer];
-            risen += Math.max(0, next - former[peer]);
-            anyFar |= next == graph.far && graph.weights[peer] > 0;
+            secondGrowth += Math.max(0, next - former[peer]);
+            anyWithoutSecond |= next == graph.infinity && graph.weights[peer] > 0;
             longest = Math.max(longest, next);
-            lose(graph, peer, nearest[peer], next, slotOf[peer]);
+            addLoss(graph, peer, nearest[peer], next, slotOf[peer]);
         }
         longestSecond = longest;
-        close(graph, anyFar);
+        close(graph, anyWithoutSecond);
     }
 
     private void rank(int slot, int[] row, int peers) {
@@ -108,17 +108,17 @@ final class TargetLengths {
         Arrays.fill(lossSum, 0, slots, 0);
     }
 
-    private void lose(ResidualGraph graph, int peer, int near, int next, int slot) {
+    private void addLoss(ResidualGraph graph, int peer, int near, int next, int slot) {
         if (near != next) {
             long weight = graph.weights[peer];
-            boolean last = next == graph.far;
+            boolean last = next == graph.infinity;
             lossReach[slot] += last ? weight : 0;
-            lossSum[slot] += weight * ((last ? graph.farSum : next) - near);
+            lossSum[slot] += weight * ((last ? graph.unreachableLength : next) - near);
         }
     }
 
-    private void close(ResidualGraph graph, boolean anyFar) {
-        leadOfReach = graph.additive ? graph.far - graph.longest : anyFar ? 0 : Long.MAX_VALUE;
+    private void close(ResidualGraph graph, boolean anyWithoutSecond) {
+        minLeadToReach = graph.additive ? graph.infinity - graph.longest : anyWithoutSecond ? 0 : Long.MAX_VALUE;
         nearest[graph.self] = 0;
         second[graph.self] = 0;
     }
@@ -129,10 +129,10 @@ final class TargetLengths {
     }
 
     /** Returns the smallest loss among the removable links whose removal leaves all targets reachable. */
-    long leastLoss(LinkSlots links) {
+    long minLoss(LinkSlots links) {
         long least = Long.MAX_VALUE / 2;
         for (int slot = links.fixed; slot < links.count; slot++) {
-            if (links.leavable[slot] && lossReach[slot] == 0) {
+            if (links.removable[slot] && lossReach[slot] == 0) {
                 least = Math.min(least, lossSum[slot]);
             }
         }
@@ -146,8 +146,8 @@ final class TargetLengths {
      * @param lead an upper bound on the candidate's unweighted lead over the second-best paths
      * @param gain an upper bound on its net gain in length, valid if it makes no additional target reachable
      */
-    boolean dismisses(ResidualGraph graph, long lead, long gain, BestSwap best, int peer) {
-        return graph.uniform && lead < leadOfReach && (best.reach > 0 || best.beats(0, gain, peer));
+    boolean prunes(ResidualGraph graph, long lead, long gain, BestSwap best, int peer) {
+        return graph.uniform && lead < minLeadToReach && (best.reach > 0 || best.beats(0, gain, peer));
     }
 
     /** Returns the cost of the current links. */
@@ -156,7 +156,7 @@ final class TargetLengths {
         long sum = 0;
         for (int peer = 0; peer < graph.peers; peer++) {
             long weight = graph.weights[peer];
-            if (nearest[peer] == graph.far) {
+            if (nearest[peer] == graph.infinity) {
                 unreachable += weight;
             } else {
                 sum += weight * (graph.additive ? nearest[peer] : PathAlgebra.MAX_LINK_COST - nearest[peer]);
