@@ -3,6 +3,7 @@ package egoist.config;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A text that supplies settings: a file, one {@code --set}, an environment variable, a flag, or the defaults. */
@@ -25,8 +26,15 @@ public final class Source {
     private final List<String> lines;
     private final @Nullable Path directory;
     private final int order;
+    private final UnaryOperator<Path> relocation;
 
     private Source(Kind kind, String name, String text, @Nullable Path directory, int order) {
+        this(kind, name, text, directory, order, UnaryOperator.identity());
+    }
+
+    private Source(
+            Kind kind, String name, String text, @Nullable Path directory, int order, UnaryOperator<Path> relocation) {
+        this.relocation = relocation;
         this.kind = kind;
         this.order = order;
         this.name = name;
@@ -83,7 +91,16 @@ public final class Source {
      * there.
      */
     public static Source flag(String flag, String value, Source written) {
-        return new Source(Kind.FLAG, flag, value, written.directory, 0);
+        return new Source(Kind.FLAG, flag, value, written.directory, 0, written.relocation);
+    }
+
+    /**
+     * Returns the same text for files that may have moved since it was written.
+     *
+     * @param relocation maps the absolute path that the text names to the present one
+     */
+    public Source relocated(UnaryOperator<Path> relocation) {
+        return new Source(kind, name, text, directory, order, relocation);
     }
 
     public Kind kind() {
@@ -115,7 +132,8 @@ public final class Source {
     /** Returns the absolute path of a file named in this source. */
     public Path resolve(String file) {
         Path here = Path.of(file).toAbsolutePath().normalize();
-        Path there = directory == null ? here : directory.resolve(file).normalize();
+        Path named = directory == null ? here : directory.resolve(file).normalize();
+        Path there = relocation.apply(named);
         return kind == Kind.FLAG && !Files.exists(there) && Files.exists(here) ? here : there;
     }
 }

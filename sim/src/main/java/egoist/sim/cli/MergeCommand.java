@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.config.Checked;
+import egoist.sim.dataset.DataSets;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.ExperimentRunner;
 import egoist.sim.experiment.Grid;
@@ -10,12 +11,15 @@ import egoist.sim.program.KeptProgram;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
+import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.run.Manifest;
 import egoist.sim.run.ProgramCopies;
 import egoist.sim.run.RunFolder;
 import egoist.sim.run.RunSpec;
 import egoist.sim.run.Shard;
+import egoist.sim.run.internal.RecordedRun;
+import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.store.CellCodec;
 import egoist.sim.store.CellKeys;
@@ -25,6 +29,7 @@ import egoist.sim.store.FinishedCells;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,21 +84,35 @@ final class MergeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Map<Integer, Path> byIndex = new LinkedHashMap<>();
-        RunSpec whole = wholeOf(byIndex);
-        List<KeptProgram> programs = ProgramCopies.of(parts.get(0));
-        Checked<Sweep> sweep = whole.sweep(OwnPrograms.none(programs));
-        PrintWriter err = spec.commandLine().getErr();
-        Sweep read = sweep.value();
-        if (read == null) {
-            ScenarioArguments.print(sweep.problems(), err);
-            return ExitCodes.USAGE;
-        }
         try {
-            return merge(whole, read, byIndex, programs, err);
+            return merge(spec.commandLine().getErr());
+        } catch (InvalidResultsException e) {
+            throw new UserError(String.valueOf(e.getMessage()), e);
         } catch (IOException | UncheckedIOException e) {
             throw new UserError("cannot merge into " + out + ": " + RunFolder.reason(e), e);
         }
+    }
+
+    private int merge(PrintWriter err) throws IOException {
+        Map<Integer, Path> byIndex = new LinkedHashMap<>();
+        RunSpec whole = wholeOf(byIndex);
+        List<KeptProgram> programs = ProgramCopies.of(parts.get(0));
+        RecordedRun recorded = new RecordedRun(parts.get(0));
+        DataSets sets = DataSets.ofUser(quiet ? new PrintWriter(Writer.nullWriter()) : err);
+        Checked<Sweep> checked = recorded.sweep(whole, OwnPrograms.none(programs), ScenarioRegistries.standard(sets));
+        Sweep sweep = checked.value();
+        if (sweep == null) {
+            ScenarioArguments.print(checked.problems(), err);
+            if (!recorded.isOfThisBuild()) {
+                err.println(recorded.otherBuild());
+                err.flush();
+            }
+            return ExitCodes.USAGE;
+        }
+        if (!quiet) {
+            recorded.notes().forEach(note -> err.println("note: " + note));
+        }
+        return merge(whole, sweep, byIndex, programs, recorded);
     }
 
     /** The whole run; refuses parts that are missing or belong to different runs. */
@@ -165,11 +184,18 @@ final class MergeCommand implements Callable<Integer> {
     }
 
     private int merge(
-            RunSpec whole, Sweep sweep, Map<Integer, Path> byIndex, List<KeptProgram> programs, PrintWriter err)
+            RunSpec whole, Sweep sweep, Map<Integer, Path> byIndex, List<KeptProgram> programs, RecordedRun recorded)
             throws IOException {
+        PrintWriter err = spec.commandLine().getErr();
         Grid grid = Grid.of(sweep);
         ResultFolder first = new ResultFolder(parts.get(0));
         CellKeys keys = CellKeys.of(sweep, grid, first.manifest().path("build").asString(""));
+        List<String> changed = recorded.changedInputs(keys);
+        if (!changed.isEmpty()) {
+            throw new UserError(
+                    changed.get(0) + " since the parts were run; put the original in or beside " + parts.get(0));
+        }
+        String otherBuild = recorded.isOfThisBuild() ? "" : "; " + recorded.otherBuild();
         List<Cell> cells = whole.cells(grid, Map.of());
         try (RunFolder folder = RunFolder.open(out, whole, sweep, keys)) {
             folder.keep(programs);
@@ -189,8 +215,8 @@ final class MergeCommand implements Callable<Integer> {
                     }
                     record = finished.get(part).read(cell.index() / byIndex.size(), cell);
                 }
-                CellRecord found = record.orElseThrow(() -> new UserError(
-                        part + " lacks " + cell + ": it is of other data, or damaged; run the part again"));
+                CellRecord found = record.orElseThrow(() -> new UserError(part + " lacks " + cell
+                        + ": it is of other data, or damaged; run the part again" + otherBuild));
                 folder.store().write(key, CellCodec.encode(found));
                 listener.result(found.figures());
             }
@@ -200,7 +226,7 @@ final class MergeCommand implements Callable<Integer> {
             spec.commandLine().getOut().print(ResultTable.of(rows, output.format()));
             spec.commandLine().getOut().flush();
             if (!quiet) {
-                err.println(cells.size() + " cells of " + byIndex.size() + " parts; results in " + out);
+                err.println(cells.size() + " cells of " + byIndex.size() + " parts; results in " + out + otherBuild);
                 err.flush();
             }
         }

@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.config.Checked;
+import egoist.sim.dataset.DataSets;
 import egoist.sim.experiment.Grid;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.results.InvalidResultsException;
@@ -15,11 +16,15 @@ import egoist.sim.run.ProgramCopies;
 import egoist.sim.run.RunFolder;
 import egoist.sim.run.RunSpec;
 import egoist.sim.run.SweepRun;
+import egoist.sim.run.internal.CsvComparison;
+import egoist.sim.run.internal.RecordedRun;
+import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.store.CellKeys;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,14 +40,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.JsonNode;
 
 /** {@code egoist sim verify}: does the same scenario still give the same results, down to the byte? */
 @Command(
         name = "verify",
         description =
                 "Repeats the run in a folder's manifest and compares the fingerprint of every cell and the bytes of"
-                        + " every CSV file.",
+                        + " every CSV file. The folder may have moved: input files are found by their digests in or beside it.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
         footer = "  egoist sim verify results/quickstart",
@@ -54,7 +58,7 @@ import tools.jackson.databind.JsonNode;
             "3:a difference, which is named"
         })
 final class VerifyCommand implements Callable<Integer> {
-    private static final int MOST_TOLD = 10;
+    private static final int MAX_LISTED = 10;
 
     @Parameters(paramLabel = "DIR", description = "folder of a run: what 'egoist sim run --out' wrote")
     private Path directory = Path.of("");
@@ -98,12 +102,19 @@ final class VerifyCommand implements Callable<Integer> {
     private int verify(ResultFolder before, RunSpec asked, Path scratch) throws IOException {
         PrintWriter err = spec.commandLine().getErr();
         OwnPrograms own = programs.programs().repeating(directory, ProgramCopies.of(directory));
-        Checked<Sweep> checked = asked.sweep(own);
+        RecordedRun recorded = new RecordedRun(directory);
+        DataSets sets = DataSets.ofUser(quiet ? new PrintWriter(Writer.nullWriter()) : err);
+        Checked<Sweep> checked = recorded.sweep(asked, own, ScenarioRegistries.standard(sets));
         Sweep sweep = checked.value();
         if (sweep == null) {
             ScenarioArguments.print(checked.problems(), err);
+            if (!recorded.isOfThisBuild()) {
+                err.println(recorded.otherBuild());
+                err.flush();
+            }
             return ExitCodes.USAGE;
         }
+        recorded.notes().forEach(spec.commandLine().getOut()::println);
         own.notes().forEach(spec.commandLine().getOut()::println);
         Grid grid = Grid.of(sweep);
         CellKeys keys = CellKeys.of(sweep, grid);
@@ -126,40 +137,38 @@ final class VerifyCommand implements Callable<Integer> {
                 interruption.allowExit();
             }
         }
-        data(before.manifest(), keys, differences);
         traces(before, new ResultFolder(again), differences);
-        files(again, differences);
-        return tell(before, keys, differences);
+        CsvComparison files = CsvComparison.of(directory, again, recorded.isOfThisBuild());
+        differences.addAll(0, files.differences());
+        if (!differences.isEmpty()) {
+            differences.addAll(0, recorded.otherLostInputs(keys));
+        }
+        differences.addAll(0, recorded.changedInputs(keys));
+        return report(before.runs().size(), recorded, differences, files.extended());
     }
 
-    private int tell(ResultFolder before, CellKeys keys, List<String> differences) {
+    private int report(int cells, RecordedRun recorded, List<String> differences, List<String> extended)
+            throws IOException {
         PrintWriter out = spec.commandLine().getOut();
-        int cells = before.runs().size();
         if (differences.isEmpty()) {
-            out.println("same: " + cells + " cells, every fingerprint and every CSV file of " + directory);
-        } else {
-            differences.stream().limit(MOST_TOLD).forEach(out::println);
-            if (differences.size() > MOST_TOLD) {
-                out.println("and " + (differences.size() - MOST_TOLD) + " more differences");
+            out.println("same: " + cells + " cells, every fingerprint and every "
+                    + (extended.isEmpty() ? "CSV file" : "stored field") + " of " + directory);
+            if (!extended.isEmpty()) {
+                out.println(recorded.otherBuild() + "; this one writes more columns in " + String.join(", ", extended));
             }
-            String build = before.manifest().path("build").asString("");
+        } else {
+            differences.stream().limit(MAX_LISTED).forEach(out::println);
+            if (differences.size() > MAX_LISTED) {
+                out.println("and " + (differences.size() - MAX_LISTED) + " more differences");
+            }
             out.println(
-                    build.equals(keys.build())
+                    recorded.isOfThisBuild()
                             ? "the build is the one the results were made with"
-                            : "the results were made with another build of Egoist (commit "
-                                    + before.manifest().path("commit").asString("unknown") + ")");
+                            : recorded.otherBuild()
+                                    + "; results can change between versions, so verify them with that one");
         }
         out.flush();
         return differences.isEmpty() ? ExitCodes.OK : SimExitCodes.FAILED;
-    }
-
-    private static void data(JsonNode manifest, CellKeys keys, List<String> differences) {
-        JsonNode hashes = manifest.path("data_sha256");
-        keys.data().forEach((file, hash) -> {
-            if (!hashes.path(file).asString("").equals(hash)) {
-                differences.add("data file " + file + " has changed");
-            }
-        });
     }
 
     private static void traces(ResultFolder before, ResultFolder after, List<String> differences) {
@@ -173,21 +182,6 @@ final class VerifyCommand implements Callable<Integer> {
                 differences.add(
                         run.treatment().policy() + " (" + run.treatment().setting() + ") seed " + run.seed()
                                 + ": fingerprint " + run.traceHash() + " then, " + now + " now");
-            }
-        }
-    }
-
-    private void files(Path again, List<String> differences) throws IOException {
-        try (Stream<Path> files = Files.list(again)) {
-            for (Path file : files.filter(path -> path.toString().endsWith(".csv"))
-                    .sorted()
-                    .toList()) {
-                Path then = directory.resolve(file.getFileName());
-                if (!Files.exists(then)) {
-                    differences.add(file.getFileName() + " is missing");
-                } else if (Files.mismatch(then, file) >= 0) {
-                    differences.add(file.getFileName() + " differs from byte " + Files.mismatch(then, file) + " on");
-                }
             }
         }
     }

@@ -203,7 +203,8 @@ public final class OwnPrograms {
             return start(named, named.file(), named.jarFiles(), wanted);
         }
         List<Path> copies = before.files();
-        notes.add(named.name() + " has changed since; its copy " + copies.get(0) + " is used");
+        notes.add(named.name() + (Files.exists(named.file()) ? " has changed since" : " has moved or is gone")
+                + "; its copy " + copies.get(0) + " is used");
         return start(named, copies.get(0), copies.subList(1, copies.size()), wanted);
     }
 
@@ -258,11 +259,18 @@ public final class OwnPrograms {
         if (rule == Rule.ALL || (named.source().kind() == Source.Kind.SET && repeated == null && rule != Rule.NONE)) {
             return null;
         }
-        List<Path> needed = new ArrayList<>(List.of(named.file()));
-        needed.addAll(named.jarFiles());
-        needed.add(named.source().resolve("scenario"));
+        List<Path> needed = new ArrayList<>();
+        KeptProgram before = repeated == null ? null : kept(named);
+        if (before != null && !before.matches(named)) {
+            // The copies are started, and the folders that the scenario names may not exist on this machine.
+            needed.addAll(before.files());
+        } else {
+            needed.add(named.file());
+            needed.addAll(named.jarFiles());
+            needed.add(named.source().resolve("scenario"));
+        }
         if (repeated != null) {
-            needed.add(repeated.toAbsolutePath().resolve("manifest.json"));
+            needed.add(repeated.toAbsolutePath().normalize().resolve("manifest.json"));
         }
         Set<String> missing = new LinkedHashSet<>();
         for (Path file : needed) {
@@ -271,6 +279,9 @@ public final class OwnPrograms {
                 missing.add(folder.toString());
             }
         }
+        List<String> all = List.copyOf(missing);
+        missing.removeIf(folder -> all.stream()
+                .anyMatch(other -> !other.equals(folder) && Path.of(folder).startsWith(other)));
         return missing.isEmpty()
                 ? null
                 : (missing.size() == 1 ? "this folder" : "these folders") + ": egoist sim allow "

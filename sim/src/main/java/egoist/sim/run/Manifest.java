@@ -2,11 +2,11 @@ package egoist.sim.run;
 
 import egoist.cli.UserError;
 import egoist.cli.Version;
-import egoist.config.Setting;
 import egoist.sim.data.FileSummary;
 import egoist.sim.data.Understood;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.internal.ManifestPaths;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.store.CellKeys;
@@ -24,20 +24,24 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code manifest.json}: all that is needed to run the same again, and how far this run came. */
+/**
+ * {@code manifest.json}: all that is needed to run the same again, and how far this run came. Paths have the form that
+ * {@link ManifestPaths} defines, so that the folder can be moved.
+ */
 public final class Manifest {
     public static final String FILE = "manifest.json";
 
     private final Path directory;
+    private final ManifestPaths paths;
     private final RunSpec spec;
     private final Sweep sweep;
     private final CellKeys keys;
     private final Set<String> notes = new LinkedHashSet<>();
+    private final Map<String, String> digests = new LinkedHashMap<>();
     private List<Map<String, Object>> programs = List.of();
     private String engine = "";
     private String version = Version.text();
@@ -48,6 +52,8 @@ public final class Manifest {
         this.spec = spec;
         this.sweep = sweep;
         this.keys = keys;
+        this.paths = new ManifestPaths(directory);
+        keys.data().forEach((file, digest) -> digests.put(paths.record(Path.of(file)), digest));
     }
 
     /** Keeps sentences a reader of the results should know. */
@@ -65,8 +71,16 @@ public final class Manifest {
         engine = place;
     }
 
-    /** Takes over which version of Egoist ran the cells, from the manifest of another run. */
-    void ranBy(JsonNode other) {
+    /** Copies from the manifest of another run which version of Egoist ran the cells, and with which input files. */
+    void ranBy(ResultFolder run) {
+        JsonNode other = run.manifest();
+        ManifestPaths otherPaths = new ManifestPaths(run.directory());
+        digests.clear();
+        for (Map.Entry<String, JsonNode> file : other.path("data_sha256").properties()) {
+            digests.put(
+                    paths.record(otherPaths.resolve(file.getKey())),
+                    file.getValue().asString(""));
+        }
         version = other.path("egoist").asString("");
         commit = other.path("commit").asString("");
     }
@@ -87,11 +101,11 @@ public final class Manifest {
         document.put("name", scenario.name());
         document.put("description", scenario.description());
         document.put("scenario", spec.text());
-        document.put("scenario_file", spec.file().toAbsolutePath().normalize().toString());
+        document.put("scenario_file", paths.record(spec.file()));
         document.put("set", spec.overrides());
-        document.put("directory", spec.directory().toString());
+        document.put("directory", paths.record(spec.directory()));
         document.put("scenario_sha256", Hash.of(spec.text() + "\n" + String.join("\n", spec.overrides())));
-        document.put("data_sha256", keys.data());
+        document.put("data_sha256", digests);
         document.put("programs", programs);
         document.put("network", network(scenario));
         document.put("axes", sweep.axes());
@@ -118,12 +132,12 @@ public final class Manifest {
     }
 
     /** What was understood of each data file. */
-    private static List<Map<String, Object>> data(Sweep sweep) {
+    private List<Map<String, Object>> data(Sweep sweep) {
         List<Map<String, Object>> files = new ArrayList<>();
         for (FileSummary file : sweep.data()) {
             Understood read = file.understood();
             Map<String, Object> entry = new LinkedHashMap<>();
-            entry.put("file", file.file().toString());
+            entry.put("file", paths.record(file.file()));
             entry.put("form", read.form());
             entry.put("nodes", read.nodes());
             entry.put("names", read.names());
@@ -143,10 +157,18 @@ public final class Manifest {
 
     /** Tells networks apart by their settings; the contents of data files have hashes of their own. */
     private static Map<String, String> network(Scenario scenario) {
-        return scenario.settings().stream()
-                .filter(setting ->
-                        setting.path().startsWith("network.") && !setting.path().endsWith(".file"))
-                .collect(Collectors.toMap(Setting::path, Setting::value, (one, other) -> other, LinkedHashMap::new));
+        Map<String, String> settings = new LinkedHashMap<>();
+        scenario.settings().stream()
+                .filter(setting -> setting.path().startsWith("network."))
+                .forEach(setting -> settings.put(setting.path(), setting.value()));
+        for (String key : List.copyOf(settings.keySet())) {
+            if (key.endsWith(".file")) {
+                settings.remove(key);
+                // The file overrides a data set.
+                settings.replace(key.replaceFirst("file$", "data"), "none");
+            }
+        }
+        return settings;
     }
 
     /** The operating system's name of the processor; empty if it has none. */
@@ -175,11 +197,12 @@ public final class Manifest {
         List<String> overrides = new ArrayList<>();
         manifest.path("set").forEach(override -> overrides.add(override.asString("")));
         String shard = manifest.path("shard").asString("");
+        ManifestPaths paths = new ManifestPaths(directory);
         return new RunSpec(
-                Path.of(manifest.path("scenario_file").asString("scenario.yaml")),
+                paths.resolve(manifest.path("scenario_file").asString("scenario.yaml")),
                 text,
                 overrides,
-                Path.of(manifest.path("directory").asString(".")).toAbsolutePath(),
+                paths.resolve(manifest.path("directory").asString(".")),
                 manifest.path("only").asString(""),
                 shard.isEmpty() ? null : Shard.parse(shard),
                 manifest.path("until_ci").asDouble(0),

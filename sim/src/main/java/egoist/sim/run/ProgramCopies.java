@@ -2,6 +2,7 @@ package egoist.sim.run;
 
 import egoist.sim.program.KeptProgram;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.internal.ManifestPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -22,6 +23,7 @@ public final class ProgramCopies {
 
     /** Copies the programs; returns their entries in the manifest. */
     static List<Map<String, Object>> keep(Path directory, List<KeptProgram> programs) throws IOException {
+        ManifestPaths paths = new ManifestPaths(directory);
         List<Map<String, Object>> entries = new ArrayList<>();
         for (KeptProgram program : programs) {
             String hash = program.identity().getOrDefault("program", "");
@@ -35,10 +37,12 @@ public final class ProgramCopies {
             Map<String, Object> entry = new LinkedHashMap<>();
             entry.put("name", program.name());
             entry.put("class", program.type());
-            entry.put("file", program.files().get(0).toString());
+            entry.put("file", paths.record(program.files().get(0)));
             entry.put("copies", copies);
             entry.put("identity", program.identity());
-            entry.put("facts", program.facts());
+            Map<String, String> facts = new LinkedHashMap<>(program.facts());
+            facts.replaceAll((name, value) -> paths.withoutHome(value));
+            entry.put("facts", facts);
             entries.add(entry);
         }
         return entries;

@@ -161,7 +161,7 @@ public final class RunFolder implements AutoCloseable {
 
     /** Tells the manifest that the cells come from another run. */
     public void takenFrom(ResultFolder other) {
-        manifest.ranBy(other.manifest());
+        manifest.ranBy(other);
     }
 
     /** Adds to {@link #notes}. */

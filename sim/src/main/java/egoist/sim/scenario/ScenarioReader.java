@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Reads scenario files: a {@link Scenario} that can be run, or every mistake in it. */
 public final class ScenarioReader {
@@ -88,7 +89,20 @@ public final class ScenarioReader {
      * @param directory relative paths in overrides are relative to it
      */
     public Checked<Sweep> readSweep(Path file, String text, List<String> overrides, Path directory) {
-        return readSweep(file, Source.file(file, text), GivenSetting.sets(overrides, directory));
+        return readSweep(file, text, overrides, directory, UnaryOperator.identity());
+    }
+
+    /**
+     * The same for files that may have moved since the scenario was written.
+     *
+     * @param relocation maps the absolute path that the scenario or an override names to the present one
+     */
+    public Checked<Sweep> readSweep(
+            Path file, String text, List<String> overrides, Path directory, UnaryOperator<Path> relocation) {
+        List<GivenSetting> given = GivenSetting.sets(overrides, directory).stream()
+                .map(setting -> new GivenSetting(setting.source().relocated(relocation), setting.path()))
+                .toList();
+        return readSweep(file, Source.file(file, text).relocated(relocation), given);
     }
 
     private Checked<Sweep> readSweep(Path file, Source source, List<GivenSetting> over) {

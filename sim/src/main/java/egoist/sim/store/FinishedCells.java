@@ -1,5 +1,9 @@
 package egoist.sim.store;
 
+import de.siegmar.fastcsv.reader.CsvParseException;
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.NamedCsvRecord;
+import egoist.sim.data.SpreadsheetText;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Replication;
 import egoist.sim.report.Numbers;
@@ -7,30 +11,53 @@ import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
 import egoist.sim.result.ResultColumn;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The cells that another build of Egoist left in the folder of a complete run. Their keys follow from all settings that build knew,
- * so they are found by what {@code runs.csv} says of them: its lines have the order of the cells.
+ * The cells that another build of Egoist left in the folder of a complete run. Their keys follow from all settings that build knew
+ * and cannot be computed again, so a cell is found by the fingerprint and cost in its line of {@code runs.csv}. Cells may share both
+ * and still differ, as when an axis changes only what is measured on the final overlay; the rows of the other CSV files decide then.
  */
 public final class FinishedCells {
+    private final Path folder;
     private final List<ResultRows.Run> runs;
-    private final Map<String, Path> files = new HashMap<>();
+    private final List<String> axes;
+    private final Map<String, List<Path>> filesByOutcome = new HashMap<>();
+
+    /** For each CSV file read so far, the hash code of each cell's rows. */
+    private final Map<String, Map<List<String>, Integer>> written = new HashMap<>();
 
     /** @param any some cell, to read the records with */
     public FinishedCells(Path runFolder, Cell any) throws IOException {
-        this.runs = ResultFolder.open(runFolder).runs();
-        try (DirectoryStream<Path> stored = Files.newDirectoryStream(runFolder.resolve(CellStore.FOLDER), "*.gz")) {
-            for (Path file : stored) {
-                Replication figures =
-                        CellCodec.decode(Files.readAllBytes(file), any).figures();
-                files.put(outcome(String.format("%016x", figures.traceHash()), figures.value(ResultColumn.COST)), file);
+        ResultFolder results = ResultFolder.open(runFolder);
+        this.folder = runFolder;
+        this.runs = results.runs();
+        this.axes = results.axes();
+        Path cells = runFolder.resolve(CellStore.FOLDER);
+        try (Stream<Path> stored = Files.isDirectory(cells) ? Files.list(cells) : Stream.empty()) {
+            for (Path file : stored.filter(path -> path.toString().endsWith(".gz"))
+                    .sorted()
+                    .toList()) {
+                byte[] bytes = Files.readAllBytes(file);
+                Replication figures;
+                try {
+                    figures = CellCodec.decode(bytes, any).figures();
+                } catch (IOException e) {
+                    continue; // A damaged cell counts as missing, and may not be needed at all.
+                }
+                filesByOutcome
+                        .computeIfAbsent(
+                                outcome(String.format("%016x", figures.traceHash()), figures.value(ResultColumn.COST)),
+                                outcome -> new ArrayList<>())
+                        .add(file);
             }
         }
     }
@@ -39,13 +66,68 @@ public final class FinishedCells {
         return traceHash + " " + Numbers.text(cost);
     }
 
-    /** The record of the cell whose line is the {@code position}-th, from 0. */
+    /** Returns the record of the cell whose line is the {@code position}-th, from 0; empty if that line is another cell's. */
     public Optional<CellRecord> read(int position, Cell cell) throws IOException {
         if (position >= runs.size()) {
             return Optional.empty();
         }
         ResultRows.Run run = runs.get(position);
-        Path file = files.get(outcome(run.traceHash(), run.value(ResultColumn.COST)));
-        return file == null ? Optional.empty() : Optional.of(CellCodec.decode(Files.readAllBytes(file), cell));
+        if (run.seed() != cell.seed()
+                || run.treatment().peers() != cell.peers()
+                || run.treatment().degree() != cell.degree()) {
+            return Optional.empty();
+        }
+        List<Path> files =
+                filesByOutcome.getOrDefault(outcome(run.traceHash(), run.value(ResultColumn.COST)), List.of());
+        CellRecord best = null;
+        int bestAgreement = -1;
+        for (Path file : files) {
+            CellRecord record = CellCodec.decode(Files.readAllBytes(file), cell);
+            int agreement = files.size() == 1 ? 0 : agreement(record, cell);
+            if (agreement > bestAgreement) {
+                best = record;
+                bestAgreement = agreement;
+            }
+        }
+        return Optional.ofNullable(best);
+    }
+
+    /** Counts the CSV files in which the rows of a cell are those of a record. Not all need to be: long files are cut off. */
+    private int agreement(CellRecord record, Cell cell) throws IOException {
+        List<String> identity = new ArrayList<>(
+                List.of(cell.label(), "" + cell.degree(), "" + cell.peers(), cell.metric(), "" + cell.seed()));
+        axes.forEach(axis -> identity.add(cell.point().values().getOrDefault(axis, "")));
+        int agreement = 0;
+        for (Map.Entry<String, List<List<String>>> file : record.rows().rows().entrySet()) {
+            int hash = written(file.getKey()).getOrDefault(identity, List.of().hashCode());
+            agreement += hash == file.getValue().hashCode() ? 1 : 0;
+        }
+        return agreement;
+    }
+
+    /** Returns {@link List#hashCode} of each cell's rows without the columns that identify the cell, by those columns. */
+    private Map<List<String>, Integer> written(String name) throws IOException {
+        Map<List<String>, Integer> hashes = written.get(name);
+        if (hashes != null) {
+            return hashes;
+        }
+        hashes = new HashMap<>();
+        written.put(name, hashes);
+        List<String> identifying = new ArrayList<>(List.of("policy", "k", "n", "metric", "seed"));
+        identifying.addAll(axes);
+        try (CsvReader<NamedCsvRecord> reader = CsvReader.builder().ofNamedCsvRecord(folder.resolve(name))) {
+            for (NamedCsvRecord row : reader) {
+                Map<String, String> fields = new LinkedHashMap<>();
+                row.getFieldsAsMap()
+                        .forEach(
+                                (column, text) -> fields.put(SpreadsheetText.read(column), SpreadsheetText.read(text)));
+                List<String> identity = identifying.stream().map(fields::remove).toList();
+                int before = hashes.getOrDefault(identity, List.of().hashCode());
+                hashes.put(identity, 31 * before + List.copyOf(fields.values()).hashCode());
+            }
+        } catch (CsvParseException e) {
+            throw new IOException(folder.resolve(name) + " is not a CSV file", e);
+        }
+        return hashes;
     }
 }

@@ -1,5 +1,6 @@
 package egoist.sim.report.html;
 
+import egoist.sim.report.results.internal.ManifestPaths;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -63,7 +64,7 @@ final class Origins {
      * What a shell needs to run the scenario again from the folder where it was started, the scenario's text included. Where that names
      * files it is put beside the scenario it was, so that their paths are right.
      */
-    static String command(JsonNode manifest) {
+    static String command(JsonNode manifest, Path results) {
         String scenario = manifest.path("scenario").asString("");
         if (scenario.isEmpty()) {
             return "";
@@ -73,11 +74,9 @@ final class Origins {
             end += "_";
         }
         String name = manifest.path("name").asString("run").replaceAll("[^A-Za-z0-9._-]+", "-");
-        Path folder = Path.of(manifest.path("scenario_file").asString("scenario.yaml"))
-                .getParent();
-        boolean beside = namesFiles(manifest) && folder != null;
+        boolean beside = namesFiles(manifest);
         StringBuilder run = new StringBuilder(EGOIST + " sim run ");
-        String file = beside ? quoted(folder + "/" + name + "-again.yaml") : "/dev/stdin";
+        String file = beside ? besideScenario(manifest, results, name + "-again.yaml") : "/dev/stdin";
         run.append(file);
         manifest.path("set").forEach(override -> run.append(" --set ").append(quoted(override.asString(""))));
         if (!beside && scenario.lines().noneMatch(line -> line.startsWith("name:"))) {
@@ -92,6 +91,15 @@ final class Origins {
         run.append(" --out ").append("results/" + name + "-again");
         String text = " <<'" + end + "'\n" + scenario + (scenario.endsWith("\n") ? "" : "\n") + end + "\n";
         return beside ? "cat > " + file + text + run + "\n" : run + text;
+    }
+
+    /** Returns the path of a file beside the scenario, from the folder where the run was started, quoted for a shell. */
+    private static String besideScenario(JsonNode manifest, Path results, String name) {
+        ManifestPaths paths = new ManifestPaths(results);
+        Path file = paths.resolve(manifest.path("scenario_file").asString("scenario.yaml"))
+                .resolveSibling(name);
+        String path = new ManifestPaths(paths.resolve(manifest.path("directory").asString("."))).record(file);
+        return path.startsWith("~/") ? "~/" + quoted(path.substring(2)) : quoted(path);
     }
 
     /** Whether data or programs were used that {@code --set} did not bring. Shipped scenarios may lie where nobody can write. */

@@ -83,7 +83,7 @@ final class ReportData {
         List<String> notes = new ArrayList<>();
         manifest.path("notes").forEach(note -> notes.add(note.asString("")));
         meta.put("notes", notes);
-        meta.put("command", Origins.command(manifest));
+        meta.put("command", Origins.command(manifest, folder.directory()));
         return meta;
     }
 

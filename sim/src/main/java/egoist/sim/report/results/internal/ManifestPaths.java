@@ -1,0 +1,83 @@
+package egoist.sim.report.results.internal;
+
+import egoist.cli.UserError;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+
+/**
+ * Converts between absolute paths and their form in a manifest, which is relative to the results folder and has forward slashes. A
+ * path that leads into the home folder from outside begins with {@code ~} instead, because its relative form would contain the
+ * user's name. Manifests of commits 915b121 and 3876b80 hold absolute paths, which resolve to themselves.
+ */
+public final class ManifestPaths {
+    private static final String HOME = "~";
+
+    private final Path folder;
+    private final Path home;
+
+    /** Creates the conversion for a results folder and this user. */
+    public ManifestPaths(Path results) {
+        this(results, Path.of(System.getProperty("user.home")));
+    }
+
+    ManifestPaths(Path results, Path home) {
+        this.folder = real(results);
+        this.home = real(home);
+    }
+
+    /** Resolves symbolic links, so that {@code ..} means the same by whichever path a folder is reached. */
+    private static Path real(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException e) {
+            return path.toAbsolutePath().normalize();
+        }
+    }
+
+    /** Returns the results folder, without symbolic links. */
+    public Path folder() {
+        return folder;
+    }
+
+    /** Returns the recorded form of a path. */
+    public String record(Path path) {
+        Path absolute = path.toAbsolutePath().normalize();
+        Path recorded = absolute;
+        if (absolute.startsWith(home) && !folder.startsWith(home)) {
+            recorded = Path.of(HOME).resolve(home.relativize(absolute));
+        } else if (folder.getRoot() != null && absolute.startsWith(folder.getRoot())) {
+            recorded = folder.relativize(absolute);
+        }
+        return recorded.toString().isEmpty() ? "." : recorded.toString().replace(File.separatorChar, '/');
+    }
+
+    /** Returns a text with {@code ~} in place of the home folder, if it is a path below that. */
+    public String withoutHome(String text) {
+        return text.startsWith(home + File.separator)
+                ? HOME + text.substring(home.toString().length())
+                : text;
+    }
+
+    /** Returns the absolute path that a recorded one stands for here. */
+    public Path resolve(String recorded) {
+        return (recorded.equals(HOME) || recorded.startsWith(HOME + "/")
+                        ? home.resolve(parse("." + recorded.substring(HOME.length())))
+                        : folder.resolve(parse(recorded)))
+                .normalize();
+    }
+
+    /** Returns the part of a recorded path that is the same wherever the folder is: all but a leading {@code ..} or {@code ~}. */
+    public static Path tail(String recorded) {
+        return parse(recorded.replaceFirst("^((\\.\\.|~)/)+", ""));
+    }
+
+    private static Path parse(String recorded) {
+        try {
+            return Path.of(recorded);
+        } catch (InvalidPathException e) {
+            throw new UserError("the manifest has a path that is invalid here: " + e.getMessage(), e);
+        }
+    }
+}

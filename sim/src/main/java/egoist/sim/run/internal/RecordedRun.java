@@ -1,0 +1,164 @@
+package egoist.sim.run.internal;
+
+import static egoist.sim.run.internal.DigestSearch.name;
+
+import egoist.cli.UserError;
+import egoist.config.Checked;
+import egoist.sim.program.OwnPrograms;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.internal.ManifestPaths;
+import egoist.sim.run.RunSpec;
+import egoist.sim.scenario.ScenarioReader;
+import egoist.sim.scenario.ScenarioRegistries;
+import egoist.sim.scenario.Sweep;
+import egoist.sim.store.Build;
+import egoist.sim.store.CellKeys;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** The record of a run whose folder may have moved: reads its scenario again, with each input file found by its digest. */
+public final class RecordedRun {
+    private final JsonNode manifest;
+    private final ManifestPaths paths;
+    private final DigestSearch search;
+    private final List<Input> inputs = new ArrayList<>();
+    private final Map<Path, Path> located = new HashMap<>();
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> missing = new ArrayList<>();
+
+    /**
+     * An input file of the run.
+     *
+     * @param path where it is if it has moved together with the results
+     * @param tail the end of its path, then and now
+     */
+    private record Input(Path path, Path tail, String digest) {}
+
+    /** Reads the manifest of a results folder. */
+    public RecordedRun(Path results) {
+        this.manifest = new ResultFolder(results).manifest();
+        this.paths = new ManifestPaths(results);
+        this.search = new DigestSearch(paths.folder());
+        for (Map.Entry<String, JsonNode> file : manifest.path("data_sha256").properties()) {
+            inputs.add(new Input(
+                    paths.resolve(file.getKey()),
+                    ManifestPaths.tail(file.getKey()),
+                    file.getValue().asString("")));
+        }
+    }
+
+    /**
+     * Reads the scenario.
+     *
+     * @throws UserError if an input file cannot be found
+     */
+    public Checked<Sweep> sweep(RunSpec spec, OwnPrograms programs, ScenarioRegistries registries) {
+        Checked<Sweep> sweep = new ScenarioReader(registries, programs)
+                .readSweep(
+                        spec.file(),
+                        spec.text(),
+                        spec.overrides(),
+                        spec.directory(),
+                        named -> located.computeIfAbsent(named, this::locate));
+        if (sweep.value() == null && !missing.isEmpty()) {
+            throw new UserError("the run used input that cannot be found: " + String.join(", ", missing)
+                    + "; put it in or beside " + paths.folder());
+        }
+        return sweep;
+    }
+
+    /** Returns where the file or folder is that the scenario names; the same path if it is no input, or is found nowhere else. */
+    private Path locate(Path named) {
+        Optional<Input> file = input(named, path -> path);
+        if (file.isPresent()) {
+            return find(named, file.get());
+        }
+        return input(named, Path::getParent)
+                .map(member -> find(named.resolve(name(member.path())), member).getParent())
+                .orElse(named);
+    }
+
+    /** A scenario with an absolute path still names the place that the input had before the move; only the tail agrees then. */
+    private Optional<Input> input(Path named, UnaryOperator<@Nullable Path> part) {
+        return inputs.stream()
+                .filter(input -> named.equals(part.apply(input.path())))
+                .findFirst()
+                .or(() -> inputs.stream()
+                        .filter(input -> endsWith(named, part.apply(input.tail())))
+                        .max(Comparator.comparingInt(input -> input.tail().getNameCount())));
+    }
+
+    private static boolean endsWith(Path path, @Nullable Path tail) {
+        return tail != null && path.endsWith(tail);
+    }
+
+    private Path find(Path named, Input input) {
+        if (search.matches(named, input.digest())) {
+            return named;
+        }
+        Optional<Path> found = search.matches(input.path(), input.digest())
+                ? Optional.of(input.path())
+                : search.find(named, input.digest());
+        if (found.isPresent()) {
+            notes.add(name(named) + " was found by its digest at " + found.get());
+            return found.get();
+        }
+        if (!Files.exists(named) && !Files.exists(input.path())) {
+            missing.add(name(named) + " (SHA-256 " + input.digest() + ")");
+        }
+        return Files.exists(input.path()) ? input.path() : named;
+    }
+
+    /** Returns a line for each input that was found in another place than the scenario names. */
+    public List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    /** Returns a line for each file that the scenario names and whose content is different now. */
+    public List<String> changedInputs(CellKeys now) {
+        return changed(now).map(file -> "data file " + file + " has changed").toList();
+    }
+
+    private Stream<Path> changed(CellKeys now) {
+        return now.data().entrySet().stream()
+                .filter(file ->
+                        inputs.stream().noneMatch(input -> input.digest().equals(file.getValue())))
+                .map(file -> Path.of(file.getKey()))
+                .filter(located::containsValue);
+    }
+
+    /**
+     * Returns a line for each other input that is gone or different. That need not matter, because every file that might belong to a
+     * series is recorded.
+     */
+    public List<String> otherLostInputs(CellKeys now) {
+        List<String> changed = changed(now).map(DigestSearch::name).toList();
+        return inputs.stream()
+                .filter(input -> !now.data().containsValue(input.digest()) && !changed.contains(name(input.path())))
+                .map(input -> "data file " + name(input.path()) + " is missing or has changed")
+                .toList();
+    }
+
+    /** Returns whether the code that results depend on is the same as it was for the run. */
+    public boolean isOfThisBuild() throws IOException {
+        return manifest.path("build").asString("").equals(Build.fingerprint());
+    }
+
+    /** Returns the sentence that names the version of a run that is not {@linkplain #isOfThisBuild of this build}. */
+    public String otherBuild() {
+        return "the results were made with another build of Egoist (commit "
+                + manifest.path("commit").asString("unknown") + ", version "
+                + manifest.path("egoist").asString("unknown") + ")";
+    }
+}
