@@ -60,7 +60,7 @@ public final class Node implements NodeView, AutoCloseable {
     private final NodeThreads threads;
     private final Lifetime life;
     private final WallClock clock;
-    private final NodeTransport board;
+    private final NodeTransport transport;
     private final RuleBook rules;
     private final PeerDriver driver;
     private final Streams streams;
@@ -85,30 +85,40 @@ public final class Node implements NodeView, AutoCloseable {
         this.life = new Lifetime(settings, data.path(), threads, announcer);
         this.clock = life.clock();
         ToDriver toDriver = new ToDriver(this::measured);
-        this.board = new NodeTransport(settings, counters, threads, clock, announcer, toDriver);
-        this.rules = new RuleBook(board);
-        this.machine = new OwnMachine(settings, config, lens, board, rules, announcer);
-        this.driver = new PeerDriver(
-                threads,
-                clock,
-                machine::make,
-                config.policy(),
-                board::send,
-                counters,
-                this::afterInput,
-                announcer::decided,
-                this::failed);
-        this.survey = new Survey(board, driver);
-        toDriver.connect(driver, survey);
-        board.reuse(this::unknown);
-        this.streams = new Streams(new StreamGround(
-                settings,
-                board.legs(),
-                threads,
-                this::members,
-                distances(toDriver),
-                announcer,
-                announcer::streamOpened));
+        this.transport = new NodeTransport(settings, counters, threads, clock, announcer, toDriver);
+        this.rules = new RuleBook(transport);
+        OwnMachine opened = null;
+        try {
+            opened = new OwnMachine(settings, config, lens, transport, rules, announcer);
+            this.machine = opened;
+            this.driver = new PeerDriver(
+                    threads,
+                    clock,
+                    machine::make,
+                    config.policy(),
+                    transport::send,
+                    counters,
+                    this::afterInput,
+                    announcer::decided,
+                    this::failed);
+            this.survey = new Survey(transport, driver);
+            toDriver.connect(driver, survey);
+            transport.reuse(this::unknown);
+            this.streams = new Streams(new StreamGround(
+                    settings,
+                    transport.legs(),
+                    threads,
+                    this::members,
+                    distances(toDriver),
+                    announcer,
+                    announcer::streamOpened));
+        } catch (IOException | RuntimeException | Error e) {
+            transport.close();
+            if (opened != null) {
+                opened.close();
+            }
+            throw e;
+        }
     }
 
     /** Of a node that measures delays; others find no relays by what they measure. */
@@ -116,13 +126,13 @@ public final class Node implements NodeView, AutoCloseable {
         if (!settings.peer().metric().equals("delay")) {
             return Distances.NONE;
         }
-        PeerDistances distances = new PeerDistances(board, driver);
+        PeerDistances distances = new PeerDistances(transport, driver);
         toDriver.connect(distances);
         return distances;
     }
 
     private void measured(int from, long roundTripMicros) {
-        announcer.roundTrip(board.global(from).toString(), roundTripMicros);
+        announcer.roundTrip(transport.global(from).toString(), roundTripMicros);
     }
 
     /** What the node carries for applications; nothing before streams are configured. */
@@ -148,7 +158,8 @@ public final class Node implements NodeView, AutoCloseable {
     }
 
     /**
-     * Starts a node. It listens when this method returns, and tries to join until it succeeds.
+     * Starts a node. It listens when this method returns, and tries to join until it succeeds. A start that fails leaves
+     * no port, thread or lock behind.
      *
      * @throws IOException if it cannot listen, or cannot read or write a file; the message names the address or file
      * @throws IllegalArgumentException if settings contradict each other
@@ -166,19 +177,22 @@ public final class Node implements NodeView, AutoCloseable {
     static Node start(NodeSettings settings, NodeListener listener, UnaryOperator<Environment> lens)
             throws IOException {
         Node node = make(settings, listener, lens);
-        if (settings.credentials().admission() == Credentials.Admission.ANYONE) {
-            node.announcer.happened(
-                    NodeEvent.Kind.WARNING, "", "insecure", "anyone who reaches this node may join its overlay");
-        }
         try {
-            node.board.start();
+            if (settings.credentials().admission() == Credentials.Admission.ANYONE) {
+                node.announcer.happened(
+                        NodeEvent.Kind.WARNING, "", "insecure", "anyone who reaches this node may join its overlay");
+            }
+            node.transport.start();
             node.driver.start();
             node.life.begin();
+            node.announcer.happened(NodeEvent.Kind.STARTED, "", "", "listening on " + node.endpoint());
         } catch (OutOfMemoryError e) {
             node.close();
             throw new IOException("this machine has no threads left for a node (TasksMax, ulimit -u)", e);
+        } catch (RuntimeException | Error e) {
+            node.close();
+            throw e;
         }
-        node.announcer.happened(NodeEvent.Kind.STARTED, "", "", "listening on " + node.endpoint());
         return node;
     }
 
@@ -187,7 +201,7 @@ public final class Node implements NodeView, AutoCloseable {
         DataDirectory data = DataDirectory.open(settings.dataDirectory());
         try {
             return new Node(settings, listener, lens, data);
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) {
             data.close();
             throw e;
         }
@@ -227,7 +241,7 @@ public final class Node implements NodeView, AutoCloseable {
         if (now == null) {
             return false;
         }
-        String id = board.global(local).toString();
+        String id = transport.global(local).toString();
         return now.members().stream().noneMatch(member -> member.id().equals(id));
     }
 
@@ -239,7 +253,7 @@ public final class Node implements NodeView, AutoCloseable {
      * @throws IOException if a file cannot be used; the message names it, and the former secrets stay valid
      */
     public String readSecrets() throws IOException {
-        return board.readSecrets();
+        return transport.readSecrets();
     }
 
     /** The settings that it was started with. */
@@ -259,12 +273,12 @@ public final class Node implements NodeView, AutoCloseable {
 
     /** The endpoint where others reach it, with its actual port. */
     public Endpoint endpoint() {
-        return board.endpoint();
+        return transport.endpoint();
     }
 
     /** All endpoints where others reach it, the best for unknown nodes first. */
     public List<Endpoint> endpoints() {
-        return board.endpoints();
+        return transport.endpoints();
     }
 
     private NodePicture now() {
@@ -297,10 +311,10 @@ public final class Node implements NodeView, AutoCloseable {
                 (clock.micros() - driver.turnMicros()) / MICROS_PER_MILLI,
                 leaving ? "it is leaving" : now.notReady(),
                 settings.credentials().admission() == Credentials.Admission.ANYONE,
-                board.certificateEnd().toEpochMilli(),
+                transport.certificateEnd().toEpochMilli(),
                 now.peer(),
                 endpoints().stream().map(Endpoint::toString).toList(),
-                board.refusals());
+                transport.refusals());
     }
 
     @Override
@@ -335,7 +349,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public Traffic traffic() {
-        return counters.traffic(board.connections());
+        return counters.traffic(transport.connections());
     }
 
     @Override
@@ -355,7 +369,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public List<LinkHealth> linkHealth() {
-        return board.linkHealth();
+        return transport.linkHealth();
     }
 
     @Override
@@ -406,9 +420,9 @@ public final class Node implements NodeView, AutoCloseable {
             long drainMillis = config.joining().drainMicros() / MICROS_PER_MILLI;
             driver.leave(restarts).get(drainMillis + patience.toMillis(), TimeUnit.MILLISECONDS);
             if (restarts) {
-                board.farewell();
+                transport.farewell();
             }
-            board.drain(patience);
+            transport.drain(patience);
             Thread.sleep(FLUSH_MILLIS);
             announcer.happened(NodeEvent.Kind.LEFT, "", "", "");
         } catch (ExecutionException | TimeoutException e) {
@@ -430,7 +444,7 @@ public final class Node implements NodeView, AutoCloseable {
         life.end();
         streams.close();
         driver.close();
-        board.close();
+        transport.close();
         data.close();
         machine.close();
     }

@@ -33,14 +33,14 @@ record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List
     private static final int MOST_REFUSALS = 3;
 
     /** The picture of a roster keeper, which knows members but has no links. */
-    static NodePicture ofRoster(int[] present, NodeTransport board, NodeSettings settings) {
+    static NodePicture ofRoster(int[] present, NodeTransport transport, NodeSettings settings) {
         PeerStatus.Counts counts = new PeerStatus.Counts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         PeerStatus status = new PeerStatus(
                 0, PeerStatus.Phase.MEMBER, Wiring.EMPTY, Wiring.EMPTY, NONE, NONE, present, 0, 0, 0, 0, 1, 0, counts);
         List<Member> members = new ArrayList<>();
-        members.add(self(board, settings));
+        members.add(self(transport, settings));
         for (int id : present) {
-            members.add(member(id, board, Member.State.ALIVE, -1));
+            members.add(member(id, transport, Member.State.ALIVE, -1));
         }
         return new NodePicture(status, members, List.of(), List.of(), "");
     }
@@ -48,7 +48,7 @@ record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List
     /** @param excluded small ids of nodes that the operator excluded from links */
     static NodePicture of(
             Peer peer,
-            NodeTransport board,
+            NodeTransport transport,
             NodeSettings settings,
             IntPredicate excluded,
             Readiness readiness,
@@ -56,23 +56,23 @@ record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List
         PeerStatus status = peer.status();
         return new NodePicture(
                 status,
-                members(peer, status, board, settings),
-                links(status, board),
-                database(peer, board),
-                notReady(settings, status, board, excluded, readiness, nowMicros));
+                members(peer, status, transport, settings),
+                links(status, transport),
+                database(peer, transport),
+                notReady(settings, status, transport, excluded, readiness, nowMicros));
     }
 
     private static String notReady(
             NodeSettings settings,
             PeerStatus status,
-            NodeTransport board,
+            NodeTransport transport,
             IntPredicate excluded,
             Readiness readiness,
             long nowMicros) {
         int others = 0;
         int linkable = 0;
         for (int id : status.members()) {
-            if (id != status.id() && !board.denies(id)) {
+            if (id != status.id() && !transport.denies(id)) {
                 others++;
                 linkable += excluded.test(id) ? 0 : 1;
             }
@@ -80,7 +80,7 @@ record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List
         String why = readiness.judge(status, others, linkable, settings.peer().degree(), nowMicros);
         String refusals = why.isEmpty()
                 ? ""
-                : board.refusals().stream()
+                : transport.refusals().stream()
                         .limit(MOST_REFUSALS)
                         .map(refusal -> "; " + refusal.text())
                         .distinct()
@@ -88,11 +88,11 @@ record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List
         return why + refusals;
     }
 
-    private static Member self(NodeTransport board, NodeSettings settings) {
+    private static Member self(NodeTransport transport, NodeSettings settings) {
         return new Member(
                 settings.credentials().identity().id().toString(),
                 settings.credentials().identity().name(),
-                board.endpoint().toString(),
+                transport.endpoint().toString(),
                 Member.State.ALIVE,
                 true,
                 0,
@@ -100,53 +100,53 @@ record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List
                 "none");
     }
 
-    private static Member member(int id, NodeTransport board, Member.State state, long cost) {
-        NodeTransport.@Nullable Card card = board.card(id);
-        boolean denied = state == Member.State.ALIVE && board.denies(id);
+    private static Member member(int id, NodeTransport transport, Member.State state, long cost) {
+        NodeTransport.@Nullable Card card = transport.card(id);
+        boolean denied = state == Member.State.ALIVE && transport.denies(id);
         return new Member(
-                board.text(id),
+                transport.text(id),
                 card == null ? "" : card.name(),
                 card == null ? "" : card.endpoint().toString(),
                 denied ? Member.State.DENIED : state,
                 false,
                 cost,
-                board.roundTripMicros(id),
-                board.probedBy(id));
+                transport.roundTripMicros(id),
+                transport.probedBy(id));
     }
 
-    private static List<Member> members(Peer peer, PeerStatus status, NodeTransport board, NodeSettings settings) {
+    private static List<Member> members(Peer peer, PeerStatus status, NodeTransport transport, NodeSettings settings) {
         List<Member> members = new ArrayList<>();
-        members.add(self(board, settings));
+        members.add(self(transport, settings));
         BitSet alive = new BitSet();
         for (int id : status.members()) {
             alive.set(id);
             if (id != status.id()) {
-                members.add(member(id, board, Member.State.ALIVE, peer.linkCost(id)));
+                members.add(member(id, transport, Member.State.ALIVE, peer.linkCost(id)));
             }
         }
         for (int id = 1; id < peer.ids(); id++) {
             Announcement announcement = peer.announcement(id);
             if (announcement != null && !alive.get(id)) {
                 Member.State state = announcement.departed() ? Member.State.LEFT : Member.State.FAILED;
-                members.add(member(id, board, state, -1));
+                members.add(member(id, transport, state, -1));
             }
         }
         return List.copyOf(members);
     }
 
-    private static List<Link> links(PeerStatus status, NodeTransport board) {
+    private static List<Link> links(PeerStatus status, NodeTransport transport) {
         List<Link> links = new ArrayList<>();
         for (int i = 0; i < status.wiring().size(); i++) {
-            String to = board.text(status.wiring().neighbour(i));
+            String to = transport.text(status.wiring().neighbour(i));
             links.add(new Link(to, true, status.wiring().donated(i), status.linkCosts()[i]));
         }
         for (int from : status.inLinks()) {
-            links.add(new Link(board.text(from), false, false, -1));
+            links.add(new Link(transport.text(from), false, false, -1));
         }
         return List.copyOf(links);
     }
 
-    private static List<Announced> database(Peer peer, NodeTransport board) {
+    private static List<Announced> database(Peer peer, NodeTransport transport) {
         List<Announced> all = new ArrayList<>();
         Overlay counted = peer.countedLinks();
         for (int id = 0; id < peer.ids(); id++) {
@@ -156,11 +156,11 @@ record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List
             }
             List<Announced.Target> targets = new ArrayList<>();
             for (int i = 0; i < announcement.degree(); i++) {
-                String to = board.text(announcement.neighbour(i));
+                String to = transport.text(announcement.neighbour(i));
                 int worth = id < counted.peers() ? counted.cost(id, announcement.neighbour(i)) : PathAlgebra.NO_LINK;
                 targets.add(new Announced.Target(to, announcement.cost(i), worth));
             }
-            String origin = board.text(id);
+            String origin = transport.text(id);
             all.add(new Announced(
                     origin, announcement.epoch(), announcement.sequence(), announcement.leaving(), targets));
         }

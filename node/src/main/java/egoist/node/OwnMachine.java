@@ -20,7 +20,7 @@ final class OwnMachine {
     private final NodeSettings settings;
     private final PeerConfig config;
     private final UnaryOperator<Environment> lens;
-    private final NodeTransport board;
+    private final NodeTransport transport;
     private final RuleBook rules;
     private final @Nullable JournalFile journal;
     private @Nullable Peer peer;
@@ -32,14 +32,14 @@ final class OwnMachine {
             NodeSettings settings,
             PeerConfig config,
             UnaryOperator<Environment> lens,
-            NodeTransport board,
+            NodeTransport transport,
             RuleBook rules,
             Announcer announcer)
             throws IOException {
         this.settings = settings;
         this.config = config;
         this.lens = lens;
-        this.board = board;
+        this.transport = transport;
         this.rules = rules;
         this.journal = settings.journal() == null || settings.role() == NodeSettings.Role.BOOTSTRAP
                 ? null
@@ -59,11 +59,11 @@ final class OwnMachine {
         }
         if (journal != null) {
             JournaledPeer made =
-                    new JournaledPeer(0, seed, settings.peer(), board::place, rules::bias, world, journal::line);
+                    new JournaledPeer(0, seed, settings.peer(), transport::place, rules::bias, world, journal::line);
             peer = made.peer();
             return made;
         }
-        Peer made = new Peer(0, config.withRing(board::place).withBias(rules::bias), world, new SplitMix64(seed));
+        Peer made = new Peer(0, config.withRing(transport::place).withBias(rules::bias), world, new SplitMix64(seed));
         peer = made;
         return made;
     }
@@ -79,10 +79,11 @@ final class OwnMachine {
         Peer drawn = peer;
         if (drawn != null) {
             partners = drawn.floodTargets();
-            return NodePicture.of(drawn, board, settings, id -> rules.bias(id).excluded(), readiness, nowMicros);
+            return NodePicture.of(
+                    drawn, transport, settings, id -> rules.bias(id).excluded(), readiness, nowMicros);
         }
         Bootstrap keeper = roster;
-        return NodePicture.ofRoster(keeper == null ? new int[0] : keeper.members(), board, settings);
+        return NodePicture.ofRoster(keeper == null ? new int[0] : keeper.members(), transport, settings);
     }
 
     void flush() {

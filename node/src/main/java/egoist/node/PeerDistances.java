@@ -16,34 +16,34 @@ import java.util.stream.Collectors;
 
 /** Round trips as the peer measures them, and questions to others that pass the peer by. */
 final class PeerDistances implements Distances {
-    private final NodeTransport board;
+    private final NodeTransport transport;
     private final PeerDriver driver;
     private final Map<Integer, Question> asked = new ConcurrentHashMap<>();
 
     private record Question(Set<Integer> about, Answer answer) {}
 
-    PeerDistances(NodeTransport board, PeerDriver driver) {
-        this.board = board;
+    PeerDistances(NodeTransport transport, PeerDriver driver) {
+        this.transport = transport;
         this.driver = driver;
     }
 
     @Override
     public long roundTripMicros(GlobalId member) {
-        int local = board.local(member);
-        return local < 0 ? -1 : board.roundTripMicros(local);
+        int local = transport.local(member);
+        return local < 0 ? -1 : transport.roundTripMicros(local);
     }
 
     @Override
     public void ask(GlobalId member, List<GlobalId> others, Answer answer) {
-        int to = board.local(member);
+        int to = transport.local(member);
         int[] targets = others.stream()
-                .mapToInt(board::local)
+                .mapToInt(transport::local)
                 .filter(local -> local > 0)
                 .toArray();
         if (to > 0 && targets.length > 0) {
             Set<Integer> about = Arrays.stream(targets).boxed().collect(Collectors.toSet());
             asked.put(to, new Question(about, answer));
-            driver.run(() -> board.send(to, new RttVectorRequest(targets)));
+            driver.run(() -> transport.send(to, new RttVectorRequest(targets)));
         }
     }
 
@@ -57,7 +57,7 @@ final class PeerDistances implements Distances {
         }
         Map<GlobalId, Long> told = new HashMap<>();
         for (int i = 0; i < vector.targets().length; i++) {
-            told.put(board.global(vector.targets()[i]), 2L * vector.costs()[i]);
+            told.put(transport.global(vector.targets()[i]), 2L * vector.costs()[i]);
         }
         question.answer.told(told);
         return true;

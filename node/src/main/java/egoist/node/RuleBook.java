@@ -5,11 +5,11 @@ import egoist.protocol.LinkBias;
 
 /** The operator's link rules by small ids, as a peer asks for them. */
 final class RuleBook {
-    private final NodeTransport board;
+    private final NodeTransport transport;
     private volatile LinkRules rules = LinkRules.NONE;
 
-    RuleBook(NodeTransport board) {
-        this.board = board;
+    RuleBook(NodeTransport transport) {
+        this.transport = transport;
     }
 
     void follow(LinkRules about) {
@@ -25,7 +25,7 @@ final class RuleBook {
         if (now == LinkRules.NONE || local == 0) {
             return LinkBias.NONE;
         }
-        NodeTransport.Card card = board.card(local);
-        return now.to(board.global(local).toString(), card == null ? "" : card.name());
+        NodeTransport.Card card = transport.card(local);
+        return now.to(transport.global(local).toString(), card == null ? "" : card.name());
     }
 }

@@ -27,7 +27,7 @@ final class Survey {
 
     private record Asked(int answersDue, long sinceNanos) {}
 
-    private final NodeTransport board;
+    private final NodeTransport transport;
     private final PeerDriver driver;
     private final Map<Integer, Map<Integer, Integer>> costs = new HashMap<>();
     private final Queue<Integer> next = new ArrayDeque<>();
@@ -35,8 +35,8 @@ final class Survey {
     private List<int[]> targets = List.of();
     private long endedNanos = System.nanoTime() - FRESH_NANOS;
 
-    Survey(NodeTransport board, PeerDriver driver) {
-        this.board = board;
+    Survey(NodeTransport transport, PeerDriver driver) {
+        this.transport = transport;
         this.driver = driver;
     }
 
@@ -74,7 +74,7 @@ final class Survey {
 
     private void begin(List<Member> present) {
         int[] ids = present.stream()
-                .mapToInt(member -> board.local(GlobalId.parse(member.id())))
+                .mapToInt(member -> transport.local(GlobalId.parse(member.id())))
                 .toArray();
         List<int[]> parts = new ArrayList<>();
         for (int first = 0; first < ids.length; first += Limits.VECTOR) {
@@ -89,16 +89,17 @@ final class Survey {
     private void ask(int member) {
         asked.put(member, new Asked(targets.size(), System.nanoTime()));
         List<int[]> about = targets;
-        driver.run(() -> about.forEach(part -> board.send(member, new RttVectorRequest(part))));
+        driver.run(() -> about.forEach(part -> transport.send(member, new RttVectorRequest(part))));
     }
 
     private Map<String, Map<String, Long>> named(List<Member> present) {
         Map<String, Map<String, Long>> rows = new HashMap<>();
         for (Member from : present) {
-            Map<Integer, Integer> answered = costs.getOrDefault(board.local(GlobalId.parse(from.id())), Map.of());
+            Map<Integer, Integer> answered = costs.getOrDefault(transport.local(GlobalId.parse(from.id())), Map.of());
             Map<String, Long> row = new HashMap<>();
             for (Member to : present) {
-                long cost = from.self() ? to.cost() : answered.getOrDefault(board.local(GlobalId.parse(to.id())), -1);
+                long cost =
+                        from.self() ? to.cost() : answered.getOrDefault(transport.local(GlobalId.parse(to.id())), -1);
                 if (cost >= 0 && !from.equals(to)) {
                     row.put(to.id(), cost);
                 }

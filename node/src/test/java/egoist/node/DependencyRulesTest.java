@@ -3,6 +3,7 @@ package egoist.node;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.properties.HasName;
@@ -69,6 +70,18 @@ class DependencyRulesTest {
                 .should()
                 .callConstructorWhere(JavaCall.Predicates.target(HasOwner.Predicates.With.owner(
                         HasName.Predicates.nameMatching("java\\.util\\.(Splittable)?Random")))));
+    }
+
+    @Test
+    void theTransportReadsTimeFromItsInjectedClock() {
+        check(noClasses()
+                .that()
+                .resideInAPackage("egoist.node.transport..")
+                .and()
+                .doNotHaveSimpleName("WallClock")
+                .should()
+                .accessTargetWhere(
+                        JavaAccess.Predicates.target(HasName.Predicates.nameMatching("nanoTime|currentTimeMillis"))));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package egoist.node.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -18,8 +19,10 @@ final class Admission {
     private final TokenBucket tokens;
     private final long spacingNanos;
     /** For each node, the time of its next permitted request. */
+    @GuardedBy("this")
     private final Map<Integer, Long> due = new HashMap<>();
 
+    @GuardedBy("this")
     private long promisedNanos;
 
     /** @param perSecond newcomers served in a second; six times as many may come at once */
@@ -49,6 +52,7 @@ final class Admission {
         return millis(wait);
     }
 
+    @GuardedBy("this")
     private void remember(int node, long at, long now) {
         if (due.size() >= MAX_WAITING) {
             due.values().removeIf(past -> past - now <= 0);

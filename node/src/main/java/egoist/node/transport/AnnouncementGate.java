@@ -1,5 +1,6 @@
 package egoist.node.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.Signing;
 import egoist.node.view.NodeEvent;
@@ -41,12 +42,13 @@ final class AnnouncementGate {
     /** The last verified announcement of each origin, because copies arrive over several links at once. */
     private final Map<GlobalId, Signed> verified = new ConcurrentHashMap<>();
 
+    @GuardedBy("this")
     private final ArrayDeque<byte[]> ownPayloads = new ArrayDeque<>();
 
     AnnouncementGate(LinkContext context) {
         this.context = context;
         this.costsAreDelays = context.settings().peer().metric().equals("delay");
-        this.arrivals = new ArrivalRate(context.settings().peer().config().announcing());
+        this.arrivals = new ArrivalRate(context.settings().peer().config().announcing(), context.clock());
     }
 
     /** Why an announcement was rejected, in words that can be counted, and the penalty for the sender. */
@@ -208,7 +210,7 @@ final class AnnouncementGate {
             return null;
         }
         Long until = quarantine.get(origin);
-        if (until != null && until - System.nanoTime() > 0) {
+        if (until != null && until - context.clock().nanos() > 0) {
             context.refuse(origin.toString(), "announcement-quarantined", "signed two announcements with one number");
             return null;
         }
@@ -245,7 +247,7 @@ final class AnnouncementGate {
     }
 
     private void equivocated(GlobalId origin, Announcement known) {
-        quarantine.put(origin, System.nanoTime() + QUARANTINE_NANOS);
+        quarantine.put(origin, context.clock().nanos() + QUARANTINE_NANOS);
         context.counters().rejected("equivocation");
         context.reporter()
                 .happened(new NodeEvent(
@@ -298,7 +300,7 @@ final class AnnouncementGate {
     /** Counts a rejection and penalises the neighbour that sent it. */
     void refuse(Connection from, Fault fault) {
         context.refuse(from.node().id().toString(), fault.reason(), "refused what this neighbour sent");
-        if (context.scores().penalise(from.node().id(), fault.points())) {
+        if (context.penalties().penalise(from.node().id(), fault.points())) {
             from.close("penalty");
         }
     }

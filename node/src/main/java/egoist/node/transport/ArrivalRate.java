@@ -15,12 +15,14 @@ final class ArrivalRate {
     private static final double MICROS = 1e6;
     private static final int LEAST_BURST = 10;
 
+    private final WallClock clock;
     private final double perSecond;
     private final int burst;
     private final boolean unlimited;
     private final Map<GlobalId, TokenBucket> origins = new ConcurrentHashMap<>();
 
-    ArrivalRate(PeerConfig.Announcing config) {
+    ArrivalRate(PeerConfig.Announcing config, WallClock clock) {
+        this.clock = clock;
         long interval = config.when() == PeerConfig.Announce.PERIODIC ? config.periodMicros() : config.intervalMicros();
         this.unlimited = interval == 0;
         this.perSecond = Math.max(1, unlimited ? 1 : 2 * MICROS / interval);
@@ -36,7 +38,7 @@ final class ArrivalRate {
     /** Counts an announcement with a valid signature. Forged ones do not reduce the share of their victim. */
     void came(GlobalId origin) {
         if (!unlimited) {
-            origins.computeIfAbsent(origin, id -> new TokenBucket(perSecond, burst))
+            origins.computeIfAbsent(origin, id -> new TokenBucket(perSecond, burst, clock::nanos))
                     .tryTake(1);
         }
     }

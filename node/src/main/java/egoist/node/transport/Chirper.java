@@ -64,7 +64,7 @@ final class Chirper {
 
     /** Sends a train on a thread of its own, because that takes some thirty milliseconds. */
     void send(int local, KnownNode to, Chirp chirp) {
-        long now = System.nanoTime();
+        long now = context.clock().nanos();
         Long last = lastNanos.put(local, now);
         Integer kbps = reportedKbps.get(local);
         int bytes = last == null || kbps == null ? MOST_BYTES : packetBytes(kbps, now - last);
@@ -91,12 +91,12 @@ final class Chirper {
     }
 
     private void sendTrain(KnownNode to, Chirp chirp, int bytes) {
-        long start = System.nanoTime();
+        long start = context.clock().nanos();
         long due = start;
         double gap = FIRST_GAP_NANOS;
         for (int i = 0; i < PACKETS; i++) {
             waitUntil(due);
-            long sentAt = (System.nanoTime() - start) / NANOS_PER_MICRO;
+            long sentAt = (context.clock().nanos() - start) / NANOS_PER_MICRO;
             long number = chirp.sentMicros() << NUMBER_SHIFT | i;
             ProbeRecord packet = new ProbeRecord(
                     ProbeRecord.CHIRP, context.directory().self().id(), number, chirp.sentMicros(), sentAt);
@@ -106,8 +106,10 @@ final class Chirper {
         }
     }
 
-    private static void waitUntil(long dueNanos) {
-        for (long left = dueNanos - System.nanoTime(); left > 0; left = dueNanos - System.nanoTime()) {
+    private void waitUntil(long dueNanos) {
+        for (long left = dueNanos - context.clock().nanos();
+                left > 0;
+                left = dueNanos - context.clock().nanos()) {
             if (left > 200_000) {
                 LockSupport.parkNanos(left - 150_000);
             } else {

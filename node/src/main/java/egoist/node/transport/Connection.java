@@ -1,5 +1,6 @@
 package egoist.node.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.Endpoint;
 import egoist.node.NodeThreads;
 import egoist.protocol.message.Limits;
@@ -16,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A TLS connection to an admitted node. The thread of the handshake reads, another one writes the frames of the outbox. */
-final class Connection {
+final class Connection implements FrameLink {
     private static final int BUFFER = 16 * 1024;
     private static final int MALFORMED_LIMIT = 3;
     /** Reason for closing an unused connection. It does not mean that the other end stopped. */
@@ -35,7 +36,10 @@ final class Connection {
     private final long aheadMillis;
     private final Outbox outbox;
     private final TokenBucket verifications;
+
+    @GuardedBy("this")
     private final BitSet recordsSent = new BitSet();
+
     private final Deadlines.Guard writing;
     private final Deadlines.Guard reading;
     /** Greatest accepted silence of the other end. */
@@ -47,8 +51,10 @@ final class Connection {
     private volatile boolean withinFrame;
 
     private volatile @Nullable String closedBecause;
-    private volatile long heardNanos = System.nanoTime();
+    private volatile long heardNanos;
     private volatile @Nullable Endpoint calledAt;
+
+    @GuardedBy("this")
     private int malformed;
 
     Connection(LinkContext context, Sockets.Secured socket, boolean dialled, Handshake.Other other, int local) {
@@ -57,12 +63,13 @@ final class Connection {
         this.dialled = dialled;
         this.node = other.node();
         this.local = local;
+        this.heardNanos = context.clock().nanos();
         this.remote = socket.plain().getInetAddress();
         this.bootNonce = other.bootNonce();
         this.aheadMillis = other.aheadMillis();
         this.outbox = new Outbox(context.settings().limits().outboxBytes());
         int perSecond = context.settings().limits().verificationsPerSecond();
-        this.verifications = new TokenBucket(perSecond, 2.0 * perSecond);
+        this.verifications = new TokenBucket(perSecond, 2.0 * perSecond, context.clock()::nanos);
         this.writing = context.deadlines().guard(() -> giveUp("write-timeout", "did not take a frame in time"));
         this.reading = context.deadlines().guard(this::late);
         long alive = MISSED * context.settings().peer().config().partnership().keepAliveMicros();
@@ -72,17 +79,18 @@ final class Connection {
     }
 
     /** Receives the frames of a connection. */
-    interface Intake {
+    interface FrameReceiver {
         /** Handles a complete frame. Called by the connection's reader. */
         void frame(Connection from, byte[] body);
     }
 
-    KnownNode node() {
+    @Override
+    public KnownNode node() {
         return node;
     }
 
-    /** The small id of the node at the other end. */
-    int local() {
+    @Override
+    public int local() {
         return local;
     }
 
@@ -124,8 +132,8 @@ final class Connection {
         return outbox.depth();
     }
 
-    /** Whether it accepts frames to send. */
-    boolean isOpen() {
+    @Override
+    public boolean isOpen() {
         return closedBecause == null && !leaving;
     }
 
@@ -135,7 +143,7 @@ final class Connection {
         return closedBecause;
     }
 
-    /** Time of the last received frame, on the scale of {@link System#nanoTime}. */
+    /** Time of the last received frame, on the scale of {@link WallClock#nanos}. */
     long heardNanos() {
         return heardNanos;
     }
@@ -145,8 +153,8 @@ final class Connection {
         return verifications.tryTake(1);
     }
 
-    /** Whether the record of that node was not sent here yet. The call counts as sending it. */
-    synchronized boolean owesRecord(int id) {
+    @Override
+    public synchronized boolean owesRecord(int id) {
         boolean owes = !recordsSent.get(id);
         recordsSent.set(id);
         return owes;
@@ -157,8 +165,9 @@ final class Connection {
         return ++malformed >= MALFORMED_LIMIT;
     }
 
-    void send(Outgoing outgoing) {
-        if (!outbox.offer(outgoing)) {
+    @Override
+    public void send(Outgoing outgoing) {
+        if (!outbox.offer(outgoing.queuedAt(context.clock().nanos()))) {
             giveUp("slow-reader", "reads too slowly for what waits for it");
         }
     }
@@ -182,7 +191,7 @@ final class Connection {
     }
 
     /** Starts the writer, then reads until the connection ends. Runs on the thread of the handshake. */
-    void run(Intake intake) {
+    void run(FrameReceiver receiver) {
         if (!context.threads().begin("writer " + node.id().brief(), this::write)) {
             close(NodeThreads.NO_THREAD);
             return;
@@ -199,13 +208,13 @@ final class Connection {
                     return;
                 }
                 if (context.settings().underlay().passes(node.endpoint(), own())) {
-                    heardNanos = System.nanoTime();
-                    intake.frame(this, body);
+                    heardNanos = context.clock().nanos();
+                    receiver.frame(this, body);
                 }
             }
         } catch (Frames.BadFrame e) {
             context.refuse(node.id().toString(), "frame-length", String.valueOf(e.getMessage()));
-            context.scores().penalise(node.id(), 50);
+            context.penalties().penalise(node.id(), 50);
             close("frame-length");
         } catch (IOException e) {
             close("reset");
@@ -228,6 +237,7 @@ final class Connection {
                     outgoing = outbox.take();
                 }
                 if (outgoing == null) {
+                    close(IDLE); // the farewell was written, unless the connection is closed already
                     return;
                 }
                 if (!context.settings().underlay().passes(own(), node.endpoint())) {
@@ -242,9 +252,6 @@ final class Connection {
                 writing.met();
                 outgoing.written().run();
                 context.counters().sent(outgoing.kind(), outgoing.frame().length);
-                if (leaving && outbox.isEmpty()) {
-                    close(IDLE);
-                }
             }
         } catch (IOException e) {
             close("reset");
@@ -273,7 +280,7 @@ final class Connection {
     /** Closes the connection after all waiting frames were written, because it is unused or this node restarts. */
     void hangUp() {
         leaving = true;
-        send(LinkFrames.farewell());
+        outbox.finish(LinkFrames.farewell().queuedAt(context.clock().nanos()));
     }
 
     private void pause(Outgoing outgoing) throws InterruptedException {
@@ -283,7 +290,9 @@ final class Connection {
             Thread.sleep(waitMillis);
         }
         long delayMicros = context.settings().underlay().delayMicros(own(), node.endpoint());
-        long early = outgoing.madeNanos() + TimeUnit.MICROSECONDS.toNanos(delayMicros) - System.nanoTime();
+        long early = outgoing.queuedNanos()
+                + TimeUnit.MICROSECONDS.toNanos(delayMicros)
+                - context.clock().nanos();
         if (delayMicros > 0 && early > 0) {
             TimeUnit.NANOSECONDS.sleep(early);
         }

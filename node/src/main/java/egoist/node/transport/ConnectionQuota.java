@@ -1,5 +1,6 @@
 package egoist.node.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.HashMap;
@@ -16,7 +17,11 @@ final class ConnectionQuota {
     private final int all;
     private final int kept;
     private final int perAddress;
+
+    @GuardedBy("this")
     private final Map<InetAddress, Integer> byAddress = new HashMap<>();
+
+    @GuardedBy("this")
     private int taken;
 
     ConnectionQuota(int all, int perAddress) {

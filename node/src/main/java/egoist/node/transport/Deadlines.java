@@ -25,10 +25,6 @@ final class Deadlines implements AutoCloseable {
     private volatile long lateNanos;
     private long lookedNanos;
 
-    Deadlines(NodeThreads threads) {
-        this(threads, System::nanoTime);
-    }
-
     Deadlines(NodeThreads threads, LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
         this.lateNanos = nanoClock.getAsLong() - DOUBT_NANOS;

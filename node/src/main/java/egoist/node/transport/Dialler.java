@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 /** Dials nodes at one address after the other until the right node answers. A node that refused is not dialled for a while. */
 final class Dialler {
     private final LinkContext context;
-    private final ConnectionQuota places;
+    private final ConnectionQuota quota;
     private final InetAddress from;
     private final Shaking shaking;
     private final Semaphore turns;
-    private final Refusals refusals = new Refusals(System::nanoTime);
+    private final Refusals refusals;
 
     /** Handles a new socket. */
     interface Shaking {
@@ -32,10 +32,11 @@ final class Dialler {
     }
 
     /** @param from own address to dial from; any if it is the wildcard */
-    Dialler(LinkContext context, ConnectionQuota places, InetAddress from, Shaking shaking) {
+    Dialler(LinkContext context, ConnectionQuota quota, InetAddress from, Shaking shaking) {
         this.context = context;
-        this.places = places;
+        this.quota = quota;
         this.from = from;
+        this.refusals = new Refusals(context.clock()::nanos);
         this.shaking = shaking;
         this.turns = context.settings().underlay().handshakeTurns();
     }
@@ -91,9 +92,10 @@ final class Dialler {
     private Connection callNext(Callee callee, List<InetSocketAddress> addresses) throws IOException {
         turns.acquireUninterruptibly();
         try {
-            Socket socket = new FirstToAnswer(from, context.settings().limits().handshakeTime()).call(addresses);
+            Socket socket = new FirstToAnswer(from, context.settings().limits().handshakeTime(), context.clock()::nanos)
+                    .call(addresses);
             InetSocketAddress at = (InetSocketAddress) socket.getRemoteSocketAddress();
-            if (!places.takeAt(at.getAddress())) {
+            if (!quota.takeAt(at.getAddress())) {
                 Sockets.close(socket);
                 throw new ConnectionQuota.NoPlace(at.getAddress());
             }
@@ -105,7 +107,7 @@ final class Dialler {
                 context.addresses().called(connection.node(), at);
                 return connection;
             } catch (IOException | RuntimeException e) {
-                places.giveBackAt(at.getAddress());
+                quota.giveBackAt(at.getAddress());
                 throw e;
             }
         } finally {

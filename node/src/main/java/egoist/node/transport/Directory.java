@@ -1,5 +1,6 @@
 package egoist.node.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.files.DurableFiles;
 import egoist.node.identity.GlobalId;
 import egoist.node.wire.NodeRecord;
@@ -33,16 +34,32 @@ final class Directory implements IdMap {
     private static final int MAX_FILE_BYTES = 8 << 20;
 
     private final int limit;
+
+    @GuardedBy("this")
     private final Map<GlobalId, Integer> locals = new HashMap<>();
+
+    @GuardedBy("this")
     private final List<GlobalId> globals = new ArrayList<>();
     /** Ids as text, because pictures of the node need hundreds of them several times a second. */
+    @GuardedBy("this")
     private final List<String> texts = new ArrayList<>();
 
+    @GuardedBy("this")
     private final Map<GlobalId, KnownNode> records = new HashMap<>();
+
+    @GuardedBy("this")
     private IntPredicate reusable = id -> false;
+
+    @GuardedBy("this")
     private Reuse reuse = (local, before) -> {};
+
+    @GuardedBy("this")
     private Consumer<KnownNode> renewed = node -> {};
+
+    @GuardedBy("this")
     private int nextReuse = 1;
+
+    @GuardedBy("this")
     private boolean changed;
 
     Directory(KnownNode self, int limit) {
@@ -190,7 +207,8 @@ final class Directory implements IdMap {
     /** All records but this node's own, in no order. */
     synchronized List<KnownNode> others() {
         List<KnownNode> others = new ArrayList<>(records.values());
-        others.removeIf(node -> node.id().equals(globals.get(SELF)));
+        GlobalId self = globals.get(SELF);
+        others.removeIf(node -> node.id().equals(self));
         return others;
     }
 

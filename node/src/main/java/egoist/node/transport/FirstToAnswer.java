@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +25,11 @@ final class FirstToAnswer {
 
     private final InetAddress from;
     private final long timeoutNanos;
+    private final LongSupplier nanoClock;
 
     /** @param from own address to dial from; any if it is the wildcard */
-    FirstToAnswer(InetAddress from, Duration timeout) {
+    FirstToAnswer(InetAddress from, Duration timeout, LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
         this.from = from;
         this.timeoutNanos = timeout.toNanos();
     }
@@ -65,7 +68,7 @@ final class FirstToAnswer {
         private final Selector selector;
         private final List<InetSocketAddress> addresses;
         private final Deque<InetSocketAddress> waiting;
-        private final long endNanos = System.nanoTime() + timeoutNanos;
+        private final long endNanos = nanoClock.getAsLong() + timeoutNanos;
         private @Nullable SocketChannel first;
         private @Nullable IOException why;
 
@@ -78,7 +81,7 @@ final class FirstToAnswer {
         private Socket run() throws IOException {
             while (first == null && (!waiting.isEmpty() || !selector.keys().isEmpty())) {
                 boolean calling = !waiting.isEmpty() && begin(waiting.remove());
-                long left = endNanos - System.nanoTime();
+                long left = endNanos - nanoClock.getAsLong();
                 if (left <= 0) {
                     failed(new SocketTimeoutException("nobody answers"));
                     break;

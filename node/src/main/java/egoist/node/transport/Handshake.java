@@ -196,7 +196,7 @@ final class Handshake {
         if (context.settings().credentials().denyList().denies(id)) {
             throw new Refused(Reject.Reason.ADMISSION, "is on the deny list", false);
         }
-        if (context.scores().isShutOut(id)) {
+        if (context.penalties().isShutOut(id)) {
             throw new Refused(Reject.Reason.PENALTY, "misbehaved of late", false);
         }
         long skewMillis = skewMillis(hello);

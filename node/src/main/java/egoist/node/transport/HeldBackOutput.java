@@ -1,5 +1,6 @@
 package egoist.node.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.NodeThreads;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,18 +17,33 @@ final class HeldBackOutput extends OutputStream {
     private static final long CUT_MILLIS = 20;
 
     private final OutputStream out;
+    private final LongSupplier nanoClock;
     private final LongSupplier delayMicros;
     private final BooleanSupplier passes;
+
+    @GuardedBy("this")
     private final Deque<Held> held = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private int bytes;
+
+    @GuardedBy("this")
     private @Nullable IOException failed;
+
+    @GuardedBy("this")
     private boolean closed;
 
     private record Held(byte[] data, long dueNanos) {}
 
-    HeldBackOutput(OutputStream out, NodeThreads threads, LongSupplier delayMicros, BooleanSupplier passes)
+    HeldBackOutput(
+            OutputStream out,
+            NodeThreads threads,
+            LongSupplier nanoClock,
+            LongSupplier delayMicros,
+            BooleanSupplier passes)
             throws IOException {
         this.out = out;
+        this.nanoClock = nanoClock;
         this.delayMicros = delayMicros;
         this.passes = passes;
         if (!threads.begin("held-back leg", this::carry)) {
@@ -53,7 +69,7 @@ final class HeldBackOutput extends OutputStream {
         if (failed != null || closed) {
             throw new IOException("the leg is closed", failed);
         }
-        long due = System.nanoTime() + 1000 * delayMicros.getAsLong();
+        long due = nanoClock.getAsLong() + 1000 * delayMicros.getAsLong();
         held.add(new Held(Arrays.copyOfRange(data, offset, offset + length), due));
         bytes += length;
         notifyAll();
@@ -69,7 +85,7 @@ final class HeldBackOutput extends OutputStream {
     private void carry() {
         try {
             for (Held next = next(); next != null; next = next()) {
-                long early = next.dueNanos - System.nanoTime();
+                long early = next.dueNanos - nanoClock.getAsLong();
                 if (early > 0) {
                     Thread.sleep(early / 1_000_000, (int) (early % 1_000_000));
                 }

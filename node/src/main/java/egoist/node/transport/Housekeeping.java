@@ -4,7 +4,7 @@ import egoist.node.FileTrouble;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** What is due once in a while: known nodes are saved, secrets read again, and the machine's addresses looked at. */
+/** The work of each second: saves known nodes, rereads secrets, checks the machine's addresses and retries dials. */
 final class Housekeeping {
     private static final long HOUSEKEEPING_MILLIS = 1000;
     /** Known nodes are written at most so often, because each time costs the disk two flushes. */
@@ -13,13 +13,15 @@ final class Housekeeping {
     private final LinkContext context;
     private final SecretFiles secrets;
     private final Surroundings surroundings;
+    private final Outbound outbound;
     private int rounds;
 
     private interface FileWork {
         void run() throws IOException;
     }
 
-    Housekeeping(LinkContext context, SecretFiles secrets, Surroundings surroundings) {
+    Housekeeping(LinkContext context, SecretFiles secrets, Surroundings surroundings, Outbound outbound) {
+        this.outbound = outbound;
         this.context = context;
         this.secrets = secrets;
         this.surroundings = surroundings;
@@ -33,6 +35,7 @@ final class Housekeeping {
         }
         attempt(() -> secrets.look(false));
         surroundings.look();
+        outbound.retry();
     }
 
     /** A file that cannot be used keeps no other from being read. */

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Handles the frames of all connections: separates those of the link layer from the peer's messages, decodes and checks them,
  * and passes them on. A frame that needs an unknown record waits until that arrives.
  */
-final class InboundFrames implements Connection.Intake {
+final class InboundFrames implements Connection.FrameReceiver {
     private static final int MAX_HELD = 64;
     private static final int MAX_HELD_BYTES = 256 * 1024;
     private static final double COPIES_PER_SECOND = 1;
@@ -78,9 +78,10 @@ final class InboundFrames implements Connection.Intake {
         private final List<Held> held = new ArrayList<>();
         private int heldBytes;
         /** Number of copies of the whole database that it may request. */
-        private final TokenBucket copies = new TokenBucket(COPIES_PER_SECOND, COPIES_AT_ONCE);
+        private final TokenBucket copies;
 
-        private Session(AnnouncementGate.Check check, MessageCodec codec) {
+        private Session(AnnouncementGate.Check check, MessageCodec codec, WallClock clock) {
+            this.copies = new TokenBucket(COPIES_PER_SECOND, COPIES_AT_ONCE, clock::nanos);
             this.check = check;
             this.codec = codec;
         }
@@ -93,7 +94,7 @@ final class InboundFrames implements Connection.Intake {
         this.gate = gate;
         this.snapshots = snapshots;
         this.delivery = delivery;
-        this.joins = new Admission(context.settings().limits().joinsPerSecond(), System::nanoTime);
+        this.joins = new Admission(context.settings().limits().joinsPerSecond(), context.clock()::nanos);
     }
 
     void hooks(Hooks told) {
@@ -109,7 +110,7 @@ final class InboundFrames implements Connection.Intake {
     public void frame(Connection from, byte[] body) {
         Session session = sessions.computeIfAbsent(from, connection -> {
             AnnouncementGate.Check check = gate.check(connection);
-            return new Session(check, new MessageCodec(context.directory(), check));
+            return new Session(check, new MessageCodec(context.directory(), check), context.clock());
         });
         retryOld(from, session);
         take(from, session, body, false);
@@ -226,7 +227,7 @@ final class InboundFrames implements Connection.Intake {
             refuse(from, "held-frames", "sends too much of nodes not known yet");
             return;
         }
-        session.held.add(new Held(body, System.nanoTime()));
+        session.held.add(new Held(body, context.clock().nanos()));
         session.heldBytes += body.length;
         from.send(LinkFrames.request(session.check.unknown()));
     }
@@ -240,7 +241,7 @@ final class InboundFrames implements Connection.Intake {
     }
 
     private void retryOld(Connection from, Session session) {
-        if (!session.held.isEmpty() && System.nanoTime() - session.held.get(0).sinceNanos > HELD_NANOS) {
+        if (!session.held.isEmpty() && context.clock().nanos() - session.held.get(0).sinceNanos > HELD_NANOS) {
             retryAll(from, session);
         }
     }

@@ -44,7 +44,7 @@ public final class Legs {
     private final int tag;
     private final SecureRandom nonces = new SecureRandom();
     private final Semaphore pending = new Semaphore(PENDING);
-    private final SeenNumbers seen = new SeenNumbers(Duration.ofHours(1), System::nanoTime);
+    private final SeenNumbers seen;
     private volatile @Nullable Taker taker;
 
     /** Takes the legs that others make. */
@@ -57,6 +57,7 @@ public final class Legs {
     Legs(LinkContext context, ProbeKeys keys, OwnRecord own, InetAddress from, int port) {
         this.context = context;
         this.keys = keys;
+        this.seen = new SeenNumbers(Duration.ofHours(1), context.clock()::nanos);
         this.own = own;
         this.from = from;
         this.ownPort = new InetSocketAddress(from.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : from, port);
@@ -196,7 +197,7 @@ public final class Legs {
         if (addresses.isEmpty()) {
             throw new IOException("unknown host " + node.endpoint().host());
         }
-        Socket plain = new FirstToAnswer(from, PATIENCE).call(addresses);
+        Socket plain = new FirstToAnswer(from, PATIENCE, context.clock()::nanos).call(addresses);
         Deadlines.Guard guard = context.deadlines().guard(() -> Sockets.close(plain));
         guard.within(PATIENCE);
         try {
@@ -249,6 +250,7 @@ public final class Legs {
         return new HeldBackOutput(
                 plain.getOutputStream(),
                 context.threads(),
+                context.clock()::nanos,
                 () -> underlay.delayMicros(self, to.endpoint()),
                 () -> underlay.passes(self, to.endpoint()));
     }

@@ -25,7 +25,7 @@ import javax.net.ssl.SSLContext;
  * @param addresses where others answer
  * @param own where others reach this node
  * @param counters counters of the transport
- * @param scores penalties for invalid input
+ * @param penalties penalties for invalid input
  * @param threads threads of the node
  * @param deadlines closes late connections
  * @param pace rate of all control traffic
@@ -40,7 +40,7 @@ record LinkContext(
         AddressBook addresses,
         OwnEndpoints own,
         NodeCounters counters,
-        Penalties scores,
+        Penalties penalties,
         NodeThreads threads,
         Deadlines deadlines,
         TokenBucket pace,
@@ -56,7 +56,7 @@ record LinkContext(
     /**
      * The initial state of a node.
      *
-     * @throws IOException if the credentials cannot be used; the socket is closed then
+     * @throws IOException if the credentials cannot be used
      */
     static LinkContext of(
             NodeSettings settings,
@@ -90,17 +90,17 @@ record LinkContext(
                     new AddressBook(names),
                     own,
                     counters,
-                    new Penalties(),
+                    new Penalties(clock::nanos),
                     threads,
-                    new Deadlines(threads),
+                    new Deadlines(threads, clock::nanos),
                     new TokenBucket(
                             settings.limits().controlBitsPerSecond(),
-                            8.0 * settings.limits().controlBurstBytes()),
+                            8.0 * settings.limits().controlBurstBytes(),
+                            clock::nanos),
                     reporter,
                     clock,
                     new SecureRandom().nextLong());
         } catch (GeneralSecurityException e) {
-            server.close();
             throw new IOException("the credentials cannot be used: " + e.getMessage(), e);
         }
     }
@@ -110,6 +110,7 @@ record LinkContext(
         counters.rejected(reason);
         reporter.rejected(from, reason, detail);
     }
+
     /** Known addresses of the nodes to join through. */
     private static List<InetAddress> joined(NodeSettings settings, Names names) {
         return settings.bootstraps().stream()

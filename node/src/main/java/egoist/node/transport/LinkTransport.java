@@ -30,11 +30,11 @@ public final class LinkTransport implements AutoCloseable {
     private static final long SKEW_SECONDS = 60;
 
     private final LinkContext context;
-    private final Connection.Intake intake;
+    private final Connection.FrameReceiver receiver;
     private final Watcher watcher;
     private final ServerSocket server;
     private final OpenLinks open;
-    private final ConnectionQuota places;
+    private final ConnectionQuota quota;
     private final AtomicInteger handshakes = new AtomicInteger();
     private final AtomicInteger numbers = new AtomicInteger();
     private final Dialler dialler;
@@ -57,15 +57,15 @@ public final class LinkTransport implements AutoCloseable {
         void room();
     }
 
-    LinkTransport(LinkContext context, ServerSocket server, Connection.Intake intake, Watcher watcher) {
+    LinkTransport(LinkContext context, ServerSocket server, Connection.FrameReceiver receiver, Watcher watcher) {
         this.context = context;
-        this.intake = intake;
+        this.receiver = receiver;
         this.watcher = watcher;
         this.server = server;
-        this.open = new OpenLinks(context.directory().self().id());
+        this.open = new OpenLinks(context.directory().self().id(), context.clock());
         NodeLimits limits = context.settings().limits();
-        this.places = new ConnectionQuota(limits.connections(), limits.perAddress());
-        this.dialler = new Dialler(context, places, server.getInetAddress(), this::shake);
+        this.quota = new ConnectionQuota(limits.connections(), limits.perAddress());
+        this.dialler = new Dialler(context, quota, server.getInetAddress(), this::shake);
         this.acceptor = context.threads().standing("accept", "accept-failed", this::accept);
     }
 
@@ -115,11 +115,11 @@ public final class LinkTransport implements AutoCloseable {
         if (handshakes.get() >= context.settings().limits().handshakes()) {
             return "handshakes-pending";
         }
-        if (!places.take(false)) {
+        if (!quota.take(false)) {
             return "connections";
         }
-        if (!places.takeAt(from)) {
-            places.giveBack();
+        if (!quota.takeAt(from)) {
+            quota.giveBack();
             return "connections-per-address";
         }
         handshakes.incrementAndGet();
@@ -143,7 +143,7 @@ public final class LinkTransport implements AutoCloseable {
                 handshakes.decrementAndGet();
             }
             if (connection != null) {
-                use(connection);
+                use(connection, open.add(connection));
             }
         } finally {
             vacated(from);
@@ -156,9 +156,9 @@ public final class LinkTransport implements AutoCloseable {
 
     private void vacated(@Nullable InetAddress address) {
         if (address != null) {
-            places.giveBackAt(address);
+            quota.giveBackAt(address);
         }
-        places.giveBack();
+        quota.giveBack();
         if (!closed) {
             watcher.room();
         }
@@ -244,15 +244,15 @@ public final class LinkTransport implements AutoCloseable {
         }
     }
 
-    private void use(Connection connection) {
-        boolean first = open.add(connection);
+    /** @param first whether it is the only connection to its node */
+    private void use(Connection connection, boolean first) {
         if (closed) {
             connection.close("stopped");
         } else if (first) {
             watcher.connected(connection);
         }
         try {
-            connection.run(intake);
+            connection.run(receiver);
         } finally {
             boolean last = open.remove(connection);
             watcher.ended(connection);
@@ -277,14 +277,9 @@ public final class LinkTransport implements AutoCloseable {
         return open.count();
     }
 
-    /**
-     * Dials on a thread of its own, which calls back when the link is made or failed and then reads from it until it ends. False,
-     * which is reported, if this node has as many connections as it may or no thread is left; then nothing is called.
-     *
-     * @param ofLink whether an overlay link hangs on it
-     */
-    boolean dial(Callee callee, boolean ofLink, DialResult result) {
-        if (!places.take(ofLink)) {
+    /** Dials on a new thread, which reports the result and then reads from the connection until it ends. */
+    private boolean startDial(Callee callee, boolean ofLink, FrameLinks.DialResult result) {
+        if (!quota.take(ofLink)) {
             context.counters().rejected("connections-dialling");
             String text = "this node has as many connections as it may";
             context.reporter()
@@ -293,24 +288,49 @@ public final class LinkTransport implements AutoCloseable {
             return false;
         }
         if (!context.threads().begin("dial " + numbers.incrementAndGet(), () -> dialNow(callee, result))) {
-            places.giveBack();
+            quota.giveBack();
             return false;
         }
         return true;
     }
 
-    /** Receives the result of a dial: a connection, or null. */
-    interface DialResult {
-        void done(@Nullable Connection connection);
+    /** Returns this transport as the senders of frames see it. */
+    FrameLinks frameLinks() {
+        return new FrameLinks() {
+            @Override
+            public @Nullable FrameLink link(int local) {
+                return open.to(local);
+            }
+
+            @Override
+            public List<Connection> links() {
+                return open.links();
+            }
+
+            @Override
+            public boolean dial(Callee callee, boolean ofLink, DialResult result) {
+                return startDial(callee, ofLink, result);
+            }
+
+            @Override
+            public void beginAgain() {
+                dialler.beginAgain();
+            }
+        };
     }
 
-    private void dialNow(Callee callee, DialResult result) {
+    private void dialNow(Callee callee, FrameLinks.DialResult result) {
         InetAddress with = null;
         try {
             Connection connection = null;
+            boolean first = false;
             try {
                 connection = dialler.call(callee);
-                with = connection == null ? null : connection.remote();
+                if (connection != null) {
+                    with = connection.remote();
+                    // Registered before it is reported, or the next frame would find no connection and dial again.
+                    first = open.add(connection);
+                }
             } catch (IOException e) {
                 failed(e, callee.endpoint().toString(), true);
             } catch (InterruptedException e) {
@@ -319,7 +339,7 @@ public final class LinkTransport implements AutoCloseable {
                 result.done(connection);
             }
             if (connection != null) {
-                use(connection);
+                use(connection, first);
             }
         } finally {
             vacated(with);
@@ -334,11 +354,6 @@ public final class LinkTransport implements AutoCloseable {
     /** The present refusals by others. */
     List<Refusal> refusals() {
         return dialler.refusals();
-    }
-
-    /** Allows immediate calls to nodes that refused, because credentials or the network changed. */
-    void beginAgain() {
-        dialler.beginAgain();
     }
 
     /** Closes all connections to nodes that are denied or not members any more. */
@@ -358,15 +373,15 @@ public final class LinkTransport implements AutoCloseable {
                 .map(link -> new LinkHealth(
                         link.node().id().toString(),
                         link.waiting(),
-                        context.scores().lost(link.node().id()),
+                        context.penalties().lost(link.node().id()),
                         link.aheadMillis() - setMillis))
                 .toList();
     }
 
     /** Waits up to that long until all frames were written. */
     void drain(Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
-        while (System.nanoTime() - end < 0 && !links().stream().allMatch(Connection::drained)) {
+        long end = context.clock().nanos() + patience.toNanos();
+        while (context.clock().nanos() - end < 0 && !open.all().stream().allMatch(Connection::drained)) {
             try {
                 Thread.sleep(10);
             } catch (InterruptedException e) {

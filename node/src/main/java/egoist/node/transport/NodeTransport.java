@@ -39,7 +39,8 @@ public class NodeTransport implements AutoCloseable {
     private final ProbeKeys keys;
     private final Pinger pinger;
     private final Chirper chirper;
-    private final Outbound post;
+    private final Outbound outbound;
+    private final MessageSender messages;
     private final Snapshots snapshots;
     private final OwnRecord own;
     private final Legs legs;
@@ -83,29 +84,36 @@ public class NodeTransport implements AutoCloseable {
         }
         this.delivery = delivery;
         this.keys = new ProbeKeys();
-        this.context = LinkContext.of(settings, counters, threads, clock, reporter, keys, server);
+        try {
+            this.context = LinkContext.of(settings, counters, threads, clock, reporter, keys, server);
+        } catch (IOException | RuntimeException | Error e) {
+            socket.close();
+            server.close();
+            throw e;
+        }
         AnnouncementGate gate = new AnnouncementGate(context);
-        this.snapshots = new Snapshots(System::nanoTime);
-        InboundFrames intake = new InboundFrames(context, gate, snapshots, delivery);
-        this.links = new LinkTransport(context, server, intake, new Watcher(intake));
-        this.post = new Outbound(context, links, gate, snapshots);
-        RenewedRecords renewed = new RenewedRecords(links);
+        this.snapshots = new Snapshots(clock::nanos);
+        InboundFrames receiver = new InboundFrames(context, gate, snapshots, delivery);
+        this.links = new LinkTransport(context, server, receiver, new Watcher(receiver));
+        this.outbound = new Outbound(context.directory(), links.frameLinks(), clock);
+        this.messages = new MessageSender(context, links.frameLinks(), outbound, gate, snapshots);
+        RenewedRecords renewed = new RenewedRecords(links, clock);
         this.own = new OwnRecord(context, keys.publicKey(), renewed);
         this.legs = new Legs(context, keys, own, server.getInetAddress(), server.getLocalPort());
         links.leaveLegsTo(legs);
-        this.secrets = new SecretFiles(context, links, post, own);
-        Surroundings surroundings = new Surroundings(context, LocalNetwork.KERNEL, links, post, own);
+        this.secrets = new SecretFiles(context, links, outbound, own);
+        Surroundings surroundings = new Surroundings(context, LocalNetwork.KERNEL, links, outbound, own);
         this.probes = new ProbeSocket(context, keys, socket, new Datagrams());
         long timeoutMicros = settings.peer().config().probing().timeoutMicros();
         this.pinger = new Pinger(
                 context,
                 probes,
-                post::sendFrame,
+                outbound::sendFrame,
                 delivery,
                 timeoutMicros,
                 settings.peer().config().probing().patience());
         this.chirper = new Chirper(context, probes, delivery);
-        intake.hooks(new Learned());
+        receiver.hooks(new Learned());
         context.directory().onRenewal(renewed::passOn);
         context.directory().onReuse((local, before) -> {
             gate.forget(before);
@@ -114,7 +122,8 @@ public class NodeTransport implements AutoCloseable {
             chirper.forget(local);
             keys.forget(before);
         });
-        this.housekeeper = threads.standing("housekeeping", new Housekeeping(context, secrets, surroundings)::round);
+        this.housekeeper =
+                threads.standing("housekeeping", new Housekeeping(context, secrets, surroundings, outbound)::round);
     }
 
     /** Starts to accept and to read. */
@@ -127,12 +136,12 @@ public class NodeTransport implements AutoCloseable {
     /** Sends a message of the peer without a guarantee. Called by the peer's thread. */
     public void send(int to, Message message) {
         if (to == Bootstrap.ID) {
-            post.sendToRoster(message);
+            messages.sendToRoster(message);
             return;
         }
         switch (message.kind()) {
             case PING, PONG, CHIRP, PATH_ECHO -> probe(to, message);
-            default -> post.send(to, message);
+            default -> messages.send(to, message);
         }
     }
 
@@ -154,7 +163,7 @@ public class NodeTransport implements AutoCloseable {
     /** Sends a probe as a datagram, or over a connection if datagrams do not get through. */
     private void echo(int to, KnownNode node, PathEcho echo) {
         if (pinger.streams(to)) {
-            post.send(to, echo);
+            messages.send(to, echo);
         } else {
             GlobalId self = context.directory().self().id();
             ProbeRecord record = new ProbeRecord(ProbeRecord.PATH_ECHO, self, echo.nonce(), 0, 0);
@@ -169,7 +178,7 @@ public class NodeTransport implements AutoCloseable {
             if (local < 0) {
                 return;
             }
-            post.alive(local);
+            outbound.alive(local);
             switch (probe.type()) {
                 case ProbeRecord.PING -> pinger.pinged(local, at, probe, atNanos);
                 case ProbeRecord.PONG -> pinger.ponged(local, from, probe, atNanos);
@@ -220,15 +229,15 @@ public class NodeTransport implements AutoCloseable {
         int local = context.directory().local(node.id());
         if (local >= 0) {
             context.addresses().forDatagrams(node); // looks up its names in advance
-            post.learned(local);
+            outbound.learned(local);
         }
     }
 
     private final class Watcher implements LinkTransport.Watcher {
-        private final InboundFrames intake;
+        private final InboundFrames receiver;
 
-        private Watcher(InboundFrames intake) {
-            this.intake = intake;
+        private Watcher(InboundFrames receiver) {
+            this.receiver = receiver;
         }
 
         @Override
@@ -238,12 +247,12 @@ public class NodeTransport implements AutoCloseable {
 
         @Override
         public void ended(Connection connection) {
-            intake.forget(connection);
+            receiver.forget(connection);
         }
 
         @Override
         public void room() {
-            post.room();
+            outbound.room();
         }
 
         @Override
@@ -252,7 +261,7 @@ public class NodeTransport implements AutoCloseable {
             if (Connection.IDLE.equals(connection.closedBecause())) {
                 return; // there was nothing to send
             }
-            post.verify(connection.local(), again -> {
+            outbound.verify(connection.local(), again -> {
                 if (again == null && !closed) {
                     delivery.partnerLost(connection.local());
                 }

@@ -1,5 +1,6 @@
 package egoist.node.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 
@@ -11,6 +12,8 @@ final class Nonces {
     private static final int AT_ONCE = 256;
 
     private final SecureRandom random = new SecureRandom();
+
+    @GuardedBy("this")
     private final ByteBuffer drawn = ByteBuffer.allocate(AT_ONCE * Long.BYTES).limit(0);
 
     synchronized long next() {

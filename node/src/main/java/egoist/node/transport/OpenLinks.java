@@ -12,10 +12,12 @@ final class OpenLinks {
     private static final long ALIVE_CHECK_MILLIS = 2000;
 
     private final GlobalId self;
+    private final WallClock clock;
     private final Map<Integer, Connection> preferred = new ConcurrentHashMap<>();
     private final Collection<Connection> all = ConcurrentHashMap.newKeySet();
 
-    OpenLinks(GlobalId self) {
+    OpenLinks(GlobalId self, WallClock clock) {
+        this.clock = clock;
         this.self = self;
     }
 
@@ -45,10 +47,10 @@ final class OpenLinks {
         if (old == null || !old.isOpen() || old.bootNonce() == fresh.bootNonce()) {
             return true;
         }
-        long asked = System.nanoTime();
+        long asked = clock.nanos();
         old.send(LinkFrames.ping(0, 0));
         long giveUp = asked + ALIVE_CHECK_MILLIS * 1_000_000;
-        while (old.isOpen() && System.nanoTime() - giveUp < 0) {
+        while (old.isOpen() && clock.nanos() - giveUp < 0) {
             if (old.heardNanos() - asked > 0) {
                 return false;
             }

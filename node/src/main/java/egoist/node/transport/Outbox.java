@@ -1,5 +1,6 @@
 package egoist.node.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -13,10 +14,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class Outbox {
     private final int limitBytes;
+
+    @GuardedBy("this")
     private final ArrayDeque<Outgoing> queue = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private final Map<Integer, Outgoing> floods = new LinkedHashMap<>();
+
+    @GuardedBy("this")
     private int bytes;
+
+    @GuardedBy("this")
     private boolean closed;
+    /** The frame that follows all others, or null. */
+    @GuardedBy("this")
+    private @Nullable Outgoing last;
 
     Outbox(int limitBytes) {
         this.limitBytes = limitBytes;
@@ -36,6 +48,14 @@ final class Outbox {
         bytes += outgoing.frame().length;
         notifyAll();
         return bytes <= limitBytes;
+    }
+
+    /** Sets the frame that follows all others. The outbox closes when that frame is taken. */
+    synchronized void finish(Outgoing frame) {
+        if (!closed) {
+            last = frame;
+            notifyAll();
+        }
     }
 
     /** The neighbour sent that announcement itself, so it need not get it. */
@@ -58,8 +78,12 @@ final class Outbox {
 
     /** The next frame; null if there is none. */
     synchronized @Nullable Outgoing poll() {
-        if (isEmpty()) {
-            return null;
+        if (depth() == 0) {
+            Outgoing end = last;
+            if (end != null) {
+                close();
+            }
+            return end;
         }
         Outgoing next = queue.poll();
         if (next == null) {
@@ -71,7 +95,7 @@ final class Outbox {
     }
 
     synchronized boolean isEmpty() {
-        return queue.isEmpty() && floods.isEmpty();
+        return depth() == 0 && last == null;
     }
 
     /** Number of waiting frames. */
@@ -85,6 +109,7 @@ final class Outbox {
 
     synchronized void close() {
         closed = true;
+        last = null;
         queue.clear();
         floods.clear();
         notifyAll();

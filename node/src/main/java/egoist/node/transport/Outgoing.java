@@ -8,13 +8,13 @@ package egoist.node.transport;
  * @param floodOrigin origin of an announcement, which a newer one may replace in the queue; -1 for other frames
  * @param paced whether the rate of control traffic applies
  * @param ofLink whether it belongs to an overlay link, which has priority when connections are scarce
- * @param madeNanos start of an emulated delay, on the scale of {@link System#nanoTime}
+ * @param queuedNanos when it entered its present queue, on the scale of {@link WallClock#nanos}
  * @param written runs when the frame was written, but not if it was dropped
  */
 record Outgoing(
-        byte[] frame, String kind, int floodOrigin, boolean paced, boolean ofLink, long madeNanos, Runnable written) {
+        byte[] frame, String kind, int floodOrigin, boolean paced, boolean ofLink, long queuedNanos, Runnable written) {
     private Outgoing(byte[] body, String kind, int floodOrigin, boolean paced, boolean ofLink) {
-        this(Frames.of(body), kind, floodOrigin, paced, ofLink, System.nanoTime(), Outgoing::nothing);
+        this(Frames.of(body), kind, floodOrigin, paced, ofLink, 0, Outgoing::nothing);
     }
 
     private static void nothing() {}
@@ -38,8 +38,13 @@ record Outgoing(
         return new Outgoing(body, kind, -1, false, true);
     }
 
+    /** The same frame as it enters a queue. */
+    Outgoing queuedAt(long nanos) {
+        return new Outgoing(frame, kind, floodOrigin, paced, ofLink, nanos, written);
+    }
+
     /** The same with an action after writing. */
     Outgoing then(Runnable action) {
-        return new Outgoing(frame, kind, floodOrigin, paced, ofLink, madeNanos, action);
+        return new Outgoing(frame, kind, floodOrigin, paced, ofLink, queuedNanos, action);
     }
 }

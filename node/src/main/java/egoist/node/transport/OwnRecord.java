@@ -1,5 +1,6 @@
 package egoist.node.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.Endpoint;
 import egoist.node.NodeSettings;
 import egoist.node.view.NodeEvent;
@@ -18,14 +19,21 @@ final class OwnRecord {
     private final LinkContext context;
     private final byte[] probeKey;
     private final RenewedRecords renewed;
+
+    @GuardedBy("this")
     private List<Endpoint> reached;
-    private long outdoneNanos = System.nanoTime() - LONGEST_PAUSE_NANOS;
+
+    @GuardedBy("this")
+    private long outdoneNanos;
+
+    @GuardedBy("this")
     private long pauseNanos = FIRST_PAUSE_NANOS;
 
     OwnRecord(LinkContext context, byte[] probeKey, RenewedRecords renewed) {
         this.context = context;
         this.probeKey = probeKey;
         this.renewed = renewed;
+        this.outdoneNanos = context.clock().nanos() - LONGEST_PAUSE_NANOS;
         this.reached = context.directory().self().endpoints();
     }
 
@@ -44,10 +52,12 @@ final class OwnRecord {
         return now;
     }
 
+    @GuardedBy("this")
     private void renew(long laterThanMicros) {
         renew(laterThanMicros, context.endpointsNow());
     }
 
+    @GuardedBy("this")
     private void renew(long laterThanMicros, List<Endpoint> endpoints) {
         reached = endpoints;
         boolean roster = context.settings().role() == NodeSettings.Role.BOOTSTRAP;
@@ -60,7 +70,7 @@ final class OwnRecord {
     /** Handles a valid record of this node from elsewhere. If it is newer than its own, others would use its address. */
     synchronized void heard(KnownNode shown) {
         KnownNode own = context.directory().self();
-        long now = System.nanoTime();
+        long now = context.clock().nanos();
         if (shown.issuedMicros() <= own.issuedMicros() || now - outdoneNanos < pauseNanos) {
             return;
         }

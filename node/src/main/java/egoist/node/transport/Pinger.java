@@ -36,7 +36,7 @@ final class Pinger {
     private final Map<Long, Flight> flights = new ConcurrentHashMap<>();
     private final Map<Question, Asked> asked = new ConcurrentHashMap<>();
     private final Map<Integer, Path> paths = new ConcurrentHashMap<>();
-    private volatile long sweptNanos = System.nanoTime();
+    private volatile long sweptNanos;
 
     /** Sends a frame to a node over its connection, which is opened if necessary. */
     interface StreamSender {
@@ -50,8 +50,8 @@ final class Pinger {
      */
     private record Flight(
             int to, @Nullable InetSocketAddress at, long sentNanos, boolean introduced, AtomicBoolean missed) {
-        private Flight(int to, @Nullable InetSocketAddress at, boolean introduced) {
-            this(to, at, System.nanoTime(), introduced, new AtomicBoolean());
+        private Flight(int to, @Nullable InetSocketAddress at, long sentNanos, boolean introduced) {
+            this(to, at, sentNanos, introduced, new AtomicBoolean());
         }
     }
 
@@ -61,7 +61,7 @@ final class Pinger {
     private record Asked(long nonce, long atNanos, @Nullable InetSocketAddress from) {}
 
     /** How probes reach a node. */
-    private static final class Path {
+    private final class Path {
         /** The node's instance that answered last. It needs no further introduction. */
         private volatile long answeredBy;
 
@@ -70,7 +70,7 @@ final class Pinger {
 
         private final AtomicInteger misses = new AtomicInteger();
         private final AtomicInteger streamed = new AtomicInteger();
-        private volatile long answeredNanos = System.nanoTime();
+        private volatile long answeredNanos = context.clock().nanos();
         private volatile long roundTripMicros = -1;
         private volatile String by = NOT_YET;
     }
@@ -84,6 +84,7 @@ final class Pinger {
             int patience) {
         this.context = context;
         this.socket = socket;
+        this.sweptNanos = context.clock().nanos();
         this.streams = streams;
         this.delivery = delivery;
         this.timeoutNanos = timeoutMicros * NANOS_PER_MICRO;
@@ -125,7 +126,7 @@ final class Pinger {
                 && path.streamed.incrementAndGet() % DATAGRAM_TRIED_AGAIN != 0;
         if (stream) {
             long nonce = nonces.next();
-            flights.put(nonce, new Flight(to, null, false));
+            flights.put(nonce, new Flight(to, null, context.clock().nanos(), false));
             streams.send(to, LinkFrames.ping(nonce, ping.sentMicros()));
         } else {
             boolean unknownThere = path.answeredBy != node.issuedMicros()
@@ -148,7 +149,7 @@ final class Pinger {
         }
         for (InetSocketAddress at : addresses) {
             long nonce = nonces.next();
-            flights.put(nonce, new Flight(to, at, introduce));
+            flights.put(nonce, new Flight(to, at, context.clock().nanos(), introduce));
             ProbeRecord probe = new ProbeRecord(ProbeRecord.PING, self, nonce, sentMicros, 0);
             socket.send(node, at, probe, ProbeRecord.BYTES, introduce);
         }
@@ -160,7 +161,7 @@ final class Pinger {
         if (question == null) {
             return;
         }
-        long heldMicros = (System.nanoTime() - question.atNanos) / NANOS_PER_MICRO;
+        long heldMicros = (context.clock().nanos() - question.atNanos) / NANOS_PER_MICRO;
         if (question.from == null) {
             int held = (int) Math.min(heldMicros, Integer.MAX_VALUE);
             streams.send(to, LinkFrames.pong(question.nonce, pong.sentMicros(), pong.loadThousandths(), held));
@@ -179,7 +180,10 @@ final class Pinger {
 
     /** Handles a ping that arrived on a connection. */
     void pinged(int from, StreamPing ping) {
-        ask(from, ping.getSentMicros(), new Asked(ping.getNonce(), System.nanoTime(), null));
+        ask(
+                from,
+                ping.getSentMicros(),
+                new Asked(ping.getNonce(), context.clock().nanos(), null));
     }
 
     private void ask(int from, long sentMicros, Asked question) {
@@ -213,7 +217,7 @@ final class Pinger {
     /** Handles an answer that arrived on a connection. */
     void ponged(int from, StreamPong pong) {
         long heldMicros = Integer.toUnsignedLong(pong.getHeldMicros());
-        answered(from, pong.getNonce(), System.nanoTime(), heldMicros, pong.getLoadThousandths(), "tcp");
+        answered(from, pong.getNonce(), context.clock().nanos(), heldMicros, pong.getLoadThousandths(), "tcp");
     }
 
     private boolean answered(int from, long nonce, long atNanos, long heldMicros, int load, String by) {
@@ -233,7 +237,7 @@ final class Pinger {
     }
 
     private void sweep() {
-        long now = System.nanoTime();
+        long now = context.clock().nanos();
         if (now - sweptNanos < timeoutNanos / 4) {
             return;
         }

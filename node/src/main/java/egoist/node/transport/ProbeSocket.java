@@ -48,7 +48,7 @@ final class ProbeSocket implements AutoCloseable {
          * @param from the sender
          * @param at its address
          * @param probe the contents
-         * @param atNanos time of arrival, on the scale of {@link System#nanoTime}
+         * @param atNanos time of arrival, on the scale of {@link WallClock#nanos}
          * @param bytes length of the datagram
          */
         void probe(KnownNode from, InetSocketAddress at, ProbeRecord probe, long atNanos, int bytes);
@@ -131,10 +131,11 @@ final class ProbeSocket implements AutoCloseable {
         };
     }
 
-    private record Held(InetSocketAddress at, byte[] datagram, String kind, long dueNanos) implements Delayed {
+    private record Held(InetSocketAddress at, byte[] datagram, String kind, long dueNanos, WallClock clock)
+            implements Delayed {
         @Override
         public long getDelay(TimeUnit unit) {
-            return unit.convert(dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+            return unit.convert(dueNanos - clock.nanos(), TimeUnit.NANOSECONDS);
         }
 
         @Override
@@ -151,7 +152,12 @@ final class ProbeSocket implements AutoCloseable {
         }
         long delayMicros = underlay.delayMicros(own, to.endpoint());
         if (delayMicros > 0) {
-            held.add(new Held(at, datagram, kind, System.nanoTime() + TimeUnit.MICROSECONDS.toNanos(delayMicros)));
+            held.add(new Held(
+                    at,
+                    datagram,
+                    kind,
+                    context.clock().nanos() + TimeUnit.MICROSECONDS.toNanos(delayMicros),
+                    context.clock()));
         } else {
             put(at, datagram, kind);
         }
@@ -177,7 +183,7 @@ final class ProbeSocket implements AutoCloseable {
         byte[] buffer = packet.getData();
         packet.setLength(buffer.length);
         socket.receive(packet);
-        long now = System.nanoTime();
+        long now = context.clock().nanos();
         String refusal = take((InetSocketAddress) packet.getSocketAddress(), buffer, packet.getLength(), now);
         if (refusal != null) {
             // The sender may be forged, so all senders share one line.
@@ -231,7 +237,8 @@ final class ProbeSocket implements AutoCloseable {
         if (sources.size() > MAX_SOURCES) {
             sources.clear();
         }
-        return sources.computeIfAbsent(source, address -> new TokenBucket(PER_SOURCE, 2 * PER_SOURCE))
+        return sources.computeIfAbsent(
+                        source, address -> new TokenBucket(PER_SOURCE, 2 * PER_SOURCE, context.clock()::nanos))
                 .tryTake(1);
     }
 

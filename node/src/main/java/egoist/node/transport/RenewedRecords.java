@@ -13,9 +13,10 @@ final class RenewedRecords {
     private static final double AT_ONCE = 256;
 
     private final LinkTransport links;
-    private final TokenBucket limit = new TokenBucket(PER_SECOND, AT_ONCE);
+    private final TokenBucket limit;
 
-    RenewedRecords(LinkTransport links) {
+    RenewedRecords(LinkTransport links, WallClock clock) {
+        this.limit = new TokenBucket(PER_SECOND, AT_ONCE, clock::nanos);
         this.links = links;
     }
 

@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
 final class SecretFiles {
     private final LinkContext context;
     private final LinkTransport links;
-    private final Outbound post;
+    private final Outbound outbound;
     private final OwnRecord own;
 
-    SecretFiles(LinkContext context, LinkTransport links, Outbound post, OwnRecord own) {
+    SecretFiles(LinkContext context, LinkTransport links, Outbound outbound, OwnRecord own) {
         this.context = context;
         this.links = links;
-        this.post = post;
+        this.outbound = outbound;
         this.own = own;
     }
 
@@ -36,7 +36,7 @@ final class SecretFiles {
             return "";
         }
         context.reporter().happened(new NodeEvent(NodeEvent.Kind.CREDENTIALS, "", "", changes.text()));
-        post.beginAgain();
+        outbound.beginAgain();
         if (changes.keys() > 0 || !changes.certificates().isEmpty()) {
             own.renew();
         }

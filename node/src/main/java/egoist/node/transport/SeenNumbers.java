@@ -1,5 +1,6 @@
 package egoist.node.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.identity.GlobalId;
 import java.time.Duration;
 import java.util.Iterator;
@@ -13,6 +14,8 @@ public final class SeenNumbers {
 
     private final long keptNanos;
     private final LongSupplier nanoClock;
+
+    @GuardedBy("this")
     private final Map<Numbered, Long> seen = new LinkedHashMap<>();
 
     private record Numbered(GlobalId from, long number) {}

@@ -1,5 +1,6 @@
 package egoist.node.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -19,6 +20,8 @@ final class Snapshots {
     private static final long LONGEST_NANOS = 60_000_000_000L;
 
     private final LongSupplier nanoClock;
+
+    @GuardedBy("this")
     private final Map<Integer, Asked> asked = new HashMap<>();
 
     /** The unanswered requests of one node. Answers have the order of the requests. */

@@ -22,7 +22,7 @@ final class Surroundings {
     private final LinkContext context;
     private final LocalNetwork network;
     private final LinkTransport links;
-    private final Outbound post;
+    private final Outbound outbound;
     private final OwnRecord own;
     private final ClockWatch clock;
     /** Connections that must show a sign of life, with the time of the request. */
@@ -31,11 +31,11 @@ final class Surroundings {
     private Set<InetAddress> addresses;
     private int looks;
 
-    Surroundings(LinkContext context, LocalNetwork network, LinkTransport links, Outbound post, OwnRecord own) {
+    Surroundings(LinkContext context, LocalNetwork network, LinkTransport links, Outbound outbound, OwnRecord own) {
         this.context = context;
         this.network = network;
         this.links = links;
-        this.post = post;
+        this.outbound = outbound;
         this.own = own;
         this.clock = new ClockWatch(context.clock());
         this.addresses = addresses();
@@ -83,8 +83,8 @@ final class Surroundings {
 
     /** Retries failed connections and checks open ones. */
     private void beginAgain() {
-        post.beginAgain();
-        long now = System.nanoTime();
+        outbound.beginAgain();
+        long now = context.clock().nanos();
         for (Connection link : links.links()) {
             asked.putIfAbsent(link, now);
             link.send(LinkFrames.ping(0, 0));
@@ -92,7 +92,7 @@ final class Surroundings {
     }
 
     private void closeSilent() {
-        long now = System.nanoTime();
+        long now = context.clock().nanos();
         asked.entrySet().removeIf(entry -> {
             Connection link = entry.getKey();
             boolean heard = link.heardNanos() - entry.getValue() > 0;

@@ -1,5 +1,6 @@
 package egoist.node.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.function.LongSupplier;
 
 /** Limits a rate, with a burst. Any thread may call it. */
@@ -8,13 +9,14 @@ final class TokenBucket {
 
     private final double perSecond;
     private final double burst;
-    private double tokens;
-    private final LongSupplier nanoClock;
-    private long lastNanos;
 
-    TokenBucket(double perSecond, double burst) {
-        this(perSecond, burst, System::nanoTime);
-    }
+    @GuardedBy("this")
+    private double tokens;
+
+    private final LongSupplier nanoClock;
+
+    @GuardedBy("this")
+    private long lastNanos;
 
     TokenBucket(double perSecond, double burst, LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
@@ -47,6 +49,7 @@ final class TokenBucket {
         return tokens >= 0 ? 0 : (long) Math.ceil(-tokens / perSecond * 1000);
     }
 
+    @GuardedBy("this")
     private void refill() {
         long now = nanoClock.getAsLong();
         tokens = Math.min(burst, tokens + (now - lastNanos) / NANOS * perSecond);

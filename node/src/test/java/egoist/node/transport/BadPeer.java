@@ -49,10 +49,10 @@ final class BadPeer implements AutoCloseable {
                 new AddressBook(new Names(InetAddress::getAllByName)),
                 new OwnEndpoints(own, List.of(), LocalNetwork.KERNEL),
                 counters,
-                new Penalties(),
+                new Penalties(clock::nanos),
                 threads,
-                new Deadlines(threads),
-                new TokenBucket(1e9, 1e9),
+                new Deadlines(threads, clock::nanos),
+                new TokenBucket(1e9, 1e9, clock::nanos),
                 event -> {},
                 clock,
                 clock.micros());

@@ -26,7 +26,8 @@ final class CircuitRig implements AutoCloseable {
     private static final int SILENT_MILLIS = 60_000;
     private static final int BUFFER = 64 * 1024;
 
-    private final Deadlines deadlines = new Deadlines(new NodeThreads("rig", new NodeCounters(), event -> {}));
+    private final Deadlines deadlines =
+            new Deadlines(new NodeThreads("rig", new NodeCounters(), event -> {}), System::nanoTime);
     private final List<Socket> sockets = new ArrayList<>();
     private volatile Mischief mischief = (data, length, out) -> out.write(data, 0, length);
     final Socket application;

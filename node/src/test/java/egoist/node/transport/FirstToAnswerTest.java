@@ -24,7 +24,7 @@ class FirstToAnswerTest {
     private final RunningClock clock = new RunningClock();
 
     private final FirstToAnswer caller =
-            new FirstToAnswer(new InetSocketAddress(0).getAddress(), Duration.ofSeconds(2));
+            new FirstToAnswer(new InetSocketAddress(0).getAddress(), Duration.ofSeconds(2), System::nanoTime);
 
     private static InetSocketAddress closed() {
         return new InetSocketAddress(HOST, Loopback.freePort());

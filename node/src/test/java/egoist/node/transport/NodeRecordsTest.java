@@ -2,11 +2,17 @@ package egoist.node.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import egoist.node.Endpoint;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.DenyList;
 import egoist.node.identity.Identity;
+import egoist.node.wire.Hello;
+import egoist.node.wire.SignedRecord;
+import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,6 +55,30 @@ class NodeRecordsTest {
     void theFutureIsRefused() throws Exception {
         refused(made(office("n"), NOW_MICROS + DAY_MICROS + 1));
         refused(made(office("n"), -1));
+    }
+
+    /** Release 3876b80 encoded these fields by hand. */
+    @Test
+    void furtherAddressesAndRolesKeepTheirBytes() throws Exception {
+        NodeRecords office = office("n");
+        office.carries(3);
+        List<Endpoint> endpoints = List.of(new Endpoint("a", 1), new Endpoint("b", 300));
+        SignedRecord signed =
+                office.own(new byte[32], endpoints, false, NOW_MICROS).signed();
+        String payload = HexFormat.of().formatHex(signed.getPayload().toByteArray());
+        assertTrue(payload.endsWith("4206" + "0a0162" + "10ac02" + "4803"), payload);
+        assertEquals(endpoints, office("reader").check(signed, NOW_MICROS).endpoints());
+    }
+
+    @Test
+    void theLaterFieldsOfAHelloKeepTheirBytesEvenIfZero() {
+        Hello hello = Hello.newBuilder()
+                .setClockMillis(0)
+                .setSteadyMillis(2)
+                .setSeenAddress(ByteString.fromHex("7f000001"))
+                .setSeenPort(300)
+                .build();
+        assertEquals("4800" + "5002" + "5a047f000001" + "60ac02", HexFormat.of().formatHex(hello.toByteArray()));
     }
 
     /** Released versions pass it on unread; a node that carries nothing says what it always said. */

@@ -1,0 +1,63 @@
+package egoist.node.transport;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Connections without sockets. The test decides when and how each dial ends. */
+final class FakeLinks implements FrameLinks {
+    record Dial(Callee callee, DialResult result) {}
+
+    /** A connection that records the kinds of its frames. */
+    record Link(int local, KnownNode node, List<String> sent) implements FrameLink {
+        @Override
+        public boolean isOpen() {
+            return true;
+        }
+
+        @Override
+        public void send(Outgoing frame) {
+            sent.add(frame.kind());
+        }
+
+        @Override
+        public boolean owesRecord(int id) {
+            return true;
+        }
+    }
+
+    final Deque<Dial> dials = new ArrayDeque<>();
+    final Map<Integer, Link> open = new TreeMap<>();
+    /** Number of further dials that may start. */
+    int room = Integer.MAX_VALUE;
+
+    Link connect(int local, KnownNode node) {
+        return open.computeIfAbsent(local, id -> new Link(local, node, new ArrayList<>()));
+    }
+
+    @Override
+    public @Nullable FrameLink link(int local) {
+        return open.get(local);
+    }
+
+    @Override
+    public List<Link> links() {
+        return List.copyOf(open.values());
+    }
+
+    @Override
+    public boolean dial(Callee callee, boolean ofLink, DialResult result) {
+        if (room == 0) {
+            return false;
+        }
+        room--;
+        return dials.add(new Dial(callee, result));
+    }
+
+    @Override
+    public void beginAgain() {}
+}
