@@ -3,12 +3,28 @@ package egoist.node;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** The class path tests run on, for processes that are to run on the same. */
 public final class ClassPath {
     private ClassPath() {}
+
+    /** Returns a modifiable command line that runs the node under test. Its JVM options minimize the CPU time of a short run. */
+    public static List<String> nodeCommand(String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                text(),
+                NodeCli.class.getName()));
+        command.addAll(List.of(arguments));
+        return command;
+    }
 
     /** As {@code java -cp} takes it, whoever started this test. */
     public static String text() {

@@ -33,19 +33,22 @@ final class PageNames {
             "/v1/why?to=n3",
             "/v1/lsdb?origin=n3",
             "/v1/lsdb",
+            "/v1/streams",
+            "/v1/measurements",
             "/v1/graph",
             "/v1/events?since=0",
             "/v1/config",
             "/v1/leave?restart=true",
+            "/v1/forget?name=n2",
             "/v1/reload",
             "/v1/loglevel?level=info");
 
     private static final List<String> ORDERS =
-            List.of("/v1/reload", "/v1/loglevel?level=info", "/v1/leave?restart=true");
+            List.of("/v1/reload", "/v1/forget?name=n2", "/v1/loglevel?level=info", "/v1/leave?restart=true");
 
     /** Values of labels that come from small sets which the program defines; others are names of peers, versions and the like. */
     private static final Pattern OTHER_LABEL =
-            Pattern.compile("\\b(?!(class|dir|kind|le|level|reason|result|state)=)(\\w+)=\"[^\"]*\"");
+            Pattern.compile("\\b(?!(class|dir|kind|le|level|reason|result|role|state|way)=)(\\w+)=\"[^\"]*\"");
 
     private static final Set<String> CHOICES = Set.of("by", "direction", "how", "kind", "probedBy", "state");
 

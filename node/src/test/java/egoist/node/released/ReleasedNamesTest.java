@@ -19,6 +19,7 @@ import egoist.node.http.Orders;
 import egoist.node.http.StatusServer;
 import egoist.node.http.Token;
 import egoist.node.view.FakeNode;
+import egoist.node.view.Measurements;
 import egoist.node.view.NodeEvent;
 import egoist.node.wire.Node;
 import egoist.protocol.PeerRecipe;
@@ -46,7 +47,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Command lines, configurations, and programs that read a node's pages go on working when they were written for a released version. */
 class ReleasedNamesTest {
-    private static final int OVERLAYS = 4;
+    private static final int OVERLAYS = 10;
     private static final int SECONDS = 20;
     private static final Pattern PORT = Pattern.compile("http://127\\.0\\.0\\.1:([0-9]+)/");
 
@@ -166,6 +167,8 @@ class ReleasedNamesTest {
         FakeNode node = FakeNode.ring(6);
         node.rules(LinkRules.of("n5", "n3=+20ms"));
         node.drain(4);
+        node.carry(2, 4);
+        node.measured(new Measurements(0, Map.of(FakeNode.id(0), Map.of(FakeNode.id(1), 21_000L))));
         About about = new About(
                 "1",
                 () -> List.of(new Setting("k", "2", Origin.DEFAULT)),

@@ -48,7 +48,7 @@ public final class FakeNode implements NodeView {
                         17, "entry", "127.0.0.1:40122", id(to), 5432, id(relay), began, 1_258_291, 356_515_840)),
                 List.of(new Carried.Failure(began, "127.0.0.1:40120", "n2:80", "not-exposed", "n2 does not expose 80")),
                 List.of(new Carried.Way(id(to), id(relay), 61_000, 96_000, began, Map.of())),
-                Carried.Sums.NONE);
+                new Carried.Sums(Map.of(), Map.of("not-exposed", 1L), Map.of(), Map.of(), 0, 0));
     }
 
     @Override

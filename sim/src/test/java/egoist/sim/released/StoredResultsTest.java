@@ -2,7 +2,6 @@ package egoist.sim.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.sim.cli.SimCli;
 import egoist.sim.experiment.ExperimentRunner;
@@ -17,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Results, parts, checkpoints and journals that released versions left go on working. The samples lie beside the project. */
+/** Results, parts, checkpoints and journals that released versions left go on working. */
 class StoredResultsTest {
     private static final String COMMIT = "915b12169b98";
     private static final Path SAMPLES = Path.of("src/test/resources/released/915b121");
@@ -53,11 +51,6 @@ class StoredResultsTest {
         String text() {
             return out + err;
         }
-    }
-
-    @BeforeEach
-    void samplesAreThere() {
-        assumeTrue(Files.isDirectory(SAMPLES), "no stored results at " + SAMPLES);
     }
 
     private static Outcome egoist(@Nullable Engine engine, String... arguments) {
@@ -103,21 +96,6 @@ class StoredResultsTest {
             command.addAll(List.of("--set", override.asString()));
         }
         return command;
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"results-game", "results-protocol"})
-    void resultsAreReportedPlottedComparedAndTraced(String name) throws IOException {
-        String results = copy(name).toString();
-        done("report", results);
-        assertTrue(Files.readString(Path.of(results, "report.html")).contains("best-response"));
-        done("plot", results, "--format", "svg");
-        assertTrue(Files.exists(Path.of(results, "plots")));
-        assertTrue(
-                done("compare", results, SAMPLES.resolve(name).toString()).out.contains("no difference"));
-        assertTrue(done("trace", results, "--peer", "3", "--k", name.equals("results-game") ? "2" : "5")
-                .out
-                .contains("peer 3"));
     }
 
     @ParameterizedTest
@@ -187,13 +165,6 @@ class StoredResultsTest {
                         -1, Files.mismatch(file, folder.resolve("a").resolve(file.getFileName())), file.toString());
             }
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"n1", "n2", "n3"})
-    void journalsOfNodesReplay(String node) {
-        String journal = "../node/src/test/resources/released/915b121/node/data-" + node + "/journal";
-        assertTrue(done("replay", journal).out.contains("identical"));
     }
 
     @Test

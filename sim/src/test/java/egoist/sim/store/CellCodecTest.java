@@ -3,7 +3,6 @@ package egoist.sim.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.sim.experiment.Cell;
 import java.io.IOException;
@@ -23,7 +22,6 @@ class CellCodecTest {
     private static final Cell ANY = new Cell(0, 10, "delay", 2, 0, "any", 0);
 
     private static List<Path> released() throws IOException {
-        assumeTrue(Files.isDirectory(RELEASED), "no stored results of the release here");
         try (Stream<Path> files = Files.walk(RELEASED)) {
             return files.filter(file ->
                             file.toString().endsWith(".gz") && file.getParent().endsWith(CellStore.FOLDER))

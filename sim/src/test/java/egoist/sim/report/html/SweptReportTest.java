@@ -177,7 +177,6 @@ class SweptReportTest {
     @Test
     void resultsOfAnOlderVersionHaveAllOfIt() {
         Path stored = Path.of("src/test/resources/released/915b121/results-game");
-        assumeTrue(Files.isDirectory(stored), "no stored results");
         JsonNode old = data(stored);
         old.path("summary").forEach(row -> assertTrue(row.path("efficiencyHalf").isNumber(), row.toString()));
         assertFalse(old.path("origins").isEmpty());

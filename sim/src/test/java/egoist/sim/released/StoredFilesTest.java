@@ -1,0 +1,152 @@
+package egoist.sim.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import egoist.sim.cli.SimCli;
+import egoist.sim.report.results.ResultFolder;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Results and journals of every release can be read, and programs written for a release compile and run unchanged. */
+class StoredFilesTest {
+    private static final Path SAMPLES = Path.of("src/test/resources/released");
+
+    @TempDir
+    private Path folder;
+
+    private static String egoist(String... arguments) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int code = SimCli.commandLine()
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(arguments);
+        assertEquals(0, code, out + "" + err);
+        return out.toString();
+    }
+
+    private Path copy(String sample) throws IOException {
+        Path from = SAMPLES.resolve(sample);
+        Path to = folder.resolve("copy");
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file).toString()));
+            }
+        }
+        return to;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "915b121/results-game, 2",
+        "915b121/results-protocol, 5",
+        "3876b80/results-own, 2",
+        "3876b80/results-protocol, 5",
+        "3876b80/results-messages, 8"
+    })
+    void resultsAreReportedPlottedComparedAndTraced(String sample, String k) throws IOException {
+        String results = copy(sample).toString();
+        egoist("report", results);
+        assertTrue(Files.readString(Path.of(results, "report.html")).contains("best-response"));
+        egoist("plot", results, "--format", "svg");
+        try (Stream<Path> plots = Files.list(Path.of(results, "plots"))) {
+            assertTrue(plots.anyMatch(file -> file.toString().endsWith(".svg")));
+        }
+        assertTrue(
+                egoist("compare", results, SAMPLES.resolve(sample).toString()).contains("no difference"));
+        assertTrue(egoist("trace", results, "--peer", "3", "--k", k).contains("peer 3"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"915b121, n1", "915b121, n2", "915b121, n3", "3876b80, n1", "3876b80, n2", "3876b80, n3"})
+    void journalsOfNodesReplay(String commit, String node) {
+        Path journal = Path.of("../node").resolve(SAMPLES).resolve(commit + "/node/data-" + node + "/journal");
+        assertTrue(egoist("replay", journal.toString()).contains("identical"));
+    }
+
+    /** Returns the mean cost in milliseconds by policy and k. */
+    private static Map<String, Double> costs(Path results) throws IOException {
+        return ResultFolder.open(results).summary().stream()
+                .collect(Collectors.toMap(
+                        row -> row.policy() + ", k = " + row.degree(),
+                        row -> row.cost().mean()));
+    }
+
+    @Test
+    void aStudyWithAPythonPolicyGivesItsStoredResults() throws IOException {
+        assumeTrue(hasPython(), "needs python3");
+        Path out = folder.resolve("results");
+        egoist("run", copy("3876b80/programs").resolve("study.yaml").toString(), "--out", out.toString());
+        assertEquals(costs(SAMPLES.resolve("3876b80/results-own")), costs(out));
+    }
+
+    private static boolean hasPython() {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, "python3")));
+    }
+
+    /** Without random links, the policy is k-closest. */
+    @Test
+    void aJavaPolicyRuns() throws IOException {
+        Path programs = copy("3876b80/programs");
+        Path out = folder.resolve("results");
+        String policy = "{policy: '" + programs.resolve("MyPolicy.java") + "', lots: 0, as: mine}";
+        egoist(
+                "run",
+                programs.resolve("study.yaml").toString(),
+                "--set",
+                "policies=[k-closest, " + policy + "]",
+                "--out",
+                out.toString());
+        Map<String, Double> costs = costs(out);
+        assertEquals(costs.get("k-closest, k = 3"), costs.get("mine, k = 3"), 1e-9);
+    }
+
+    @Test
+    void programsOnTheLibraryCompileAndRun() throws Exception {
+        Path programs = copy("3876b80/programs");
+        String classPath = System.getProperty("java.class.path");
+        String[] options = {"-proc:none", "-cp", classPath, programs + "/Compare.java", programs + "/Decide.java"};
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, options));
+
+        assertEquals(List.of("peer 0 links to [1, 3]"), run(programs, "Decide"));
+        List<String> stored = costs(SAMPLES.resolve("3876b80/results-own")).entrySet().stream()
+                .filter(row -> !row.getKey().startsWith("mine"))
+                .map(row -> row.getKey() + ": " + Math.round(row.getValue()) + " ms")
+                .sorted()
+                .toList();
+        assertEquals(stored, run(programs, "Compare"));
+    }
+
+    /** Runs a compiled program in its folder and returns its output lines, sorted. */
+    private static List<String> run(Path programs, String name) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        programs + File.pathSeparator + System.getProperty("java.class.path"),
+                        name)
+                .directory(programs.toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), output);
+        return output.lines().sorted().toList();
+    }
+}
