@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,7 +45,20 @@ class DrainTest {
     }
 
     @Test
-    void aNodeThatLeavesIsNotReadyAndEndsInTime() throws Exception {
+    void aNodeThatLeavesIsNotReadyAndDrainsFirst() throws Exception {
+        long millis = leave();
+        assertTrue(millis >= 2_000, "it took " + millis + " ms");
+    }
+
+    @Test
+    @Tag("live")
+    void aNodeThatLeavesEndsInTime() throws Exception {
+        long millis = leave();
+        assertTrue(millis <= MOST_MILLIS, "it took " + millis + " ms");
+    }
+
+    /** Returns the milliseconds that a node took to leave. */
+    private long leave() throws Exception {
         try (LocalOverlay overlay = overlay()) {
             Node leaver = overlay.members().get(0);
             String id = leaver.id().toString();
@@ -57,17 +71,27 @@ class DrainTest {
             assertTrue(overlay.members().stream().allMatch(node -> holdsForAlive(node, id)), overlay::picture);
             leaving.join();
             long tookMillis = (System.nanoTime() - began) / 1_000_000;
-            assertTrue(tookMillis >= 2_000 && tookMillis <= MOST_MILLIS, "it took " + tookMillis + " ms");
             overlay.await(
                     "the leave being known everywhere",
                     LONG,
                     () -> overlay.members().stream().noneMatch(node -> holdsForAlive(node, id)));
             overlay.await("staying whole", LONG, overlay::whole);
+            return tookMillis;
         }
     }
 
     @Test
     void aNodeThatRestartsStaysAMember() throws Exception {
+        restart(false);
+    }
+
+    @Test
+    @Tag("live")
+    void aNodeThatRestartsSlowlyIsNotProbedMeanwhile() throws Exception {
+        restart(true);
+    }
+
+    private void restart(boolean slowly) throws Exception {
         try (LocalOverlay overlay = overlay()) {
             Queue<String> gone = new ConcurrentLinkedQueue<>();
             Node restarted = overlay.members().get(2);
@@ -82,15 +106,18 @@ class DrainTest {
                 });
             }
             restarted.leave(PATIENCE, true);
-            Thread.sleep(8_000);
+            overlay.await("no links to it", LONG, () -> others.stream().noneMatch(node -> linksTo(node, id)));
+            if (slowly) {
+                Thread.sleep(8_000);
+                others.forEach(node -> assertEquals(
+                        0,
+                        node.status().peer().counts().pingsLost(),
+                        node.status().name()));
+            }
             assertTrue(gone.isEmpty(), gone::toString);
             for (Node node : others) {
                 assertTrue(holdsForAlive(node, id), () -> node.status().name() + overlay.picture());
                 assertFalse(linksTo(node, id), () -> node.status().name() + " links to it" + overlay.picture());
-                assertEquals(
-                        0,
-                        node.status().peer().counts().pingsLost(),
-                        node.status().name());
             }
             overlay.start(restarted.settings());
             overlay.await("it is back", LONG, overlay::whole);

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,7 +62,9 @@ class HangUpTest {
             await("the former one stays valid");
             assertTrue(answer(map + "v1/config").contains("\"links.exclude\",\"value\":\"n7\""), "nothing has changed");
             signal(process, "TERM");
-            assertTrue(process.waitFor(20, TimeUnit.SECONDS), "it goes on after a termination: " + said());
+            assertTrue(
+                    process.waitFor(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS),
+                    "it goes on after a termination: " + said());
             assertEquals(TERMINATED, process.exitValue());
         } finally {
             process.destroyForcibly();
@@ -115,17 +118,15 @@ class HangUpTest {
         Process process = start(line("ExecStart=") + " --protocol.drain 1h --protocol.boot-delay 100ms");
         try (Node partner = Node.start(partner())) {
             String map = awaitMap(process);
-            for (int i = 0; i < 200 && partner.status().peer().inLinks().length == 0; i++) {
-                Thread.sleep(100);
-            }
+            Await.until("a link to the partner", () -> partner.status().peer().inLinks().length > 0, this::said);
             signal(process, "TERM");
-            for (int i = 0; i < 100 && !answer(map + "readyz").contains("leaving"); i++) {
-                Thread.sleep(50);
-            }
+            Await.until("draining", () -> answer(map + "readyz").contains("leaving"), this::said);
             assertEquals("not ready: it is leaving\n", answer(map + "readyz"));
             assertTrue(process.isAlive(), this::said);
             signal(process, "TERM");
-            assertTrue(process.waitFor(5, TimeUnit.SECONDS), "it drains after a second termination: " + said());
+            assertTrue(
+                    process.waitFor(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS),
+                    "it drains after a second termination: " + said());
             assertEquals(TERMINATED, process.exitValue());
         } finally {
             process.destroyForcibly();
@@ -134,6 +135,7 @@ class HangUpTest {
 
     /** As soon as Java has come to the node's own code, which is long before it listens. */
     @Test
+    @Tag("live")
     void aHangUpAtTheBeginningIsObeyedLater() throws Exception {
         Process process = start(line("ExecStart="));
         try {
@@ -147,7 +149,9 @@ class HangUpTest {
             awaitMap(process);
             await("the configuration was reloaded and is unchanged");
             signal(process, "TERM");
-            assertTrue(process.waitFor(20, TimeUnit.SECONDS), "it goes on after a termination: " + said());
+            assertTrue(
+                    process.waitFor(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS),
+                    "it goes on after a termination: " + said());
             assertEquals(TERMINATED, process.exitValue());
         } finally {
             process.destroyForcibly();
@@ -156,12 +160,15 @@ class HangUpTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 200, 500, 900})
+    @Tag("live")
     void aTerminationAtTheBeginningEndsItCleanly(int afterMillis) throws Exception {
         Process process = start(line("ExecStart="));
         try {
             Thread.sleep(afterMillis);
             signal(process, "TERM");
-            assertTrue(process.waitFor(20, TimeUnit.SECONDS), "it goes on after a termination: " + said());
+            assertTrue(
+                    process.waitFor(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS),
+                    "it goes on after a termination: " + said());
             assertEquals(TERMINATED, process.exitValue(), said());
             assertFalse(said().contains("xception") || said().contains("bug in Egoist"), said());
         } finally {
@@ -200,11 +207,8 @@ class HangUpTest {
         return Files.writeString(directory.resolve("node.yaml"), yaml);
     }
 
-    private void await(String line) throws InterruptedException {
-        for (int i = 0; i < 100 && !said().contains(line); i++) {
-            Thread.sleep(100);
-        }
-        assertTrue(said().contains(line), "no '" + line + "' in " + said());
+    private void await(String line) throws Exception {
+        Await.until("'" + line + "'", () -> said().contains(line), this::said);
     }
 
     /** What the unit says after that, as one line. */
@@ -229,7 +233,7 @@ class HangUpTest {
                 case "/usr/bin/java" ->
                     words.add(Path.of(System.getProperty("java.home"), "bin", "java")
                             .toString());
-                case "-jar" -> words.add("-cp");
+                case "-jar" -> words.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp"));
                 case "/usr/lib/egoist/egoist-node.jar" ->
                     words.addAll(List.of(ClassPath.text(), NodeCli.class.getName()));
                 case "${ROLE}" -> words.add(line("Environment=ROLE="));

@@ -8,8 +8,11 @@ import egoist.journal.Replay;
 import egoist.node.view.Link;
 import egoist.node.view.LinkHealth;
 import egoist.node.view.Member;
+import egoist.node.wire.NodeRecord;
+import egoist.node.wire.Records;
+import egoist.node.wire.SignedRecord;
 import egoist.protocol.PeerRecipe;
-import java.lang.management.ManagementFactory;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +34,19 @@ class LiveOverlayTest {
     private Path directory;
 
     @Test
-    void nodesJoinLoseOneAtOnceHealAndLeave() throws Exception {
+    void nodesJoinLoseOneHealAndLeave() throws Exception {
+        joinCrashHealAndLeave();
+    }
+
+    @Test
+    @Tag("live")
+    void aCrashIsNoticedWithinASecond() throws Exception {
+        long millis = joinCrashHealAndLeave();
+        assertTrue(millis <= Times.here(1000), "the crash was noticed after " + millis + " ms");
+    }
+
+    /** Returns the milliseconds that the neighbours of the crashed node took to drop it. */
+    private long joinCrashHealAndLeave() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.bootstrap();
             for (int i = 1; i <= 6; i++) {
@@ -53,11 +69,6 @@ class LiveOverlayTest {
                     () -> partners.stream()
                             .noneMatch(node -> node.links().stream()
                                     .anyMatch(link -> link.peer().equals(dead))));
-            double busy = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage()
-                    / Runtime.getRuntime().availableProcessors();
-            assertTrue(
-                    noticed <= 1000 * Math.max(1, busy),
-                    "the crash was noticed only after " + noticed + " ms, with " + busy + " jobs a processor");
             overlay.await("healing", LONG, overlay::whole);
 
             Node leaver = overlay.members().get(0);
@@ -71,6 +82,7 @@ class LiveOverlayTest {
                             .allMatch(node -> node.members().stream()
                                     .noneMatch(m -> m.id().equals(left) && m.state() == Member.State.ALIVE)));
             overlay.await("staying whole", LONG, overlay::whole);
+            return noticed;
         }
     }
 
@@ -91,7 +103,7 @@ class LiveOverlayTest {
             }
             overlay.await(
                     "three links each",
-                    Duration.ofSeconds(20),
+                    LONG,
                     () -> overlay.members().stream()
                             .allMatch(node -> node.status().peer().wiring().size() == 3));
             for (LinkHealth link : overlay.members().get(0).linkHealth()) {
@@ -111,15 +123,24 @@ class LiveOverlayTest {
             overlay.await("joining", LONG, overlay::whole);
             overlay.crash(bootstrap);
             Node old = overlay.members().get(3);
-            overlay.await(
-                    "the cache of nodes",
-                    LONG,
-                    () -> Files.exists(old.settings().dataDirectory().resolve("nodes")));
-            Thread.sleep(1500);
+            Path cache = old.settings().dataDirectory().resolve("nodes");
+            Await.until("another member in its cache", () -> isStored(cache, overlay.endpoint(1)), overlay::picture);
             overlay.crash(old);
             overlay.start(old.settings());
             overlay.await("rejoining through members known from before", LONG, overlay::whole);
         }
+    }
+
+    private static boolean isStored(Path cache, Endpoint member) throws IOException {
+        if (!Files.exists(cache)) {
+            return false;
+        }
+        for (SignedRecord signed : Records.parseFrom(Files.readAllBytes(cache)).getRecordsList()) {
+            if (NodeRecord.parseFrom(signed.getPayload()).getPort() == member.port()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whoever is where a member was, with another key, is let in; the one before is gone everywhere, and gets no more links. */

@@ -70,6 +70,21 @@ class RefusalTest {
                     "the refusal of a copied machine",
                     LONG,
                     () -> isRefused(copy, "refused", "runs with this node's key"));
+            overlay.crash(copy);
+            overlay.await("all members being ready", LONG, overlay::whole);
+        }
+    }
+
+    @Test
+    @Tag("live")
+    void aRefusedNodeBacksOff() throws Exception {
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
+            overlay.bootstrap();
+            overlay.member(1);
+            overlay.member(2);
+            overlay.await("joining", LONG, overlay::whole);
+            Node copy = overlay.start(overlay.settings(1, 4, LocalOverlay.KEY, DenyList.empty()));
+            overlay.await("its refusal", LONG, () -> isRefused(copy, "refused"));
             long before = attempts(copy);
             Thread.sleep(3000);
             long early = attempts(copy) - before;

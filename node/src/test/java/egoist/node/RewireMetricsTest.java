@@ -25,6 +25,7 @@ class RewireMetricsTest {
     @Test
     void everyDecisionIsTimed() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
+            long began = System.nanoTime();
             overlay.bootstrap();
             Node node = overlay.member(1);
             for (int i = 2; i <= 5; i++) {
@@ -33,11 +34,7 @@ class RewireMetricsTest {
             About about = new About("1", List::of, overlay.recipe.config());
             try (StatusServer server = StatusServer.start(
                     new Endpoint("127.0.0.1", 0), node, about, Token.keptIn(directory.resolve("token")))) {
-                long began = System.nanoTime();
-                while (value(server, "count") < 2) {
-                    assertTrue(System.nanoTime() - began < 30_000_000_000L, "no two decisions in ten epochs");
-                    Thread.sleep(200);
-                }
+                Await.until("two decisions", () -> value(server, "count") >= 2, overlay::picture);
                 double sum = value(server, "sum");
                 double elapsed = (System.nanoTime() - began) / 1e9;
                 assertTrue(sum > 0 && sum < elapsed, sum + " s of decisions in " + elapsed + " s");

@@ -3,6 +3,7 @@ package egoist.node.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.Await;
 import egoist.node.Endpoint;
 import egoist.node.view.FakeNode;
 import egoist.protocol.PeerRecipe;
@@ -16,11 +17,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,7 +51,7 @@ class SlowClientsTest {
             for (int i = 0; i < 100; i++) {
                 Socket one = new Socket(InetAddress.getLoopbackAddress(), server.port());
                 held.add(one);
-                one.setSoTimeout(10_000);
+                one.setSoTimeout(Await.DEADLINE_MILLIS);
                 one.getOutputStream()
                         .write("GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
                 byte[] answer = one.getInputStream().readNBytes(12);
@@ -65,23 +66,35 @@ class SlowClientsTest {
 
     @Test
     void cutsOffASlowClient() throws Exception {
+        secondsUntilCutOff();
+    }
+
+    @Test
+    @Tag("live")
+    void cutsOffASlowClientInTime() throws Exception {
+        long seconds = secondsUntilCutOff();
+        assertTrue(seconds <= SlowClientLimits.REQUEST_SECONDS + 4, "closed after " + seconds + " s");
+    }
+
+    private long secondsUntilCutOff() throws Exception {
+        long seconds;
         try (Socket slow = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-            slow.setSoTimeout(20_000);
+            slow.setSoTimeout(Await.DEADLINE_MILLIS);
             OutputStream out = slow.getOutputStream();
             out.write("GET /v1/status HT".getBytes(StandardCharsets.US_ASCII));
             out.flush();
             long begin = System.nanoTime();
             int end = slow.getInputStream().read();
-            long seconds = (System.nanoTime() - begin) / 1_000_000_000;
+            seconds = (System.nanoTime() - begin) / 1_000_000_000;
             assertEquals(-1, end, "closed without an answer");
-            assertTrue(seconds <= SlowClientLimits.REQUEST_SECONDS + 4, "closed after " + seconds + " s");
         }
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/healthz"))
-                .timeout(Duration.ofSeconds(10))
+                .timeout(Await.DEADLINE)
                 .build();
         int others = HttpClient.newHttpClient()
                 .send(request, HttpResponse.BodyHandlers.discarding())
                 .statusCode();
         assertEquals(200, others, "others are still served");
+        return seconds;
     }
 }

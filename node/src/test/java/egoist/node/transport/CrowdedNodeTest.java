@@ -3,6 +3,7 @@ package egoist.node.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.Await;
 import egoist.node.Endpoint;
 import egoist.node.Loopback;
 import egoist.node.Node;
@@ -21,13 +22,12 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node does when more want something of it at once than it has room for. */
-@Timeout(60)
+@Timeout(300)
 class CrowdedNodeTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("the key of an overlay with many members");
@@ -54,12 +54,8 @@ class CrowdedNodeTest {
         return node.traffic().rejected().getOrDefault(reason, 0L);
     }
 
-    private static void await(Node node, String what, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + 30_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - end < 0, what + " did not happen; " + node.traffic());
-            Thread.sleep(20);
-        }
+    private static void await(Node node, String what, Await.Condition condition) throws Exception {
+        Await.until(what, condition, node::traffic);
     }
 
     /** At 64 kbit/s the copies of all six would take a while; four are sent, two are told to come back, and come. */

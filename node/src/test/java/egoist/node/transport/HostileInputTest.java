@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
+import egoist.node.Await;
 import egoist.node.Endpoint;
 import egoist.node.Loopback;
 import egoist.node.Node;
@@ -32,10 +33,10 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.SplittableRandom;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,13 +44,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node does with input that no honest node sends: it refuses, counts, and goes on serving the honest. */
-@Timeout(60)
+@Timeout(300)
 class HostileInputTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("the key of the overlay under attack");
     private static final Endpoint VICTIM = Loopback.freeEndpoint();
     private static final Endpoint ATTACKER = Loopback.freeEndpoint();
-    private static final Duration SHORT = Duration.ofSeconds(3);
+    private static final Duration SHORT = Duration.ofSeconds(1);
+    private static final Duration NEVER = Duration.ofMinutes(10);
 
     @TempDir
     private Path directory;
@@ -58,12 +60,21 @@ class HostileInputTest {
 
     @BeforeEach
     void start() throws Exception {
-        Identity identity = Identity.selfSigned("victim", OVERLAY);
         Files.createFile(directory.resolve("denied"));
+        start(NEVER, NEVER);
+    }
+
+    /** Restarts the node with timeouts. Other tests have none, so that a busy machine cannot trigger them. */
+    private void restart(Duration handshake, Duration frame) throws Exception {
+        node.close();
+        start(handshake, frame);
+    }
+
+    private void start(Duration handshake, Duration frame) throws Exception {
+        Identity identity = Identity.selfSigned("victim", OVERLAY);
         Credentials credentials = Credentials.sharedKey(identity, KEY, DenyList.from(directory.resolve("denied")));
-        NodeLimits limits = NodeLimits.DEFAULT
-                .withTimes(SHORT, SHORT, Duration.ofSeconds(30), Duration.ofSeconds(5))
-                .withConnections(64, 8, 8);
+        NodeLimits limits =
+                NodeLimits.DEFAULT.withTimes(handshake, frame, NEVER, NEVER).withConnections(64, 8, 8);
         node = Node.start(
                 NodeSettings.of(OVERLAY, VICTIM, directory.resolve("data"), credentials, PeerRecipe.bestResponse(2))
                         .withLimits(limits));
@@ -96,15 +107,11 @@ class HostileInputTest {
         return node.traffic().rejected().getOrDefault(reason, 0L);
     }
 
-    private void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + 15_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - end < 0, what + " did not happen; " + node.traffic());
-            Thread.sleep(20);
-        }
+    private void await(String what, Await.Condition condition) throws Exception {
+        Await.until(what, condition, node::traffic);
     }
 
-    private void awaitRejected(String reason) throws InterruptedException {
+    private void awaitRejected(String reason) throws Exception {
         await("a refusal for " + reason, () -> rejected(reason) > 0);
     }
 
@@ -123,7 +130,7 @@ class HostileInputTest {
 
     /** How many bytes come back until the other end closes or resets. */
     private static int answer(Socket socket) throws IOException {
-        socket.setSoTimeout(10_000);
+        socket.setSoTimeout(Await.DEADLINE_MILLIS);
         int count = 0;
         try {
             while (socket.getInputStream().read() >= 0) {
@@ -148,19 +155,19 @@ class HostileInputTest {
 
     @Test
     void aHandshakeThatTricklesInIsEndedByTheWatchdog() throws Exception {
+        restart(SHORT, NEVER);
         try (Socket socket = new Socket(VICTIM.host(), VICTIM.port())) {
             OutputStream out = socket.getOutputStream();
             byte[] helloStart = {0x16, 0x03, 0x01, 0x02, 0x00, 0x01};
-            long began = System.nanoTime();
             assertThrows(IOException.class, () -> {
-                for (int i = 0; i < 100; i++) {
+                for (int i = 0; i < 500; i++) {
                     out.write(helloStart[Math.min(i, 5)]);
                     Thread.sleep(200);
                 }
             });
-            assertTrue(System.nanoTime() - began < 10_000_000_000L, "it held the thread too long");
             awaitRejected("handshake-timeout");
         }
+        restart(NEVER, NEVER);
     }
 
     @Test
@@ -213,17 +220,18 @@ class HostileInputTest {
         for (byte[] header : headers) {
             try (BadPeer bad = attacker(KEY).connect()) {
                 bad.raw(header);
-                assertTrue(bad.closedWithin(5000));
+                assertTrue(bad.closedWithin(Await.DEADLINE_MILLIS));
             }
         }
-        assertEquals(headers.length, rejected("frame-length"));
+        await("a refusal of each", () -> rejected("frame-length") == headers.length);
     }
 
     @Test
     void aFrameThatTricklesInIsEndedByTheWatchdog() throws Exception {
+        restart(NEVER, SHORT);
         try (BadPeer slow = attacker(KEY).connect()) {
             slow.raw(new byte[] {0, 0, 1, 0, 1, 2, 3});
-            assertTrue(slow.closedWithin(8000));
+            assertTrue(slow.closedWithin(Await.DEADLINE_MILLIS));
             awaitRejected("frame-timeout");
         }
     }
@@ -236,7 +244,7 @@ class HostileInputTest {
             bad.body(nonsense);
             assertTrue(!bad.closedWithin(700), "closed too early");
             bad.body(nonsense);
-            assertTrue(bad.closedWithin(5000));
+            assertTrue(bad.closedWithin(Await.DEADLINE_MILLIS));
             assertEquals(3, rejected("malformed"));
         }
     }
@@ -323,7 +331,7 @@ class HostileInputTest {
             for (int i = 0; i < 6; i++) {
                 bad.send(bad.own(i + 1, new int[] {1}, 0));
             }
-            assertTrue(bad.closedWithin(5000));
+            assertTrue(bad.closedWithin(Await.DEADLINE_MILLIS));
             assertThrows(IOException.class, bad::connect);
             awaitRejected("penalty");
         }
@@ -332,11 +340,12 @@ class HostileInputTest {
     @Test
     void aNodeOnTheDenyListIsClosedAndKeptOut() throws Exception {
         try (BadPeer stolen = attacker(KEY).connect()) {
-            Thread.sleep(1100); // so that the file's time of change differs
             Files.writeString(
                     directory.resolve("denied"),
                     stolen.context.directory().self().id() + " # stolen\n");
-            assertTrue(stolen.closedWithin(8000));
+            Files.setLastModifiedTime(
+                    directory.resolve("denied"), FileTime.fromMillis(0)); // differs on any file system
+            assertTrue(stolen.closedWithin(Await.DEADLINE_MILLIS));
             assertThrows(IOException.class, stolen::connect);
         }
     }

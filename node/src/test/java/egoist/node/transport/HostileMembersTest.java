@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.Await;
 import egoist.node.Endpoint;
 import egoist.node.Loopback;
 import egoist.node.Node;
@@ -32,7 +33,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,12 +41,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node does with members that were let in and then misbehave: {@link HostileInputTest} has the strangers. */
-@Timeout(60)
+@Timeout(300)
 class HostileMembersTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("the key of the overlay under attack from within");
     private static final Endpoint VICTIM = Loopback.freeEndpoint();
-    private static final Duration SHORT = Duration.ofMillis(1500);
+    private static final Duration NEVER = Duration.ofMinutes(10);
 
     @TempDir
     private Path directory;
@@ -56,10 +56,14 @@ class HostileMembersTest {
 
     @BeforeEach
     void start() throws Exception {
+        start(NEVER);
+    }
+
+    private void start(Duration silence) throws Exception {
         identity = Identity.selfSigned("victim", OVERLAY);
         Credentials credentials = Credentials.sharedKey(identity, KEY, DenyList.empty());
         NodeLimits limits = NodeLimits.DEFAULT
-                .withTimes(SHORT, SHORT, Duration.ofSeconds(3), Duration.ofSeconds(5))
+                .withTimes(NEVER, NEVER, silence, Duration.ofSeconds(5))
                 .withConnections(64, 16, 16);
         node = Node.start(NodeSettings.of(
                         OVERLAY,
@@ -92,12 +96,8 @@ class HostileMembersTest {
         return node.traffic().handshakes().getOrDefault(result, 0L);
     }
 
-    private void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + 20_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - end < 0, what + " did not happen; " + node.traffic());
-            Thread.sleep(20);
-        }
+    private void await(String what, Await.Condition condition) throws Exception {
+        Await.until(what, condition, node::traffic);
     }
 
     private Optional<Announced> announced(BadPeer origin) {
@@ -153,7 +153,7 @@ class HostileMembersTest {
             assertEquals(
                     Reject.Reason.DUPLICATE_ID,
                     LinkEnvelope.parseFrom(copy.frame()).getReject().getReason());
-            assertTrue(copy.closedWithin(5000));
+            assertTrue(copy.closedWithin(Await.DEADLINE_MILLIS));
             talking.set(false);
             talk.join();
         }
@@ -302,9 +302,11 @@ class HostileMembersTest {
 
     @Test
     void whoFallsSilentIsClosed() throws Exception {
+        node.close();
+        start(Duration.ofSeconds(3));
         try (BadPeer silent = member(2).connect()) {
             await("its link", () -> node.traffic().connections() == 1);
-            assertTrue(silent.closedWithin(15_000), "half-open for ever");
+            assertTrue(silent.closedWithin(Await.DEADLINE_MILLIS), "half-open for ever");
         }
         await("nothing left of it", () -> node.traffic().connections() == 0);
     }

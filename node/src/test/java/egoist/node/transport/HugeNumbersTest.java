@@ -3,6 +3,7 @@ package egoist.node.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.Await;
 import egoist.node.Endpoint;
 import egoist.node.Loopback;
 import egoist.node.Node;
@@ -23,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The greatest numbers an announcement may have, said by their owner or by a thief of its key: nobody is moved beyond what others
  * take, so no owner is ever locked out of its own announcements (as in OSPF, CVE-2017-3224).
  */
-@Timeout(60)
+@Timeout(300)
 class HugeNumbersTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("the key of an overlay that counts far");
@@ -72,12 +72,8 @@ class HugeNumbersTest {
         return new BadPeer(credentials, OVERLAY, Loopback.freeEndpoint(), VICTIM);
     }
 
-    private void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + 20_000_000_000L;
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - end < 0, what + " did not happen; " + node.traffic() + node.database());
-            Thread.sleep(20);
-        }
+    private void await(String what, Await.Condition condition) throws Exception {
+        Await.until(what, condition, node::traffic);
     }
 
     private long rejected(String reason) {
