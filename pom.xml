@@ -37,13 +37,16 @@
     <protobuf.version>4.36.2</protobuf.version>
     <jackson.version>3.2.4</jackson.version>
     <spark.version>4.2.0</spark.version>
-    <test.argLine>-Xmx2g</test.argLine>
+    <!-- The default tests are short: the optimizing JIT compiler costs them more CPU time than it saves. Heavy profiles use it. -->
+    <test.argLine>-Xmx2g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.argLine>
+    <test.agent/>
     <test.groups/>
     <!-- Tags that the default run excludes. The profile of a tag sets its property to "none", so that profiles can be combined. -->
     <test.exclude.experiment>experiment</test.exclude.experiment>
     <test.exclude.live>live</test.exclude.live>
     <test.exclude.public-data>public-data</test.exclude.public-data>
     <test.forks>2</test.forks>
+    <test.node.forks>4</test.node.forks><!-- tests of real nodes mostly wait for timers -->
   </properties>
 
   <dependencyManagement>
@@ -349,15 +352,61 @@
       <properties>
         <test.groups>experiment</test.groups>
         <test.exclude.experiment>none</test.exclude.experiment>
+        <test.argLine>-Xmx2g</test.argLine>
         <test.forks>1</test.forks>
       </properties>
+    </profile>
+    <profile><!-- ./mvnw verify -Pthorough: the default tests, with all seeds of the randomized ones -->
+      <id>thorough</id>
+      <properties>
+        <test.argLine>-Xmx2g -Degoist.thorough=true</test.argLine>
+      </properties>
+    </profile>
+    <profile><!-- ./mvnw verify -Pcoverage: writes target/site/jacoco in each module -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>test.agent</propertyName>
+                  <includes>
+                    <include>egoist.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>report</id>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+                <configuration>
+                  <excludes>
+                    <exclude>**/wire/**</exclude><!-- generated -->
+                  </excludes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile><!-- ./mvnw verify -Plive: the tests tagged "live", which use real time and processes and need an idle machine -->
       <id>live</id>
       <properties>
         <test.groups>live</test.groups>
         <test.exclude.live>none</test.exclude.live>
+        <test.argLine>-Xmx2g</test.argLine>
         <test.forks>1</test.forks>
+        <test.node.forks>1</test.node.forks>
       </properties>
     </profile>
     <profile><!-- ./mvnw verify -Ppublic-data -Degoist.public-data=/absolute/folder: the tests that need third-party data -->
@@ -534,7 +583,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.argLine}</argLine>
+            <argLine>@{test.agent} ${test.argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.exclude.experiment},${test.exclude.live},${test.exclude.public-data}</excludedGroups>

@@ -13,6 +13,7 @@
 
   <properties>
     <module.name>egoist.node</module.name>
+    <test.forks>${test.node.forks}</test.forks>
   </properties>
 
   <dependencies>

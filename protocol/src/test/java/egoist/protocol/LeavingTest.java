@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A peer leaves without breaking the paths of others, and restarts without losing its membership. */
 class LeavingTest {
     private static final int PEERS = 20;
-    private static final int SEEDS = 12;
+    private static final int SEEDS = Effort.cases(4, 12);
     private static final int LEAVERS = 3;
     private static final double STEP_SECONDS = 0.02;
     private static final long SECOND = 1_000_000;

@@ -21,17 +21,22 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Any message may arrive at any time from any peer: a peer never throws, and keeps the rules of its environment. */
 class PeerFuzzTest {
     private static final int NEAR = 12;
     private static final Message.Kind[] KINDS = Message.Kind.values();
 
+    static IntStream seeds() {
+        return IntStream.range(0, Effort.cases(5, 12));
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11})
+    @MethodSource("seeds")
     void nothingUnsettlesAPeer(int seed) {
         SplittableRandom random = new SplittableRandom(seed);
         RandomMessages messages = new RandomMessages(seed);

@@ -20,7 +20,7 @@ class TwoLiarsTest {
     private static final int LIARS = 2;
     private static final int[] HONEST = IntStream.range(0, PEERS - LIARS).toArray();
     private static final int[] ALL = IntStream.range(0, PEERS).toArray();
-    private static final int SEEDS = 8;
+    private static final int SEEDS = Effort.cases(3, 8);
     private static final int SAMPLES = 30;
     private static final double TOLERANCE = 1.05;
     private static final String EVERY = "1s";

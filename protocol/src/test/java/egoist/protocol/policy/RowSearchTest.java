@@ -3,6 +3,7 @@ package egoist.protocol.policy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.Effort;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** The search on rows makes the same swaps as the definition, from random wirings, on problems of every kind. */
 class RowSearchTest {
-    private static final int SEEDS = Integer.getInteger("egoist.engine.seeds", 100_000) / 5;
+    private static final int SEEDS = Integer.getInteger("egoist.engine.seeds", Effort.cases(20_000, 100_000)) / 5;
     private static final int[] NONE = {};
 
     private final ResidualGraph graph = new ResidualGraph();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.Effort;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.JGraphTDijkstra;
 import egoist.protocol.overlay.Overlay;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Degoist.engine.seeds=1000000} tries more of them.
  */
 class SwapEngineTest {
-    private static final int SEEDS = Integer.getInteger("egoist.engine.seeds", 100_000);
+    private static final int SEEDS = Integer.getInteger("egoist.engine.seeds", Effort.cases(20_000, 100_000));
 
     private static WiringProblem problem(long seed) {
         return RandomProblems.problem(seed, seed % 5 == 0 ? 40 : 14);
@@ -237,7 +238,7 @@ class SwapEngineTest {
     void earlyStopKeepsTheWiringUnlessTheGainSuffices() {
         SwapEngine engine = new SwapEngine();
         int stopped = 0;
-        for (long seed = 0; seed < SEEDS / 20; seed++) {
+        for (long seed = 0; seed < 5_000; seed++) {
             WiringProblem problem = problem(seed);
             Wiring searched = engine.improve(problem, new int[0], new SearchRule(0.2, 1, SwapOrder.STEEPEST));
             Wiring early = engine.improve(problem, new int[0], new SearchRule(0.2, 1, SwapOrder.STEEPEST, 1));

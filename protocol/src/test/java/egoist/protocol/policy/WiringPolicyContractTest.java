@@ -3,6 +3,7 @@ package egoist.protocol.policy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.Effort;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.Registry;
 import java.util.Arrays;
@@ -38,7 +39,7 @@ class WiringPolicyContractTest {
     @MethodSource("policies")
     void remembersTheSameAndDecidesAlikeOnIt(Registry.Entry<WiringPolicy> entry) {
         WiringPolicy policy = entry.create(Map.of());
-        for (long seed = 0; seed < 200; seed++) {
+        for (long seed = 0; seed < Effort.cases(50, 200); seed++) {
             WiringProblem first = problem(policy, seed);
             WiringProblem again = first;
             for (int turn = 0; turn < 4; turn++) {
@@ -56,7 +57,7 @@ class WiringPolicyContractTest {
     @MethodSource("policies")
     void repeatsItsChoiceUnlessItDrawsLots(Registry.Entry<WiringPolicy> entry) {
         WiringPolicy policy = entry.create(Map.of());
-        for (long seed = 0; seed < 500 && !policy.drawsLots(); seed++) {
+        for (long seed = 0; seed < Effort.cases(100, 500) && !policy.drawsLots(); seed++) {
             WiringProblem problem = problem(policy, seed);
             Wiring wiring = policy.choose(problem);
             WiringProblem later = new WiringProblem(

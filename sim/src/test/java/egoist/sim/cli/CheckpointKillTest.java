@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.SimProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,10 +16,12 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One long simulation, killed without warning at random moments again and again, ends with the results of one left alone. */
+@Tag("live")
 class CheckpointKillTest {
     private static final int KILLS = 3;
 
@@ -41,18 +44,8 @@ class CheckpointKillTest {
     }
 
     private Process start(Path scenario, Path out, String every) throws IOException {
-        return new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElseThrow(),
-                        "-Xmx256m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "egoist.sim.cli.SimCli",
-                        "run",
-                        scenario.toString(),
-                        "--out",
-                        out.toString(),
-                        "--checkpoint-every",
-                        every)
+        return new ProcessBuilder(SimProcess.command(
+                        "run", scenario.toString(), "--out", out.toString(), "--checkpoint-every", every))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
                 .start();

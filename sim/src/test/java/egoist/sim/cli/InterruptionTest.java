@@ -5,16 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.protocol.parameter.Durations;
+import egoist.sim.SimProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,15 +45,7 @@ class InterruptionTest {
         assumeTrue(Files.isExecutable(Path.of("/bin/kill")), "no /bin/kill");
         assumeTrue(!isIgnored(), "whoever started the tests has them ignore Ctrl-C, and every process they start");
         Path scenario = Files.writeString(folder.resolve("long.yaml"), text);
-        List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                "egoist.sim.cli.SimCli",
-                "run",
-                scenario.toString(),
-                "--out",
-                out.toString()));
+        List<String> command = SimProcess.command("run", scenario.toString(), "--out", out.toString());
         command.addAll(List.of(options));
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -99,6 +92,7 @@ class InterruptionTest {
     }
 
     @Test
+    @Tag("live")
     void aSecondOneEndsAtOnce() throws IOException, InterruptedException {
         Path out = folder.resolve("out");
         Process process = start(out);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.cli.ExitCodes;
+import egoist.sim.SimProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,17 +47,8 @@ class KilledSweepTest {
     }
 
     private List<String> command(String name, String... more) {
-        List<String> command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:-UsePerfData",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "egoist.sim.cli.SimCli",
-                "run",
-                file.toString(),
-                "--out",
-                folder.resolve(name).toString()));
+        List<String> command = SimProcess.command(
+                "run", file.toString(), "--out", folder.resolve(name).toString());
         command.addAll(List.of(more));
         return command;
     }
@@ -74,6 +66,11 @@ class KilledSweepTest {
         assertEquals(0, process.exitValue(), Files.readString(folder.resolve("log")));
     }
 
+    private void runUndisturbed(String name) {
+        Run.egoist("run", file.toString(), "--out", folder.resolve(name).toString())
+                .expect(ExitCodes.OK);
+    }
+
     private Map<Path, FileTime> stored(String name) throws IOException {
         Path cells = folder.resolve(name).resolve("cells");
         Map<Path, FileTime> times = new HashMap<>();
@@ -89,6 +86,7 @@ class KilledSweepTest {
     }
 
     @Test
+    @Tag("live")
     void killedTwice() throws IOException, InterruptedException {
         killed(2, 4711);
     }
@@ -120,7 +118,7 @@ class KilledSweepTest {
                 Files.readString(folder.resolve("log")).contains("cells are finished already"), "nothing was resumed");
         Map<Path, FileTime> after = stored(name);
         before.forEach((path, time) -> assertEquals(time, after.get(path), "run again: " + path));
-        finish("undisturbed-" + seed);
+        runUndisturbed("undisturbed-" + seed);
         assertSameCsv(folder.resolve("undisturbed-" + seed), folder.resolve(name));
     }
 
@@ -131,7 +129,7 @@ class KilledSweepTest {
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "ulimit -f 100; exec \"$@\"", "sh"));
         command.addAll(command("small", "-j", "1"));
         runsIntoTheWall(command, "small");
-        finish("small");
+        runUndisturbed("small");
         compare("small");
     }
 
@@ -174,11 +172,12 @@ class KilledSweepTest {
     private void compare(String name) throws IOException, InterruptedException {
         Map<Path, FileTime> after = stored(name);
         kept.forEach((path, time) -> assertEquals(time, after.get(path), "run again: " + path));
-        finish("undisturbed");
+        runUndisturbed("undisturbed");
         assertSameCsv(folder.resolve("undisturbed"), folder.resolve(name));
     }
 
     @Test
+    @Tag("live")
     void fourProcessesMakeTheWhole() throws IOException, InterruptedException {
         List<Process> parts = new ArrayList<>();
         for (int part = 1; part <= 4; part++) {
@@ -194,7 +193,7 @@ class KilledSweepTest {
             merge.add(folder.resolve("part-" + part).toString());
         }
         Run.egoist(merge.toArray(new String[0])).expect(ExitCodes.OK);
-        finish("whole");
+        runUndisturbed("whole");
         assertSameCsv(folder.resolve("whole"), folder.resolve("merged"));
     }
 }

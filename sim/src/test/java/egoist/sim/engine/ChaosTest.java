@@ -12,6 +12,7 @@ import egoist.protocol.message.Announcement;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
+import egoist.sim.Effort;
 import egoist.sim.churn.ChurnEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Degoist.chaos.seeds=100}.
  */
 class ChaosTest {
-    private static final int PINNED_SEEDS = 25;
+    private static final int PINNED_SEEDS = Effort.cases(8, 25);
     private static final long MANY_SEEDS = 1000;
     private static final int FEWEST = 20;
     private static final long AGREE_WITHIN_MICROS = 150 * SECOND;

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Network coordinates that ride in announcements: how well they foretell, and what is saved by them. */
 class CoordinatesInProtocolTest {
@@ -44,7 +44,7 @@ class CoordinatesInProtocolTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("egoist.sim.Effort#seeds")
     void peersForetellDelaysTheyNeverMeasured(long seed) {
         Plane plane = new Plane(PEERS, seed);
         try (Simulator simulator = run(plane, seed, Map.of("source", "coordinates", "ping-limit", 6))) {
@@ -55,7 +55,7 @@ class CoordinatesInProtocolTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("egoist.sim.Effort#seeds")
     void fewerPingsBuyNearlyTheSameOverlay(long seed) {
         Plane plane = new Plane(PEERS, seed);
         try (Simulator all = run(plane, seed, Map.of());
@@ -75,7 +75,7 @@ class CoordinatesInProtocolTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("egoist.sim.Effort#seeds")
     void theFilterLooksAtFewAndTheNearest(long seed) {
         Plane plane = new Plane(PEERS, seed);
         try (Simulator simulator = run(plane, seed, Map.of("filter", 8, "ping-limit", 8))) {
@@ -103,7 +103,7 @@ class CoordinatesInProtocolTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("egoist.sim.Effort#seeds")
     void whoKeepsNoCoordinateAnnouncesNone(long seed) {
         try (Simulator simulator = run(new Plane(PEERS, seed), seed, Map.of())) {
             var announcement = simulator.life(0).announcement(1);

@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.Effort;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class EventQueueTest {
     private static final long SECOND = 1_000_000;
@@ -29,7 +30,7 @@ class EventQueueTest {
         SplittableRandom random = new SplittableRandom(seed);
         EventQueue queue = new EventQueue();
         ReferenceQueue reference = new ReferenceQueue();
-        for (int i = 0; i < operations; i++) {
+        for (int i = 0; i < Effort.cases(operations / 3, operations); i++) {
             String where = "seed " + seed + ", operation " + i;
             boolean grow = reference.size() < pending ? random.nextInt(10) < 7 : random.nextInt(10) < 3;
             if (grow) {
@@ -167,7 +168,7 @@ class EventQueueTest {
 
     /** When most of what was pending at once has passed, the room for it is given back, and the order stays. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("egoist.sim.Effort#seeds")
     void roomForACrowdIsGivenBack(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         EventQueue queue = new EventQueue();

@@ -7,6 +7,7 @@ import egoist.protocol.PeerConfig;
 import egoist.protocol.metric.DelayMetric;
 import egoist.protocol.policy.BestResponse;
 import egoist.protocol.random.SplitMix64;
+import egoist.sim.Effort;
 import egoist.sim.random.SeedStreams;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Where nearly half of all answers come late, a peer's patience hangs on each punctual one, also if that is no message. */
 class LateAnswersTest {
-    private static final int PEERS = 60;
+    private static final int PEERS = Effort.cases(25, 60);
 
     /** Two pairs in five are too far apart for the timeout. */
     private record FarAndNear(boolean steady) implements Underlay {

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Peers that lie, hide and do not relay, among others that believe them, hear far ends, or audit. */
 class MisbehavingPeersTest {
@@ -108,7 +108,7 @@ class MisbehavingPeersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("egoist.sim.Effort#seeds")
     void whereAllIsBelievedLiesAreAndTheHonestAreSeenAsTheyAre(long seed) {
         for (double factor : new double[] {0.1, 10}) {
             Setting setting = setting(seed, Map.of("two-way", "false"), Map.of("share", 0.25, "cost-factor", factor));
@@ -122,7 +122,7 @@ class MisbehavingPeersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("egoist.sim.Effort#seeds")
     void farEndsPutLinksRightThatAreMadeLookGood(long seed) {
         Setting setting = setting(seed, Map.of(), Map.of("share", 0.25, "cost-factor", 0.1));
         try (Simulator simulator = run(setting)) {
@@ -135,7 +135,7 @@ class MisbehavingPeersTest {
 
     /** The links of the honest to liars count nearly as announced, whatever those say of them. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("egoist.sim.Effort#seeds")
     void farEndsThatLieSpoilNoLinks(long seed) {
         for (Map<String, Object> lies : List.<Map<String, Object>>of(
                 Map.of("share", 0.25, "cost-factor", 10.0), Map.of("share", 0.25, "deny", 1.0))) {
@@ -177,7 +177,7 @@ class MisbehavingPeersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("egoist.sim.Effort#seeds")
     void theAuditBelievesTheHonestEnd(long seed) {
         for (double factor : new double[] {0.1, 10}) {
             Map<String, Object> lies = Map.of("share", 0.25, "cost-factor", factor, "audit", "far-end");
@@ -193,7 +193,7 @@ class MisbehavingPeersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("egoist.sim.Effort#seeds")
     void anAuditOfTheHonestChangesNothing(long seed) {
         Setting plain = setting(seed, Map.of(), Map.of());
         Setting audited = setting(seed, Map.of("audit", "far-end"), Map.of());
@@ -204,7 +204,7 @@ class MisbehavingPeersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("egoist.sim.Effort#seeds")
     void hiddenLinksAreInNobodysView(long seed) {
         Setting setting = setting(seed, Map.of(), Map.of("share", 0.25, "hide", 1.0));
         try (Simulator simulator = run(setting)) {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulatorTest {
@@ -173,7 +174,7 @@ class SimulatorTest {
      * and all reach all at every moment.
      */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @MethodSource("egoist.sim.Effort#seeds")
     void lossIsSurvived(long seed) {
         try (Simulator simulator = simulator(new Plane(PEERS, seed, 0.1), seed, OPTIONS)) {
             simulator.run(120 * SECOND);

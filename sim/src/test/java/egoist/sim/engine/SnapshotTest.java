@@ -11,6 +11,7 @@ import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.sim.Effort;
 import egoist.sim.churn.ChurnModels;
 import egoist.sim.fault.Fault;
 import egoist.sim.fault.FaultModels;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A simulation that is read back from a snapshot goes on as the one that was written. */
 class SnapshotTest {
     private static final int PEERS = 20;
-    private static final long END = 120 * SECOND;
+    private static final long END = Effort.cases(80, 120) * SECOND;
 
     private static final Map<String, Object> REPAIRING = Map.of("repair", "immediate");
     /** What nodes do and scenarios do not unless they say so. */
@@ -151,7 +152,9 @@ class SnapshotTest {
     @ParameterizedTest
     @MethodSource("policies")
     void goesOnAsIfNothingHadHappened(String name) throws IOException {
-        for (long seed = 1; seed <= 3; seed++) {
+        // Each seed selects other settings. By default a policy runs with one of them, and best response with all.
+        boolean all = Effort.THOROUGH || name.equals("best-response");
+        for (long seed : all ? new long[] {1, 2, 3} : new long[] {1 + Math.floorMod(name.hashCode(), 3)}) {
             Setting setting = setting(name, seed, 2);
             SplittableRandom random = new SplittableRandom(seed);
             try (Simulator simulator = new Simulator(setting)) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.protocol.metric.DelayMetric;
 import egoist.protocol.policy.BestResponse;
+import egoist.sim.Effort;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Degoist.engines.seed=17}.
  */
 class TwoEnginesTest {
-    private static final int FEW = 40;
+    private static final int FEW = Effort.cases(8, 40);
+    private static final int CALM_PEERS = Effort.cases(50, 100);
 
     static LongStream seeds() {
         Long one = Long.getLong("egoist.engines.seed");
@@ -53,13 +55,13 @@ class TwoEnginesTest {
     private static TwoEngines calm() {
         return new TwoEngines(
                 1,
-                100,
+                CALM_PEERS,
                 60,
                 Map.of(),
                 new BestResponse(),
                 new DelayMetric(),
                 SimulatorOptions.DEFAULT.withJoinOver(5 * SECOND),
-                new TwoEngines.Weather(new Plane(100, 1), 0, 0));
+                new TwoEngines.Weather(new Plane(CALM_PEERS, 1), 0, 0));
     }
 
     @Test

@@ -9,6 +9,7 @@ import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.Effort;
 import egoist.sim.measure.CostTable;
 import egoist.sim.measure.OverlayShape;
 import egoist.sim.random.SeedStreams;
@@ -41,7 +42,7 @@ class LinkBudgetTest {
     void spendsAtMostKDirectedLinksAPeer(Registry.Entry<WiringPolicy> entry) {
         WiringPolicy policy = entry.create(Map.of());
         CostTable world = PlaneWorld.of(PEERS, 5);
-        for (int k : new int[] {2, 4, 6}) {
+        for (int k : Effort.THOROUGH ? new int[] {2, 4, 6} : new int[] {4}) {
             GameResult result = play(policy, world, k);
             int[] members = IntStream.range(0, PEERS).toArray();
             long links = OverlayShape.of(result.overlay(), members, world, 0, policy.mostRelays())

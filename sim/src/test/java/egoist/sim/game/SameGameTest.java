@@ -11,6 +11,7 @@ import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
+import egoist.sim.Effort;
 import egoist.sim.measure.CostTable;
 import egoist.sim.random.SeedStreams;
 import java.util.List;
@@ -79,15 +80,16 @@ class SameGameTest {
 
     @Test
     void bestResponsePlaysThePlainGameOnAnyNumberOfThreads() {
+        int games = Effort.cases(30, 120);
         int quiet = 0;
-        for (long seed = 0; seed < 120; seed++) {
+        for (long seed = 0; seed < games; seed++) {
             WiringPolicy policy = new BestResponse(seed % 2 == 0 ? 0 : 0.05);
             GameResult plain = play(new Plain(policy), 1, seed);
             quiet += plain.converged() ? 1 : 0;
             assertSame(plain, play(policy, 1, seed), "seed " + seed);
             assertSame(plain, play(policy, 3, seed), "three threads, seed " + seed);
         }
-        assertTrue(quiet > 50, "only " + quiet + " games came to rest");
+        assertTrue(quiet > games * 5 / 12, "only " + quiet + " games came to rest");
     }
 
     @Test
@@ -97,7 +99,8 @@ class SameGameTest {
                 continue;
             }
             WiringPolicy policy = entry.create(Map.of());
-            for (long seed = 0; seed < 3; seed++) {
+            long first = Effort.THOROUGH ? 0 : Math.floorMod(entry.name().hashCode(), 3);
+            for (long seed = first; seed < first + Effort.cases(1, 3); seed++) {
                 assertSame(play(policy, 1, seed), play(policy, 3, seed), entry.name() + ", seed " + seed);
             }
         }

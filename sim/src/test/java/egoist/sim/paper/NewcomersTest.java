@@ -67,6 +67,7 @@ class NewcomersTest {
     }
 
     @Test
+    @Tag("experiment")
     void wiringForTheWorstTargetShortensTheLongestPath() throws IOException {
         Measures measures = Measures.of("real-time.yaml", folder, "k=[2, 5]", "seeds=2", "game.epochs=10");
         for (int k : new int[] {2, 5}) {

@@ -3,6 +3,7 @@ package egoist.sim.paper;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.Effort;
 import egoist.sim.cli.SimCli;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -36,7 +37,7 @@ class ProtocolModeTest {
 
     @Test
     void convergesToTheGameWithinTwoPerCent() throws IOException {
-        String[] policies = {"policies=[best-response]", "seeds=2"};
+        String[] policies = {"policies=[best-response]", "seeds=" + Effort.cases(1, 2)};
         double simulated = Double.parseDouble(run("staleness.yaml", policies).get(0)[5]);
         double played = Double.parseDouble(
                 run("staleness.yaml", policies[0], policies[1], "mode=game").get(0)[5]);

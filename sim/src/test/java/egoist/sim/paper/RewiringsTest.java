@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -19,6 +20,7 @@ import picocli.CommandLine;
  * Figures 2 and 3 of the CoNEXT 2008 paper at reduced length: re-wirings fall to a plateau that grows with k, and a threshold
  * of 10 % saves most of them for a few per cent of cost.
  */
+@Tag("experiment")
 class RewiringsTest {
     private static final int EPOCHS = 120;
 

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What lies do to neighbour rules, at reduced size: boasting does far more harm than complaining, most of all to best response. */
+@Tag("experiment")
 class RivalsUnderLiesTest {
     private static final List<String> POLICIES = List.of("best-response", "k-random", "perigee-subset", "scramble");
 

@@ -3,6 +3,7 @@ package egoist.protocol.policy.rival;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import egoist.protocol.Effort;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.JGraphTDijkstra;
 import egoist.protocol.overlay.Overlay;
@@ -41,7 +42,7 @@ class BlockPathsTest {
 
     @Test
     void pathsAreTheBestThatAvoidThePeer() {
-        for (long seed = 0; seed < 5_000; seed++) {
+        for (long seed = 0; seed < Effort.cases(1_000, 5_000); seed++) {
             WiringProblem problem = problem(seed);
             int[] sources = Arrays.stream(problem.members())
                     .filter(peer -> peer != problem.self())

@@ -95,6 +95,7 @@ class ReportInBrowserTest {
         load(page, scheme, width);
     }
 
+    /** Loads a page and checks that it logs no message, requests nothing and follows the colour scheme. */
     private static void load(String url, String scheme, int width) {
         browser.executeCdpCommand(
                 "Emulation.setEmulatedMedia",
@@ -109,19 +110,13 @@ class ReportInBrowserTest {
                 const wait = () => document.documentElement.dataset.ready ? done() : setTimeout(wait, 20);
                 wait();
                 """);
+        assertEquals(List.of(), browser.manage().logs().get("browser").getAll(), "console messages");
+        assertEquals(0L, run("return performance.getEntriesByType('resource').length"), "requests beside the page");
+        assertEquals(scheme, run("return document.documentElement.dataset.paper"));
     }
 
     private static Object run(String script) {
         return browser.executeScript(script);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"light", "dark"})
-    void asksNobodyAndComplainsOfNothing(String scheme) {
-        load(scheme, 1280);
-        assertEquals(List.of(), browser.manage().logs().get("browser").getAll(), "console messages");
-        assertEquals(0L, run("return performance.getEntriesByType('resource').length"), "requests beside the page");
-        assertEquals(scheme, run("return document.documentElement.dataset.paper"));
     }
 
     /** Each policy's curve and band are where the numbers say, in the colours of the policy: sampled from the picture. */
@@ -186,11 +181,12 @@ class ReportInBrowserTest {
 
     /** How many there are once there are any: a table is filled a moment after it was opened. */
     private static int rows(String selector) {
-        long deadline = System.nanoTime() + 10_000_000_000L;
-        while (browser.findElements(By.cssSelector(selector)).isEmpty() && System.nanoTime() < deadline) {
-            Thread.onSpinWait();
-        }
-        return browser.findElements(By.cssSelector(selector)).size();
+        Object count = browser.executeAsyncScript("""
+            const [selector, done] = arguments;
+            const wait = () => document.querySelector(selector) ? done(document.querySelectorAll(selector).length) : setTimeout(wait, 20);
+            wait();
+            """, selector);
+        return ((Number) count).intValue();
     }
 
     @Test

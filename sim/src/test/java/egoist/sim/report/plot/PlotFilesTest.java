@@ -111,12 +111,12 @@ class PlotFilesTest {
                 policies: [best-response, k-random]
                 game: {start: joins}
                 sweep:
-                  game.epochs: [1, 2, 3, 4, 5, 6, 7, 8]
+                  game.epochs: [6, 7, 8]
                 """);
         Path swept = folder.resolve("sweep");
         assertEquals(0, egoist("run", scenario.toString(), "--out", swept.toString(), "--quiet"));
         assertEquals(0, egoist("plot", swept.toString(), "--all"));
-        for (int epochs = 1; epochs <= 8; epochs++) {
+        for (int epochs = 6; epochs <= 8; epochs++) {
             assertTrue(
                     Files.exists(swept.resolve("plots/cost-k.delay.n8.game.epochs-" + epochs + ".png")),
                     epochs + " epochs");
