@@ -9,8 +9,13 @@ import egoist.node.identity.CertificateFiles;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.DenyList;
 import egoist.node.identity.Identity;
+import egoist.node.wire.NodeRecord;
+import egoist.node.wire.Records;
+import egoist.node.wire.SignedRecord;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SignatureException;
+import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,10 +23,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The authority of a running overlay is exchanged by the steps of the manual, and no node is restarted. */
-@Timeout(120)
+@Timeout(600)
 class AuthorityExchangeTest {
     private static final Duration YEAR = Duration.ofDays(365);
-    private static final Duration LONG = Duration.ofSeconds(40);
+    private static final Duration LONG = Await.DEADLINE;
     private static final char[] PASSWORD = "secret".toCharArray();
 
     @TempDir
@@ -48,6 +53,27 @@ class AuthorityExchangeTest {
                 .withBootstraps(List.of(overlay.endpoint(0)));
     }
 
+    /** Returns whether all member records that a node has stored carry a certificate of this authority. */
+    private static boolean storesOnlyRecordsOf(CertificateAuthority authority, Node node) throws Exception {
+        Path cache = node.settings().dataDirectory().resolve("nodes");
+        if (!Files.exists(cache)) {
+            return false;
+        }
+        for (SignedRecord record : Records.parseFrom(Files.readAllBytes(cache)).getRecordsList()) {
+            if (NodeRecord.parseFrom(record.getPayload()).getRoster()) {
+                continue;
+            }
+            try {
+                CertificateFactory.getInstance("X.509")
+                        .generateCertificate(record.getCertificate().newInput())
+                        .verify(authority.certificate().getPublicKey());
+            } catch (SignatureException e) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     @Test
     void withoutARestart() throws Exception {
         CertificateAuthority old = CertificateAuthority.create(LocalOverlay.NAME, YEAR);
@@ -69,7 +95,10 @@ class AuthorityExchangeTest {
                 next.renew(Identity.load(store, PASSWORD), YEAR).store(store, PASSWORD);
                 assertTrue(overlay.nodes.get(i).readSecrets().contains("good until"));
             }
-            Thread.sleep(2500); // the new records go round by links and with pings
+            for (Node node : overlay.nodes) {
+                Await.until(
+                        "the renewed records of all members", () -> storesOnlyRecordsOf(next, node), overlay::picture);
+            }
             for (int i = 0; i <= 3; i++) {
                 next.writeCertificate(files(i).resolve("ca.crt"));
                 assertTrue(overlay.nodes.get(i).readSecrets().contains("1 counts now"));

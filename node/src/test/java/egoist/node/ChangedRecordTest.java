@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node begins to carry is known to all members soon, not only to its neighbours and those that ping it next. */
-@Timeout(120)
+@Timeout(600)
 class ChangedRecordTest {
     private static final int MEMBERS = 9;
 

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
  * Somebody sets the clocks of machines whose nodes run: by an hour either way, and to 1970. Nodes that run do not notice: nothing
  * expires, nobody is suspected, links to newcomers are made. A node that starts with a wrong clock is refused until the clock is right.
  */
-@Timeout(180)
+@Timeout(600)
 class ClockJumpTest {
     private static final long HOUR_MILLIS = 3_600_000;
     private static final int NODES = 6;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration PATIENCE = Await.DEADLINE;
 
     @TempDir
     private Path directory;

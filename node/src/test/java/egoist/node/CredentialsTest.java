@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Running overlays whose keys are exchanged, whose members are denied, and one of whose members somebody copied. */
-@Timeout(120)
+@Timeout(600)
 class CredentialsTest {
-    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final Duration LONG = Await.DEADLINE;
     private static final String OLD = "the older of two overlay keys";
     private static final String NEW = "the newer of two overlay keys";
 

@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that want more connections than they may have: they wire up all the same, and nobody has one too many. */
 @Timeout(120)
+@Tag("live")
 class CrowdedOverlayTest {
     private static final int MOST = 8;
     private static final int NODES = 14;

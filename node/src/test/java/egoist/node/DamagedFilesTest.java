@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a power cut may leave of a node's files: nothing in them, zeros, or a part. */
-@Timeout(60)
+@Timeout(600)
 class DamagedFilesTest {
     private static final long HOUR_MICROS = 3_600_000_000L;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node that leaves first says so, is left alone, and is gone in time; one that restarts stays a member. */
 class DrainTest {
-    private static final Duration LONG = Duration.ofSeconds(40);
+    private static final Duration LONG = Await.DEADLINE;
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final int NODES = 5;
     private static final long MOST_MILLIS = 5_000;

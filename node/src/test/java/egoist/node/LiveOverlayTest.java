@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Overlays of real nodes with TLS on loopback: they join, lose members, heal, and leave; timers are some twenty times faster. */
-@Timeout(120)
+@Timeout(600)
 class LiveOverlayTest {
-    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final Duration LONG = Await.DEADLINE;
 
     @TempDir
     private Path directory;

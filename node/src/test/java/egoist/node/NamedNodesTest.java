@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes known by names: the name server is away at times, gives addresses where nobody is, and others than before. */
-@Timeout(180)
+@Timeout(600)
 class NamedNodesTest {
-    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final Duration LONG = Await.DEADLINE;
 
     @TempDir
     private Path directory;

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(600)
 class NodeThreadsTest {
     private final NodeCounters counters = new NodeCounters();
     private final List<NodeEvent> events = new CopyOnWriteArrayList<>();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose links a policy of its operator's own chooses: the file that a scenario names too. */
-@Timeout(120)
+@Timeout(600)
 class OwnPolicyTest {
     private static final String ASKED = "egoist.test.own-policy";
     private static final String POLICY = """

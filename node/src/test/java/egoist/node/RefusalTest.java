@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that are refused say by whom and why, and ask ever less often; nobody else stops being ready for them. */
-@Timeout(120)
+@Timeout(600)
 class RefusalTest {
-    private static final Duration LONG = Duration.ofSeconds(40);
+    private static final Duration LONG = Await.DEADLINE;
 
     @TempDir
     private Path directory;

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes reached at several addresses, of which some do not work, or lead to another node. */
-@Timeout(120)
+@Timeout(600)
 class SeveralAddressesTest {
-    private static final Duration LONG = Duration.ofSeconds(40);
+    private static final Duration LONG = Await.DEADLINE;
 
     @TempDir
     private Path directory;

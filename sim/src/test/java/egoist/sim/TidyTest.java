@@ -103,6 +103,29 @@ class TidyTest {
         assertEquals(List.of(), offences(line -> line.strip().startsWith("@" + "Disabled")));
     }
 
+    /** A fresh clone has nothing beside it. Third-party data belong in tests tagged {@code public-data}. */
+    @Test
+    void nothingRefersToAFolderBesideTheClone() throws IOException {
+        String folder = "../" + "shared";
+        List<String> found = offences(line -> line.contains(folder));
+        for (Path page : pages()) {
+            if (Files.readString(page).contains(folder)) {
+                found.add(ROOT.relativize(page).toString());
+            }
+        }
+        assertEquals(List.of(), found);
+    }
+
+    private static List<Path> pages() throws IOException {
+        try (Stream<Path> walk = Files.walk(ROOT, 4)) {
+            List<Path> pages = walk.filter(path -> path.toString().endsWith(".md"))
+                    .filter(path -> !("/" + ROOT.relativize(path)).matches(".*/(target|results)/.*"))
+                    .toList();
+            assertTrue(pages.size() > 5, pages.toString());
+            return pages;
+        }
+    }
+
     @Test
     void namesSayWhatThingsAre() throws IOException {
         List<String> vague = javaFiles().stream()
@@ -140,17 +163,11 @@ class TidyTest {
     @Test
     void linksBetweenPagesAndFilesLeadSomewhere() throws IOException {
         List<String> broken = new ArrayList<>();
-        try (Stream<Path> walk = Files.walk(ROOT, 3)) {
-            List<Path> pages = walk.filter(path -> path.toString().endsWith(".md"))
-                    .filter(path -> !path.toString().matches(".*/(target|results)/.*"))
-                    .toList();
-            assertTrue(pages.size() > 5, pages.toString());
-            for (Path page : pages) {
-                Matcher link = LINK.matcher(Files.readString(page));
-                while (link.find()) {
-                    if (!Files.exists(page.resolveSibling(link.group(1)))) {
-                        broken.add(ROOT.relativize(page) + ": " + link.group(1));
-                    }
+        for (Path page : pages()) {
+            Matcher link = LINK.matcher(Files.readString(page));
+            while (link.find()) {
+                if (!Files.exists(page.resolveSibling(link.group(1)))) {
+                    broken.add(ROOT.relativize(page) + ": " + link.group(1));
                 }
             }
         }

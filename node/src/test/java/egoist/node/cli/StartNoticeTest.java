@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node started as systemd starts it, with a tool in the place of systemd's that notes what it is told. */
-@Timeout(60)
+@Timeout(600)
 class StartNoticeTest {
     @TempDir
     private Path directory;

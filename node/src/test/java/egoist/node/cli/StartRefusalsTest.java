@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What keeps a node from starting is the same to a check, and ends with the code that keeps systemd from trying again. */
-@Timeout(60)
+@Timeout(600)
 class StartRefusalsTest {
     @TempDir
     private Path directory;

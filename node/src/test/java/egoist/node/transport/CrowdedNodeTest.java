@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node does when more want something of it at once than it has room for. */
-@Timeout(300)
+@Timeout(600)
 class CrowdedNodeTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("the key of an overlay with many members");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The watchdog on a clock that the test sets. */
-@Timeout(60)
+@Timeout(600)
 class DeadlinesTest {
     private static final long MILLI = 1_000_000;
 

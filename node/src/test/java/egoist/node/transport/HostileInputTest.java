@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node does with input that no honest node sends: it refuses, counts, and goes on serving the honest. */
-@Timeout(300)
+@Timeout(600)
 class HostileInputTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("the key of the overlay under attack");

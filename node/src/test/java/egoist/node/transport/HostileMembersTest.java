@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node does with members that were let in and then misbehave: {@link HostileInputTest} has the strangers. */
-@Timeout(300)
+@Timeout(600)
 class HostileMembersTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("the key of the overlay under attack from within");

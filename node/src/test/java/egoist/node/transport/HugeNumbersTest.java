@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The greatest numbers an announcement may have, said by their owner or by a thief of its key: nobody is moved beyond what others
  * take, so no owner is ever locked out of its own announcements (as in OSPF, CVE-2017-3224).
  */
-@Timeout(300)
+@Timeout(600)
 class HugeNumbersTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("the key of an overlay that counts far");

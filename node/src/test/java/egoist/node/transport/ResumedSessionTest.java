@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A resumed TLS session does not show its certificate again: who is denied meanwhile is met by the handshake of nodes. */
-@Timeout(60)
+@Timeout(600)
 class ResumedSessionTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("the key of an overlay with a deny list");

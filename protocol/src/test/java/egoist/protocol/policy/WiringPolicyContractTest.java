@@ -79,7 +79,7 @@ class WiringPolicyContractTest {
     @MethodSource("policies")
     void choosesALegalWiringAndTheSameOneTwice(Registry.Entry<WiringPolicy> entry) {
         WiringPolicy policy = entry.create(Map.of());
-        for (long seed = 0; seed < 2_000; seed++) {
+        for (long seed = 0; seed < Effort.cases(300, 2_000); seed++) {
             WiringProblem problem = problem(policy, seed);
             String which = entry.name() + ", seed " + seed;
             Wiring wiring = policy.choose(problem);

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ class FloodScenarioTest {
     private Path folder;
 
     @Test
+    @Tag("experiment")
     void asShippedItDeliversThePublishedCount() throws IOException {
         Run run = flood();
         assertEquals("29634643", delivered());

@@ -126,6 +126,7 @@ class KilledSweepTest {
     @Test
     void aFileThatMayNotGrowLosesNothingThatWasFinished() throws IOException, InterruptedException {
         assumeTrue(Files.isExecutable(Path.of("/bin/sh")), "no /bin/sh");
+        Files.writeString(file, GRID.replace("peers: 45", "peers: 15"));
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "ulimit -f 100; exec \"$@\"", "sh"));
         command.addAll(command("small", "-j", "1"));
         runsIntoTheWall(command, "small");

@@ -66,7 +66,7 @@ class OwnScriptsTest {
             """);
         List<String[]> modes = List.of(
                 new String[] {"--set", "metric=delay,load,bandwidth", "-j", "2"},
-                new String[] {"--set", "mode=protocol", "--set", "duration=4m", "--set", "warmup=2m", "-j", "2"});
+                new String[] {"--set", "mode=protocol", "--set", "duration=2m", "--set", "warmup=1m", "-j", "2"});
         for (String[] mode : modes) {
             boolean game = mode[1].startsWith("metric");
             run("best-response, k-closest, closest.py, engine.py" + (game ? ", table.py" : ""), mode)

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.ExitCodes;
+import egoist.sim.Effort;
 import egoist.sim.GeneratedDelays;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,15 +14,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
-/** Every shipped scenario, with a dozen peers, runs twice to the same bytes in every CSV file, on one thread and on two. */
+/**
+ * Every shipped scenario runs with a dozen peers, and gives the same bytes in every CSV file on one thread and on two. The default
+ * run repeats only one scenario of each kind.
+ */
 class ShippedScenariosTest {
     private static final Path SCENARIOS = Path.of("../scenarios");
+    private static final Set<String> REPEATED = Set.of("quickstart.yaml", "staleness.yaml", "rivals-cheaters.yaml");
 
     @TempDir
     private Path folder;
@@ -39,9 +45,12 @@ class ShippedScenariosTest {
     @MethodSource("scenarios")
     void runsTwiceToTheSameBytes(String scenario) throws IOException {
         Path first = run(scenario, 1);
-        Path second = run(scenario, 2);
         List<String> names = csvFiles(first);
         assertTrue(names.size() > 5, names.toString());
+        if (!Effort.THOROUGH && !REPEATED.contains(scenario)) {
+            return;
+        }
+        Path second = run(scenario, 2);
         assertEquals(names, csvFiles(second));
         for (String name : names) {
             assertArrayEquals(Files.readAllBytes(first.resolve(name)), Files.readAllBytes(second.resolve(name)), name);

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -21,6 +22,7 @@ import picocli.CommandLine;
  * donate links to a ring are worth more than selfish ones once many come and go, as fewer are out of reach, while in quiet
  * times the donated links cost something.
  */
+@Tag("experiment")
 class ChurnTest {
     @TempDir
     private Path folder;

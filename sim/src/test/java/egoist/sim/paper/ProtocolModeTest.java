@@ -37,11 +37,11 @@ class ProtocolModeTest {
 
     @Test
     void convergesToTheGameWithinTwoPerCent() throws IOException {
-        String[] policies = {"policies=[best-response]", "seeds=" + Effort.cases(1, 2)};
+        String[] policies = {"policies=[best-response]", "seeds=2", "peers=" + Effort.cases(20, 50)};
         double simulated = Double.parseDouble(run("staleness.yaml", policies).get(0)[5]);
-        double played = Double.parseDouble(
-                run("staleness.yaml", policies[0], policies[1], "mode=game").get(0)[5]);
-        System.out.println("best response, n=50 k=5: protocol " + simulated + " ms, game " + played + " ms");
+        double played = Double.parseDouble(run("staleness.yaml", policies[0], policies[1], policies[2], "mode=game")
+                .get(0)[5]);
+        System.out.println("best response, k=5: protocol " + simulated + " ms, game " + played + " ms");
         assertEquals(played, simulated, 0.02 * played);
     }
 

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,8 +93,20 @@ class StoredFilesTest {
     void aStudyWithAPythonPolicyGivesItsStoredResults() throws IOException {
         assumeTrue(hasPython(), "needs python3");
         Path out = folder.resolve("results");
-        egoist("run", copy("3876b80/programs").resolve("study.yaml").toString(), "--out", out.toString());
+        egoist("run", allowedPrograms().resolve("study.yaml").toString(), "--out", out.toString());
         assertEquals(costs(SAMPLES.resolve("3876b80/results-own")), costs(out));
+    }
+
+    private Path allowedPrograms() throws IOException {
+        System.setProperty("egoist.config", folder.resolve("config").toString());
+        Path programs = copy("3876b80/programs");
+        egoist("allow", programs.toString());
+        return programs;
+    }
+
+    @AfterEach
+    void forgetAllowedFolders() {
+        System.clearProperty("egoist.config");
     }
 
     private static boolean hasPython() {
