@@ -93,11 +93,12 @@ final class ScriptProgram {
     }
 
     private List<String> command(String interpreter) {
-        if (!isPython()) {
-            return List.of(path.toString());
-        }
+        return isPython() ? pythonCommand(interpreter, path) : List.of(path.toString());
+    }
+
+    static List<String> pythonCommand(String interpreter, Path script) {
         String driver = Base64.getEncoder().encodeToString(driver().getBytes(StandardCharsets.UTF_8));
-        return List.of(located(interpreter), "-B", "-c", BOOTSTRAP, driver, path.toString());
+        return List.of(located(interpreter), "-B", "-c", BOOTSTRAP, driver, script.toString());
     }
 
     private static String driver() {

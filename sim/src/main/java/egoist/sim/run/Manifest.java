@@ -109,6 +109,8 @@ public final class Manifest {
         document.put("programs", programs);
         document.put("network", network(scenario));
         document.put("axes", sweep.axes());
+        document.put("warmup_seconds", warmups());
+        document.put("own_policies", ownPolicies());
         document.put("only", spec.only());
         document.put("shard", spec.shard() == null ? "" : spec.shard().toString());
         document.put("until_ci", spec.untilCi());
@@ -129,6 +131,28 @@ public final class Manifest {
         Path half = directory.resolve(FILE + ".tmp");
         Files.writeString(half, json, StandardCharsets.UTF_8);
         Files.move(half, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Returns the length of the warm-up at each point of the sweep. */
+    private Map<String, Double> warmups() {
+        Map<String, Double> seconds = new LinkedHashMap<>();
+        sweep.scenarios().forEach((point, scenario) -> {
+            long micros = scenario.simulated()
+                    ? scenario.timing().warmupMicros()
+                    : scenario.game().warmupEpochs() * scenario.game().epochMicros();
+            seconds.put(point.toString(), micros / 1e6);
+        });
+        return seconds;
+    }
+
+    /** Returns the labels of the policies that are the user's own programs. */
+    private List<String> ownPolicies() {
+        return sweep.scenarios().values().stream()
+                .flatMap(scenario -> scenario.policies().stream())
+                .filter(policy -> policy.selection().program() != null)
+                .map(Scenario.Chosen::label)
+                .distinct()
+                .toList();
     }
 
     /** What was understood of each data file. */

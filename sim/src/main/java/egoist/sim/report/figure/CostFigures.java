@@ -1,6 +1,5 @@
 package egoist.sim.report.figure;
 
-import egoist.sim.report.Interval;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
@@ -10,7 +9,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -18,14 +16,10 @@ import java.util.function.ToDoubleFunction;
  * policies where a run has one setting only.
  */
 final class CostFigures {
-    /** A figure of the summary: its values and its texts. */
-    private record Subject(
-            String id, String title, String caption, String label, Function<Summary.Row, Interval> value) {}
-
     private CostFigures() {}
 
     /** Against one dimension, in all settings of the others. */
-    static List<Figure> against(Dimension dimension, List<Summary.Row> rows) {
+    static List<Figure> against(Dimension dimension, List<Summary.Row> rows, PropagationFigures propagation) {
         boolean peersFollow = Dimension.peersFollow(rows);
         List<String> values = dimension.values();
         ToDoubleFunction<Summary.Row> x = dimension.isNumeric()
@@ -36,7 +30,7 @@ final class CostFigures {
                         rows, row -> others(row, dimension.name(), peersFollow))
                 .entrySet()) {
             if (group.getValue().stream().mapToDouble(x).distinct().count() > 1) {
-                for (Subject subject : subjects(group.getKey().metric())) {
+                for (Subject subject : subjects(group.getValue(), propagation)) {
                     figures.addAll(figure(subject, dimension, group.getKey(), series(subject, group.getValue(), x)));
                 }
             }
@@ -45,12 +39,12 @@ final class CostFigures {
     }
 
     /** Of runs with one setting: each policy at its own place. */
-    static List<Figure> ofPolicies(List<Summary.Row> rows) {
+    static List<Figure> ofPolicies(List<Summary.Row> rows, PropagationFigures propagation) {
         List<Figure> figures = new ArrayList<>();
         for (Map.Entry<Treatment.Setting, List<Summary.Row>> group :
                 Figures.groups(rows, row -> others(row, "", false)).entrySet()) {
             List<String> policies = Figures.policies(group.getValue());
-            for (Subject subject : subjects(group.getKey().metric())) {
+            for (Subject subject : subjects(group.getValue(), propagation)) {
                 figures.addAll(figure(
                         subject,
                         new Dimension("policy", policies),
@@ -72,17 +66,49 @@ final class CostFigures {
                 new Point(point));
     }
 
-    private static List<Subject> subjects(String metric) {
+    private static List<Subject> subjects(List<Summary.Row> rows, PropagationFigures propagation) {
+        List<Subject> subjects = new ArrayList<>(propagation.subjects(rows));
+        subjects.addAll(costs(rows));
+        if (rows.stream().anyMatch(row -> row.value(ResultColumn.UNREACHABLE_SHARE) > 0)) {
+            subjects.addAll(disconnection(rows.get(0).metric()));
+        }
+        subjects.addAll(rewiringAndEfficiency(rows.get(0).metric()));
+        return subjects;
+    }
+
+    /** The two parts of the cost, which differ from it only where some pairs have no path. */
+    private static List<Subject> disconnection(String metric) {
+        return List.of(
+                new Subject(
+                        "path-cost",
+                        Figures.quantity(metric) + " of existing paths",
+                        "Mean over the pairs that have a path, without any penalty. Read it together with the share of"
+                                + " pairs without a path.",
+                        Figures.pathCostLabel(metric),
+                        row -> row.figure(ResultColumn.PATH_COST)),
+                new Subject(
+                        "unreachable-share",
+                        "Pairs without a path",
+                        "Share of the ordered pairs of present peers that no path connects, in the same samples as the"
+                                + " cost; less is better.",
+                        "share of pairs without a path",
+                        row -> row.figure(ResultColumn.UNREACHABLE_SHARE)));
+    }
+
+    private static List<Subject> costs(List<Summary.Row> rows) {
+        String metric = rows.get(0).metric();
         boolean wide = Treatment.widerIsBetter(metric);
-        String cost = Figures.costName(metric);
+        boolean penalty = Figures.hasPenalty(rows);
+        String note = penalty ? " It includes a penalty for each pair without a path." : "";
+
         return List.of(
                 new Subject(
                         "cost",
                         Figures.quantity(metric),
                         wide
                                 ? "Mean over peers and seeds of the bandwidth a peer has to all others; more is better."
-                                : "Mean over peers and seeds of a peer's cost; less is better.",
-                        Figures.withUnit(cost, metric),
+                                : "Mean over peers and seeds of a peer's cost; less is better." + note,
+                        Figures.costLabel(metric, penalty),
                         Summary.Row::cost),
                 new Subject(
                         "ratio",
@@ -90,9 +116,15 @@ final class CostFigures {
                         Figures.quantity(metric) + " divided by that of best response in the same world, seed by seed; "
                                 + (wide
                                         ? "below 1 is worse than best response."
-                                        : "above 1 is worse than best response."),
-                        wide ? "bandwidth / bandwidth of best response" : "cost / cost of best response",
-                        Summary.Row::ratio),
+                                        : "above 1 is worse than best response." + note),
+                        wide
+                                ? "bandwidth / bandwidth of best response"
+                                : penalty ? "ratio of costs including penalty" : "cost / cost of best response",
+                        Summary.Row::ratio));
+    }
+
+    private static List<Subject> rewiringAndEfficiency(String metric) {
+        return List.of(
                 new Subject(
                         "rewired",
                         "Links changed per epoch",
@@ -113,13 +145,13 @@ final class CostFigures {
         return series.isEmpty()
                 ? List.of()
                 : List.of(new Figure(
-                        subject.id + "-" + dimension.name(),
+                        subject.id() + "-" + dimension.name(),
                         Figure.Kind.LINES,
                         new Figure.Words(
-                                subject.title + against(dimension.name()),
-                                subject.caption,
+                                subject.title() + against(dimension.name()),
+                                subject.caption(),
                                 label(dimension.name()),
-                                subject.label),
+                                subject.label()),
                         setting,
                         dimension.isNumeric() ? List.of() : dimension.labels(),
                         series));
@@ -149,7 +181,7 @@ final class CostFigures {
         for (Map.Entry<String, List<Summary.Row>> policy :
                 Figures.groups(rows, Summary.Row::policy).entrySet()) {
             List<Summary.Row> points = policy.getValue().stream()
-                    .filter(row -> !Double.isNaN(subject.value.apply(row).mean()))
+                    .filter(row -> !Double.isNaN(subject.value().apply(row).mean()))
                     .sorted(Comparator.comparingDouble(x))
                     .toList();
             if (!points.isEmpty()) {
@@ -157,12 +189,13 @@ final class CostFigures {
                         policy.getKey(),
                         points.stream().mapToDouble(x).toArray(),
                         points.stream()
-                                .mapToDouble(row -> subject.value.apply(row).mean())
+                                .mapToDouble(row -> subject.value().apply(row).mean())
                                 .toArray(),
                         points.stream()
-                                .mapToDouble(row -> subject.value.apply(row).halfWidth())
+                                .mapToDouble(row -> subject.value().apply(row).halfWidth())
                                 .toArray()));
-                any |= points.stream().anyMatch(row -> subject.value.apply(row).mean() != 0);
+                any |= points.stream()
+                        .anyMatch(row -> subject.value().apply(row).mean() != 0);
             }
         }
         return any ? series : List.of();

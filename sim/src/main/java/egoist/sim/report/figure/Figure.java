@@ -9,9 +9,16 @@ import java.util.List;
  * @param id kind of figure, for example {@code cost-k}; with its setting it names the figure in a run
  * @param setting of its values; n or k is 0 if it is on an axis
  * @param categories of stacked bars, one bar each; of curves the names of the places 0, 1, ... of x, empty where x is a number
+ * @param warmup the x at which the warm-up ends in a figure over time; otherwise NaN
  */
 public record Figure(
-        String id, Kind kind, Words words, Treatment.Setting setting, List<String> categories, List<Series> series) {
+        String id,
+        Kind kind,
+        Words words,
+        Treatment.Setting setting,
+        List<String> categories,
+        List<Series> series,
+        double warmup) {
     /** How it is drawn. */
     public enum Kind {
         /** Curves y over x. */
@@ -40,8 +47,29 @@ public record Figure(
         series = List.copyOf(series);
     }
 
+    /** A figure without a warm-up. */
+    public Figure(
+            String id,
+            Kind kind,
+            Words words,
+            Treatment.Setting setting,
+            List<String> categories,
+            List<Series> series) {
+        this(id, kind, words, setting, categories, series, Double.NaN);
+    }
+
+    /** Returns whether y is a share from 0 to 1 and x the value at which it is reached. */
+    public boolean isDistribution() {
+        return id.equals(PathFigures.ID) || id.equals(PropagationFigures.CURVE_ID);
+    }
+
+    /** Returns whether intervals are drawn as error bars, because x is not a number or bands would cover each other. */
+    public boolean hasErrorBars() {
+        return !categories.isEmpty() || BandOverlap.isHeavy(this);
+    }
+
     /** Its upright axis. */
     public Ruler ruler() {
-        return Ruler.of(this);
+        return isDistribution() ? new Ruler(0, 1, 0.2) : Ruler.of(this);
     }
 }

@@ -4,16 +4,19 @@ import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.result.ResultColumn;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /** All figures that the files of a run give material for; the rest are left out. */
 public final class Figures {
@@ -37,7 +40,7 @@ public final class Figures {
     }
 
     private static List<Figure> of(Material material, Predicate<Point> at, long mostNumbers) {
-        List<Figure> figures = costs(material.summary(at), mostNumbers);
+        List<Figure> figures = costs(material.summary(at), material.propagation, mostNumbers);
         long numbers = 0;
         for (Point point : material.points().stream().filter(at).toList()) {
             if (numbers < mostNumbers) {
@@ -46,19 +49,21 @@ public final class Figures {
                 figures.addAll(details);
             }
         }
+        // A scenario that asks for propagation studies it, so that it comes before the costs.
+        figures.sort(Comparator.comparing((Figure figure) -> !figure.id().equals(PropagationFigures.CURVE_ID)));
         return figures;
     }
 
     /** Against what was swept first, then against n and k. */
-    private static List<Figure> costs(List<Summary.Row> rows, long mostNumbers) {
+    private static List<Figure> costs(List<Summary.Row> rows, PropagationFigures propagation, long mostNumbers) {
         List<Dimension> dimensions = Dimension.of(rows);
         if (dimensions.isEmpty()) {
-            return new ArrayList<>(CostFigures.ofPolicies(rows));
+            return new ArrayList<>(CostFigures.ofPolicies(rows, propagation));
         }
         List<Figure> figures = new ArrayList<>();
         for (Dimension dimension : ordered(dimensions)) {
             if (figures.isEmpty() || numbers(figures) < mostNumbers) {
-                figures.addAll(CostFigures.against(dimension, rows));
+                figures.addAll(CostFigures.against(dimension, rows, propagation));
             }
         }
         return figures;
@@ -83,8 +88,12 @@ public final class Figures {
         private final Map<Point, List<ResultRows.PathLevel>> paths;
         private final Map<Point, List<ResultRows.Sample>> samples;
         private final Map<Point, List<ResultRows.Overhead>> overhead;
+        private final PropagationFigures propagation;
+        private final JsonNode warmups;
 
         Material(ResultFolder folder) {
+            this.propagation = new PropagationFigures(folder);
+            this.warmups = folder.manifest().path("warmup_seconds");
             this.summary = groups(folder.summary(), Summary.Row::point);
             this.paths = groups(folder.paths(), row -> row.treatment().point());
             this.samples = groups(folder.samples(), row -> row.treatment().point());
@@ -103,8 +112,11 @@ public final class Figures {
         }
 
         List<Figure> details(Point point) {
-            List<Figure> figures = new ArrayList<>(PathFigures.of(paths.getOrDefault(point, List.of())));
-            figures.addAll(TimeFigures.of(samples.getOrDefault(point, List.of())));
+            List<Figure> figures = new ArrayList<>(propagation.curves(point, summary.getOrDefault(point, List.of())));
+            figures.addAll(PathFigures.of(paths.getOrDefault(point, List.of())));
+            figures.addAll(TimeFigures.of(
+                    samples.getOrDefault(point, List.of()),
+                    warmups.path(point.toString()).asDouble(Double.NaN)));
             figures.addAll(OverheadFigures.of(overhead.getOrDefault(point, List.of())));
             return figures;
         }
@@ -130,8 +142,31 @@ public final class Figures {
         return Treatment.widerIsBetter(metric) ? "Bandwidth" : "Cost";
     }
 
+    /** Returns whether the penalty for pairs without a path contributes to the cost of any of these rows. */
+    public static boolean hasPenalty(List<Summary.Row> rows) {
+        // Results of earlier versions have only the count of pairs at the end.
+        return rows.stream()
+                .filter(row -> !Treatment.widerIsBetter(row.metric()))
+                .anyMatch(row -> Double.isNaN(row.value(ResultColumn.PENALTY_SHARE))
+                        ? row.figures().keySet().stream()
+                                .anyMatch(figure -> figure.isCalled("unreachable") && row.value(figure) > 0)
+                        : row.value(ResultColumn.PENALTY_SHARE) > 0);
+    }
+
+    /** Returns the label of an axis of the cost over the pairs that have a path. */
+    static String pathCostLabel(String metric) {
+        String name = metric.equals("delay") ? "delay" : quantity(metric).toLowerCase(Locale.ROOT);
+        return withUnit("mean " + name + " of existing paths", metric);
+    }
+
+    /** Returns the label of an axis of costs, which says so if they include the penalty for pairs without a path. */
+    static String costLabel(String metric, boolean penalty) {
+        String name = metric.equals("delay") ? "mean delay" : "mean cost";
+        return withUnit(penalty ? name + " including penalty" : costName(metric), metric);
+    }
+
     /** What the cost of a metric is called. */
-    static String costName(String metric) {
+    private static String costName(String metric) {
         return switch (metric) {
             case "delay" -> "mean delay to all peers";
             case "bandwidth" -> "mean bandwidth to all peers";

@@ -10,6 +10,8 @@ import java.util.Map;
 
 /** The distribution of path costs over ordered pairs of peers, one figure per setting. */
 final class PathFigures {
+    static final String ID = "paths";
+
     private PathFigures() {}
 
     static List<Figure> of(List<PathLevel> levels) {
@@ -23,7 +25,7 @@ final class PathFigures {
                     .entrySet()) {
                 series.add(curve(policy.getKey(), policy.getValue()));
             }
-            figures.add(new Figure("paths", Figure.Kind.LINES, words(setting.metric()), setting, List.of(), series));
+            figures.add(new Figure(ID, Figure.Kind.LINES, words(setting.metric()), setting, List.of(), series));
         }
         return figures;
     }

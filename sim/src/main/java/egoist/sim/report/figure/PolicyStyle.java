@@ -1,7 +1,10 @@
 package egoist.sim.report.figure;
 
+import egoist.sim.report.results.ResultFolder;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * How the curves of a policy look: the same in every report and picture, whatever else was run. Colours that people who confuse some
@@ -10,8 +13,9 @@ import java.util.List;
  *
  * @param color {@code #rrggbb}
  * @param dash lengths of stroke and gap in pixels, empty for a solid line
+ * @param prominent whether the line is thick and drawn on top, as for a user's own policy
  */
-public record PolicyStyle(String color, List<Integer> dash, Marker marker) {
+public record PolicyStyle(String color, List<Integer> dash, Marker marker, boolean prominent) {
     /** The policies in the order of their looks: new ones are added at the end, or reports of one study would differ. */
     private static final List<String> KNOWN = List.of(
             "best-response",
@@ -58,11 +62,45 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker) {
 
     private static final PolicyStyle MESH = new PolicyStyle("#808890", List.of(5, 5), Marker.FRAME);
 
+    /** For a user's own policies: colours that no built-in policy has. */
+    private static final List<PolicyStyle> OWN = List.of(
+            new PolicyStyle("#e6007e", List.of(), Marker.STAR, true),
+            new PolicyStyle("#8a3ffc", List.of(14, 4), Marker.DIAMOND, true),
+            new PolicyStyle("#3f9b00", List.of(7, 4), Marker.PLUS, true));
+
     /** All but the frame, which is the full mesh's. */
     private static final int MARKERS = Marker.FRAME.ordinal();
 
     /** Looks before one comes again without its colour: as many as pairs of a dash and a marker. */
     private static final int LOOKS = DASHES.size() * MARKERS;
+
+    /** A style with a line of the usual width. */
+    public PolicyStyle(String color, List<Integer> dash, Marker marker) {
+        this(color, dash, marker, false);
+    }
+
+    /** Returns the width of the line in pixels. */
+    public float width() {
+        return prominent ? 3.5f : 2f;
+    }
+
+    /** Returns the style of each policy of a run, by label and in the order of the run. */
+    public static Map<String, PolicyStyle> all(ResultFolder folder) {
+        List<String> own = new ArrayList<>();
+        folder.manifest().path("own_policies").forEach(label -> own.add(label.asString("")));
+        List<String> policies = Figures.policies(folder.summary());
+        Map<String, PolicyStyle> styles = new LinkedHashMap<>();
+        for (String policy : policies) {
+            int index = own.indexOf(policy);
+            PolicyStyle usual = of(policy, policies);
+            styles.put(
+                    policy,
+                    index >= 0 && index < OWN.size()
+                            ? OWN.get(index)
+                            : new PolicyStyle(usual.color, usual.dash, usual.marker, index >= 0));
+        }
+        return styles;
+    }
 
     /**
      * The style of a policy. A label of one's own has one that follows from its text; only where two labels of a run would look alike

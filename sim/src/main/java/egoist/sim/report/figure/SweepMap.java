@@ -16,6 +16,7 @@ import java.util.Map;
  * @param value {@code cost} or {@code ratio}
  * @param columns values of the dimension {@code x}, {@code rows} those of {@code y}
  * @param held the values of the other dimensions that vary, in their order
+ * @param penalty whether the costs include the penalty for pairs without a path
  */
 public record SweepMap(
         String value,
@@ -25,7 +26,21 @@ public record SweepMap(
         List<String> columns,
         List<String> rows,
         Map<String, String> held,
-        List<Layer> layers) {
+        List<Layer> layers,
+        boolean penalty) {
+    /** A map of costs that include no penalty. */
+    public SweepMap(
+            String value,
+            String metric,
+            String x,
+            String y,
+            List<String> columns,
+            List<String> rows,
+            Map<String, String> held,
+            List<Layer> layers) {
+        this(value, metric, x, y, columns, rows, held, layers, false);
+    }
+
     /** The fields of one policy. */
     public record Layer(String policy, List<Field> fields) {}
 
@@ -115,7 +130,8 @@ public record SweepMap(
                 across.labels(),
                 up.labels(),
                 page.held,
-                layers);
+                layers,
+                Figures.hasPenalty(rows));
     }
 
     /** {@code Mean cost (ms) over loss and k}. */
@@ -125,8 +141,9 @@ public record SweepMap(
 
     /** What the numbers are: {@code mean cost (ms)}, or a ratio, which has no unit. */
     public String label() {
+        String including = penalty ? " including penalty" : "";
         return value.equals("ratio")
-                ? "ratio to best response"
-                : Figures.withUnit("Mean " + Figures.quantity(metric).toLowerCase(Locale.ROOT), metric);
+                ? "ratio to best response" + including
+                : Figures.withUnit("Mean " + Figures.quantity(metric).toLowerCase(Locale.ROOT) + including, metric);
     }
 }

@@ -15,43 +15,53 @@ import java.util.function.ToDoubleFunction;
 final class TimeFigures {
     static final int MOST_POINTS = 300;
 
-    private record Subject(String id, String title, String caption, String label, ToDoubleFunction<Sample> value) {}
+    private record Quantity(String id, String title, String caption, String label, ToDoubleFunction<Sample> value) {}
 
     private TimeFigures() {}
 
-    static List<Figure> of(List<Sample> samples) {
+    /** @param warmupSeconds NaN if the results do not record it */
+    static List<Figure> of(List<Sample> samples, double warmupSeconds) {
         List<Figure> figures = new ArrayList<>();
         for (Map.Entry<Treatment.Setting, List<Sample>> group :
                 Figures.groups(samples, sample -> sample.treatment().setting()).entrySet()) {
-            for (Subject subject : subjects(group.getKey().metric())) {
-                figures.addAll(figure(subject, group.getKey(), group.getValue()));
+            String metric = group.getKey().metric();
+            boolean penalty = !Treatment.widerIsBetter(metric)
+                    && group.getValue().stream().anyMatch(sample -> sample.unreachablePairs() > 0);
+            for (Quantity subject : subjects(metric, penalty)) {
+                figures.addAll(figure(subject, group.getKey(), group.getValue(), warmupSeconds));
             }
         }
         return figures;
     }
 
-    private static List<Subject> subjects(String metric) {
+    private static List<Quantity> subjects(String metric, boolean penalty) {
         return List.of(
-                new Subject(
+                new Quantity(
                         "cost-time",
                         Figures.quantity(metric) + " over time",
                         "Mean over peers and seeds of the links in force at the end of each epoch.",
-                        Figures.withUnit(Figures.costName(metric), metric),
+                        Figures.costLabel(metric, penalty),
                         Sample::cost),
-                new Subject(
+                new Quantity(
+                        "path-cost-time",
+                        "Cost of existing paths over time",
+                        "Mean over the pairs that have a path at the end of the epoch, without any penalty.",
+                        Figures.pathCostLabel(metric),
+                        sample -> penalty ? sample.pathCost() : Double.NaN), // else it equals the cost
+                new Quantity(
                         "rewired-time",
                         "Rewirings over time",
                         "Peers that changed at least one link in the epoch.",
                         "peers that rewired",
                         Sample::rewiredPeers),
-                new Subject(
+                new Quantity(
                         "efficiency-time",
                         "Efficiency over time",
                         "Mean over ordered pairs of present peers of 1/delay, nothing for a pair without a path: how"
                                 + " much of the overlay churn leaves usable.",
                         metric.equals("delay") ? "efficiency (1/ms)" : "efficiency",
                         Sample::efficiency),
-                new Subject(
+                new Quantity(
                         "unreachable-time",
                         "Pairs without a path over time",
                         "Ordered pairs of present peers that no overlay path connects at the end of the epoch.",
@@ -59,7 +69,8 @@ final class TimeFigures {
                         Sample::unreachablePairs));
     }
 
-    private static List<Figure> figure(Subject subject, Treatment.Setting setting, List<Sample> samples) {
+    private static List<Figure> figure(
+            Quantity subject, Treatment.Setting setting, List<Sample> samples, double warmupSeconds) {
         List<Figure.Series> series = new ArrayList<>();
         boolean any = false;
         int epochs = samples.stream().mapToInt(Sample::epoch).max().orElse(0);
@@ -74,22 +85,27 @@ final class TimeFigures {
         if (!any || epochs < 2) {
             return List.of();
         }
+        double warmupEpochs = warmupSeconds / epochSeconds(samples);
         return List.of(new Figure(
                 subject.id,
                 Figure.Kind.LINES,
                 new Figure.Words(subject.title, subject.caption, xLabel(samples), subject.label),
                 setting,
                 List.of(),
-                series));
+                series,
+                warmupEpochs >= 1 ? warmupEpochs : Double.NaN));
+    }
+
+    private static double epochSeconds(List<Sample> samples) {
+        return samples.get(0).timeSeconds() / samples.get(0).epoch();
     }
 
     private static String xLabel(List<Sample> samples) {
-        Sample first = samples.get(0);
-        double seconds = first.timeSeconds() / first.epoch();
+        double seconds = epochSeconds(samples);
         return seconds > 0 ? "epoch (of " + Span.text(seconds) + ")" : "epoch";
     }
 
-    private static Figure.Series curve(Subject subject, String policy, List<Sample> samples, int epochs) {
+    private static Figure.Series curve(Quantity subject, String policy, List<Sample> samples, int epochs) {
         List<List<Sample>> seeds =
                 new ArrayList<>(Figures.groups(samples, Sample::seed).values());
         int width = (epochs + MOST_POINTS - 1) / MOST_POINTS;
@@ -119,7 +135,7 @@ final class TimeFigures {
         return new Figure.Series(policy, x, y, half);
     }
 
-    private static double at(Subject subject, List<Sample> seed, int epoch) {
+    private static double at(Quantity subject, List<Sample> seed, int epoch) {
         if (epoch < seed.size()) {
             return subject.value.applyAsDouble(seed.get(epoch));
         }

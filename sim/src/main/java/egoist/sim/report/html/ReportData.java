@@ -35,13 +35,16 @@ final class ReportData {
     static Map<String, Object> of(ResultFolder folder) {
         List<Summary.Row> summary = folder.summary();
         Map<Treatment, Standing> standings = Standing.of(folder);
-        List<String> policies = Figures.policies(summary);
+
         TopologyData topology = TopologyData.of(folder);
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("meta", meta(folder));
         data.put("runs", folder.runs().size());
         data.put(
-                "policies", policies.stream().map(name -> style(name, policies)).toList());
+                "policies",
+                PolicyStyle.all(folder).entrySet().stream()
+                        .map(each -> style(each.getKey(), each.getValue()))
+                        .toList());
         data.put(
                 "columns",
                 summary.isEmpty()
@@ -87,12 +90,12 @@ final class ReportData {
         return meta;
     }
 
-    private static Map<String, Object> style(String name, List<String> policies) {
-        PolicyStyle style = PolicyStyle.of(name, policies);
+    private static Map<String, Object> style(String name, PolicyStyle style) {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("name", name);
         map.put("color", style.color());
         map.put("dash", style.dash());
+        map.put("width", style.width());
         map.put("marker", style.marker().path());
         return map;
     }
@@ -136,6 +139,7 @@ final class ReportData {
             map.put(column.name(), number(value.mean()));
             map.put(column.name() + "Half", number(value.halfWidth()));
         });
+        map.put("penalized", Figures.hasPenalty(List.of(row)));
         map.put("standing", standing == null ? "" : standing.name().toLowerCase(Locale.ROOT));
         return map;
     }
@@ -156,6 +160,9 @@ final class ReportData {
         map.put("yLabel", figure.words().yLabel());
         map.put("ruler", numbers(new double[] {ruler.from(), ruler.to(), ruler.step()}));
         map.put("categories", figure.categories());
+        map.put("distribution", figure.isDistribution());
+        map.put("errorBars", figure.hasErrorBars());
+        map.put("warmup", number(figure.warmup()));
         map.put("series", figure.series().stream().map(ReportData::series).toList());
         return map;
     }

@@ -36,7 +36,7 @@ record Across(double from, double to, boolean byPowers, Map<Double, String> mark
         if (figure.id().endsWith("-n") && least > 0 && most >= WIDE * least) {
             return powers(least / 1.1, most * 1.1);
         }
-        if (figure.id().equals("paths")) {
+        if (figure.isDistribution()) {
             return paths(most);
         }
         boolean whole = figure.series().stream()

@@ -9,19 +9,22 @@ import java.awt.Graphics2D;
 import java.awt.Shape;
 import java.awt.geom.Line2D;
 import java.awt.geom.Path2D;
+import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Curves with their intervals, in the colours, dashes and markers of the report.
  *
- * @param policies all of the run, in order
+ * @param styles of all policies of the run
  * @param focus the policy of the panel, with the others in grey; empty to draw all alike
  */
-record CurveDrawing(Figure figure, List<String> policies, String focus) implements Drawing {
-    private static final int MOST_MARKERS = 30;
+record CurveDrawing(Figure figure, Map<String, PolicyStyle> styles, String focus) implements Drawing {
+    private static final int MOST_MARKERS = 15;
     private static final Color OTHERS = new Color(0xc9cfd6);
+    private static final Color WARMUP = new Color(0xeef0f3);
     private static final int BAND = 56;
     private static final int FOOT = 4;
 
@@ -43,7 +46,7 @@ record CurveDrawing(Figure figure, List<String> policies, String focus) implemen
     @Override
     public List<Drawing> byPolicy() {
         List<Drawing> panels = new ArrayList<>();
-        figure.series().forEach(series -> panels.add(new CurveDrawing(figure, policies, series.name())));
+        figure.series().forEach(series -> panels.add(new CurveDrawing(figure, styles, series.name())));
         return panels;
     }
 
@@ -62,53 +65,89 @@ record CurveDrawing(Figure figure, List<String> policies, String focus) implemen
     @Override
     public List<Key.Entry> key() {
         return figure.series().stream()
-                .map(series -> Key.entry(series.name(), PolicyStyle.of(series.name(), policies)))
+                .map(series -> Key.entry(series.name(), style(series)))
                 .toList();
     }
 
     @Override
     public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
-        Ruler up = figure.id().equals("paths") ? new Ruler(0, 1, 0.2) : Ruler.between(shared.yLeast(), shared.yMost());
+        Ruler up = figure.isDistribution() ? figure.ruler() : Ruler.between(shared.yLeast(), shared.yMost());
         Axes axes = new Axes(Across.of(figure, shared.xLeast(), shared.xMost()), up, 6, width, height);
+        paintWarmup(graphics, axes);
         axes.paint(graphics, figure.words());
         Shape clip = graphics.getClip();
-        List<Figure.Series> all = figure.series();
+        List<Figure.Series> all = figure.series().stream()
+                .sorted(Comparator.comparing(series -> style(series).prominent()))
+                .toList();
+        boolean bars = !figure.categories().isEmpty() || (focus.isEmpty() && figure.hasErrorBars());
         graphics.clip(axes.area());
         for (Figure.Series series : all) {
             if (isFront(series)) {
-                paintIntervals(graphics, axes, series, shift(series));
+                paintIntervals(graphics, axes, series, bars);
             }
         }
         for (boolean front : new boolean[] {false, true}) {
             all.stream()
                     .filter(series -> isFront(series) == front)
-                    .forEach(series -> paintCurve(graphics, axes, series, front));
+                    .forEach(series -> paintCurve(graphics, axes, series, front, offset(axes, series, bars)));
         }
         graphics.setClip(clip);
-        all.stream().filter(this::isFront).forEach(series -> paintMarkers(graphics, axes, series));
+        all.stream().filter(this::isFront).forEach(series -> paintMarkers(graphics, axes, series, bars));
     }
 
     private boolean isFront(Figure.Series series) {
         return focus.isEmpty() || series.name().equals(focus);
     }
 
+    private void paintWarmup(Graphics2D graphics, Axes axes) {
+        if (Double.isNaN(figure.warmup())) {
+            return;
+        }
+        Rectangle2D area = axes.area();
+        double width = Math.min(axes.x(figure.warmup()), area.getMaxX()) - area.getX();
+        graphics.setColor(WARMUP);
+        graphics.fill(new Rectangle2D.Double(area.getX(), area.getY(), width, area.getHeight()));
+        graphics.setColor(Key.QUIET);
+        Letters.write(graphics, "warm-up", 11, area.getX() + 8, area.getY() + 13);
+    }
+
+    private PolicyStyle style(Figure.Series series) {
+        return Key.style(styles, series.name());
+    }
+
     private Color color(Figure.Series series) {
-        return Color.decode(PolicyStyle.of(series.name(), policies).color());
+        return Color.decode(style(series).color());
     }
 
-    /** Where places have names, policies stand beside each other there, or their intervals would cover each other. */
-    private double shift(Figure.Series series) {
+    /** Returns by how many pixels a curve is moved sideways, so that error bars at the same x do not cover each other. */
+    private double offset(Axes axes, Figure.Series series, boolean bars) {
         int count = figure.series().size();
-        boolean alone = figure.series().stream().allMatch(each -> each.x().length == 1);
-        return figure.categories().isEmpty() || alone
-                ? 0
-                : (figure.series().indexOf(series) - (count - 1) / 2.0) * Math.min(0.08, 0.6 / count);
+        if (!bars || isDense(series) || figure.series().stream().allMatch(each -> each.x().length == 1)) {
+            return 0;
+        }
+        double step = figure.categories().isEmpty()
+                ? Math.min(4, 0.05 * axes.area().getWidth() / count)
+                : Math.min(0.08, 0.6 / count) * (axes.x(1) - axes.x(0));
+        return (figure.series().indexOf(series) - (count - 1) / 2.0) * step;
     }
 
-    private void paintCurve(Graphics2D graphics, Axes axes, Figure.Series series, boolean front) {
+    private boolean isDense(Figure.Series series) {
+        return figure.isDistribution() || (figure.categories().isEmpty() && series.x().length > MOST_MARKERS);
+    }
+
+    /** Returns whether a point has a marker and an error bar. Dense curves have a few each, and take turns. */
+    private boolean isMarked(Figure.Series series, int point) {
+        int step = (series.x().length + 5) / 6;
+        int turn = (2 * figure.series().indexOf(series) + 1)
+                * step
+                / (2 * figure.series().size());
+        return !isDense(series) || point % step == turn;
+    }
+
+    private void paintCurve(Graphics2D graphics, Axes axes, Figure.Series series, boolean front, double offset) {
         Path2D.Double path = new Path2D.Double();
         for (int i = 0; i < series.x().length; i++) {
-            double x = axes.x(series.x()[i] + shift(series));
+            double x = axes.x(series.x()[i]) + offset;
             double y = axes.y(series.y()[i]);
             if (Double.isNaN(y)) {
                 continue;
@@ -120,40 +159,38 @@ record CurveDrawing(Figure figure, List<String> policies, String focus) implemen
             }
         }
         graphics.setColor(front ? color(series) : OTHERS);
-        graphics.setStroke(front ? Key.stroke(PolicyStyle.of(series.name(), policies)) : new BasicStroke(1f));
+        graphics.setStroke(front ? Key.stroke(style(series)) : new BasicStroke(1f));
         if (path.getCurrentPoint() != null) {
             graphics.draw(path);
         }
     }
 
-    private void paintMarkers(Graphics2D graphics, Axes axes, Figure.Series series) {
-        boolean sparse = series.x().length <= MOST_MARKERS && !figure.id().equals("paths");
-        int step = sparse ? 1 : Math.max(1, series.x().length / 6);
+    private void paintMarkers(Graphics2D graphics, Axes axes, Figure.Series series, boolean bars) {
+        PolicyStyle style = style(series);
         graphics.setColor(color(series));
-        for (int i = sparse ? 0 : step / 2; i < series.x().length; i += step) {
+        for (int i = 0; i < series.x().length; i++) {
             double y = axes.y(series.y()[i]);
-            if (!Double.isNaN(y)) {
-                graphics.fill(PolicyStyle.of(series.name(), policies)
-                        .marker()
-                        .at(axes.x(series.x()[i] + shift(series)), y, 4.5));
+            if (!Double.isNaN(y) && isMarked(series, i)) {
+                double x = axes.x(series.x()[i]) + offset(axes, series, bars);
+                graphics.fill(style.marker().at(x, y, style.prominent() ? 6.5 : 4.5));
             }
         }
     }
 
-    /** A band along a curve; bars with feet where there is but one point, or places have names. */
-    private void paintIntervals(Graphics2D graphics, Axes axes, Figure.Series series, double shift) {
+    /** Draws a band along a curve, or error bars if these are asked for or there is only one point. */
+    private void paintIntervals(Graphics2D graphics, Axes axes, Figure.Series series, boolean bars) {
         List<double[]> edges = new ArrayList<>();
         for (int i = 0; i < series.x().length; i++) {
-            if (!Double.isNaN(series.half()[i])) {
+            if (!Double.isNaN(series.half()[i]) && (!bars || isMarked(series, i))) {
                 edges.add(new double[] {
-                    axes.x(series.x()[i] + shift),
+                    axes.x(series.x()[i]) + offset(axes, series, bars),
                     axes.y(Math.max(0, series.y()[i] - series.half()[i])),
                     axes.y(series.y()[i] + series.half()[i])
                 });
             }
         }
         Color color = color(series);
-        if (edges.size() < 2 || !figure.categories().isEmpty()) {
+        if (edges.size() < 2 || bars) {
             graphics.setColor(color);
             graphics.setStroke(new BasicStroke(1.5f));
             for (double[] edge : edges) {

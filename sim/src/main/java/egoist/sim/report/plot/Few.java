@@ -19,7 +19,8 @@ final class Few {
     /** As in the report: where k varies, this one if it is among them. */
     private static final String USUAL_DEGREE = "3";
 
-    private static final Set<String> DETAILS = Set.of("rewired-time", "efficiency-time", "unreachable-time");
+    private static final Set<String> DETAILS =
+            Set.of("rewired-time", "efficiency-time", "unreachable-time", "path-cost-time");
 
     private final Map<String, String> first = new LinkedHashMap<>();
 

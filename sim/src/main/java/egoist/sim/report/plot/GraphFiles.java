@@ -30,11 +30,13 @@ final class GraphFiles {
     static List<Path> write(List<Topology> topologies, Path directory, int epoch) throws IOException {
         Files.createDirectories(directory);
         List<Path> files = new ArrayList<>();
+        FileNames names = new FileNames();
         for (Topology topology : topologies) {
             Map<String, String> at = Settings.of(
                     topology.treatment().setting(), topology.treatment().policy());
             at.put("seed", Integer.toString(topology.world().seed()));
-            Path file = directory.resolve(Settings.fileName("links", at) + "." + PlotFiles.Format.GRAPHML);
+            Path file =
+                    directory.resolve(names.unique(Settings.fileName("links", at)) + "." + PlotFiles.Format.GRAPHML);
             try (Writer writer = Files.newBufferedWriter(file)) {
                 Map<Integer, List<Link>> links =
                         epoch == PlotFiles.Choice.END ? topology.linksAtEnd() : topology.linksAfter(epoch);

@@ -9,6 +9,7 @@ import java.awt.geom.Line2D;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Titles of pictures, and the strip that explains their colours, dashes and markers. */
@@ -39,6 +40,12 @@ final class Key {
 
     private Key() {}
 
+    /** Returns the style of a policy, also of one that is missing from the summary of an interrupted run. */
+    static PolicyStyle style(Map<String, PolicyStyle> styles, String policy) {
+        PolicyStyle style = styles.get(policy);
+        return style == null ? PolicyStyle.of(policy, List.copyOf(styles.keySet())) : style;
+    }
+
     /** A policy with all that its curves have. */
     static Entry entry(String policy, PolicyStyle style) {
         return new Entry(policy, Color.decode(style.color()), stroke(style), style.marker());
@@ -50,7 +57,7 @@ final class Key {
             dash[i] = style.dash().get(i);
         }
         return new BasicStroke(
-                2f, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 1f, dash.length == 0 ? null : dash, 0f);
+                style.width(), BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 1f, dash.length == 0 ? null : dash, 0f);
     }
 
     /** A title of a picture or a panel, into a strip {@link #TITLE} high. */

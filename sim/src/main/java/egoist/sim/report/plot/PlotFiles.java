@@ -4,6 +4,7 @@ import egoist.sim.report.Summary;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
 import egoist.sim.report.figure.Land;
+import egoist.sim.report.figure.PolicyStyle;
 import egoist.sim.report.figure.SweepMap;
 import egoist.sim.report.figure.Topology;
 import egoist.sim.report.results.ResultFolder;
@@ -81,7 +82,7 @@ public final class PlotFiles {
             return GraphFiles.write(Topology.all(folder, choice.at), directory, choice.epoch);
         }
         List<Drawing> drawings = drawings(folder, choice);
-        Map<String, Picture> pictures = new LinkedHashMap<>();
+        List<Map.Entry<String, Picture>> pictures = new ArrayList<>();
         if (choice.few) {
             new Few(folder.summary()).of(drawings).forEach(drawing -> single(pictures, drawing, choice.size));
         } else if (choice.panels.isEmpty()) {
@@ -91,8 +92,9 @@ public final class PlotFiles {
         }
         Files.createDirectories(directory);
         List<Path> files = new ArrayList<>();
-        for (Map.Entry<String, Picture> picture : pictures.entrySet()) {
-            Path file = directory.resolve(picture.getKey() + "." + format);
+        FileNames names = new FileNames();
+        for (Map.Entry<String, Picture> picture : pictures) {
+            Path file = directory.resolve(names.unique(picture.getKey()) + "." + format);
             try (OutputStream out = Files.newOutputStream(file)) {
                 picture.getValue().save(out, format);
             }
@@ -104,14 +106,14 @@ public final class PlotFiles {
         return files;
     }
 
-    private static void single(Map<String, Picture> pictures, Drawing drawing, Size size) {
-        pictures.put(
+    private static void single(List<Map.Entry<String, Picture>> pictures, Drawing drawing, Size size) {
+        pictures.add(Map.entry(
                 Settings.fileName(drawing.id(), drawing.at()),
-                new Single(drawing.title() + " (" + Settings.told(drawing.at()) + ")", drawing, size));
+                new Single(drawing.title() + " (" + Settings.told(drawing.at()) + ")", drawing, size)));
     }
 
     /** Drawings that differ only in one dimension share a picture. */
-    private static void panels(Map<String, Picture> pictures, List<Drawing> drawings, Choice choice) {
+    private static void panels(List<Map.Entry<String, Picture>> pictures, List<Drawing> drawings, Choice choice) {
         String by = choice.panels;
         List<Drawing> apart = by.equals("policy")
                 ? drawings.stream()
@@ -129,9 +131,9 @@ public final class PlotFiles {
                 continue;
             }
             any = true;
-            pictures.put(
+            pictures.add(Map.entry(
                     Settings.fileName(first.id(), at) + ".by-" + Settings.fileName(by, Map.of()),
-                    new Panels(first.title() + " (" + Settings.told(at) + ")", by, group.getValue(), choice.size));
+                    new Panels(first.title() + " (" + Settings.told(at) + ")", by, group.getValue(), choice.size)));
         }
         if (!any) {
             throw new IllegalArgumentException("nothing in this run has several values of '" + by
@@ -147,7 +149,7 @@ public final class PlotFiles {
 
     private static List<Drawing> drawings(ResultFolder folder, Choice choice) {
         List<Drawing> drawings = new ArrayList<>();
-        List<String> policies = Figures.policies(folder.summary());
+        Map<String, PolicyStyle> styles = PolicyStyle.all(folder);
         List<Figure> figures = Figures.of(folder, choice.at);
         List<String> layers = figures.stream()
                 .filter(figure -> figure.kind() == Figure.Kind.BARS)
@@ -159,7 +161,7 @@ public final class PlotFiles {
             drawings.add(
                     figure.kind() == Figure.Kind.BARS
                             ? new BarDrawing(figure, layers)
-                            : new CurveDrawing(figure, policies, ""));
+                            : new CurveDrawing(figure, styles, ""));
         }
         for (SweepMap map : maps(folder, choice)) {
             map.layers().forEach(layer -> drawings.add(new HeatDrawing(map, layer)));
@@ -167,8 +169,7 @@ public final class PlotFiles {
         Land land = Land.read();
         for (Topology topology : Topology.of(folder, choice.at)) {
             boolean end = choice.epoch == Choice.END;
-            drawings.add(
-                    new TopologyDrawing(topology, end ? topology.lastEpoch() : choice.epoch, !end, policies, land));
+            drawings.add(new TopologyDrawing(topology, end ? topology.lastEpoch() : choice.epoch, !end, styles, land));
         }
         return drawings;
     }

@@ -45,9 +45,8 @@ final class Settings {
                     case "n", "k" -> entry.getKey() + entry.getValue();
                     default -> speaks(entry.getKey()) ? entry.getValue() : entry.getKey() + "-" + entry.getValue();
                 })
-                .map(part -> "." + part)
-                .collect(Collectors.joining("", id, ""))
-                .replaceAll("[^A-Za-z0-9._-]+", "-");
+                .map(part -> "." + FileNames.ascii(part))
+                .collect(Collectors.joining("", FileNames.ascii(id), ""));
     }
 
     private static boolean speaks(String name) {

@@ -27,10 +27,10 @@ import java.util.stream.IntStream;
  * they have none.
  *
  * @param told whether links new in that epoch are strong and the others light
- * @param policies all of the run, in order
+ * @param styles of all policies of the run
  * @param land to draw under peers on the earth
  */
-record TopologyDrawing(Topology topology, int epoch, boolean told, List<String> policies, Land land)
+record TopologyDrawing(Topology topology, int epoch, boolean told, Map<String, PolicyStyle> styles, Land land)
         implements Drawing {
     private static final Color LAND = new Color(0xeceff2);
     private static final Color SHORE = new Color(0xc3cad2);
@@ -99,8 +99,8 @@ record TopologyDrawing(Topology topology, int epoch, boolean told, List<String> 
 
     @Override
     public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
-        Color color = Color.decode(
-                PolicyStyle.of(topology.treatment().policy(), policies).color());
+        Color color =
+                Color.decode(Key.style(styles, topology.treatment().policy()).color());
         Map<Integer, List<Link>> links = topology.linksAfter(epoch);
         Frame frame = frame(width, height - BOTTOM);
         Shape clip = graphics.getClip();

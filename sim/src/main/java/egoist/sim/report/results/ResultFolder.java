@@ -149,6 +149,18 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
                         row.numberIfAny("unreachable_share")));
     }
 
+    /** The means of all further measures over the seeds. */
+    public List<ResultRows.MeasureMean> measureMeans() {
+        return CsvTable.read(
+                axes(),
+                directory.resolve("measures-summary.csv"),
+                row -> new ResultRows.MeasureMean(
+                        row.treatment(),
+                        row.text("measure"),
+                        row.text("at"),
+                        new Interval(row.integer("seeds"), row.number("mean"), row.number("ci95"))));
+    }
+
     /** How path costs are distributed. */
     public List<ResultRows.PathLevel> paths() {
         return CsvTable.read(

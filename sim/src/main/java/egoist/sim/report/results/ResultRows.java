@@ -1,5 +1,6 @@
 package egoist.sim.report.results;
 
+import egoist.sim.report.Interval;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.sweep.Point;
 import java.util.List;
@@ -55,6 +56,13 @@ public final class ResultRows {
                     unreachablePairs == 0 ? 0 : Double.NaN);
         }
     }
+
+    /**
+     * One row of {@code measures-summary.csv}.
+     *
+     * @param value over the seeds that have one
+     */
+    public record MeasureMean(Treatment treatment, String measure, String at, Interval value) {}
 
     /** One row of {@code paths.csv}: this share of the pairs has a path of at most this cost; NaN where they have none. */
     public record PathLevel(Treatment treatment, int seed, double level, double cost) {}

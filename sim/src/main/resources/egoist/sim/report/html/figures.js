@@ -3,9 +3,9 @@
 /** The lower and upper edge of the interval at a point, null where there is none; nothing that is drawn can be negative. */
 const edges = (series, i) => series.half[i] === null ? null : [Math.max(0, series.y[i] - series.half[i]), series.y[i] + series.half[i]];
 
-/** All of a curve's band as one polygon; bars with feet where there is but one point, or x is no number. */
-function band(series, style, x, apart) {
-  const points = x.map((x, i) => ({ x, edge: edges(series, i) })).filter(point => point.edge);
+/** All of a curve's band as one polygon; error bars at the marked points if `apart`, or if there is only one point. */
+function band(series, style, x, apart, marked) {
+  const points = x.map((x, i) => ({ x, edge: edges(series, i) })).filter((point, i) => point.edge && (!apart || marked(i)));
   return {
     name: series.name, type: 'custom', silent: true, clip: true, z: 1, itemStyle: { color: style.color },
     encode: { x: 0, y: [1, 2] }, data: points.map(point => [point.x, ...point.edge]), tooltip: { show: false },
@@ -16,7 +16,7 @@ function band(series, style, x, apart) {
       if (points.length === 1 || apart) {
         const [x, bottom] = low[params.dataIndex], top = high[params.dataIndex][1];
         const stroke = { stroke: style.color, lineWidth: 2 };
-        return { type: 'group', children: [[x, top, x, bottom], [x - 6, top, x + 6, top], [x - 6, bottom, x + 6, bottom]].map(
+        return { type: 'group', children: [[x, top, x, bottom], [x - 4, top, x + 4, top], [x - 4, bottom, x + 4, bottom]].map(
           ([x1, y1, x2, y2]) => ({ type: 'line', shape: { x1, y1, x2, y2 }, style: stroke })) };
       }
       return { type: 'polygon', shape: { points: high.concat(low.reverse()) }, style: { fill: style.color, opacity: 0.22 } };
@@ -91,8 +91,8 @@ function across(figure, turned) {
         formatter: value => Number.isInteger(value) ? names[value] || '' : '' } };
   }
   if (low > 0 && high >= 20 * low && figure.id.endsWith('-n')) return { type: 'log' };
-  if (figure.id === 'paths' || !all.every(Number.isInteger)) {
-    const room = figure.id === 'paths' ? 0 : (high - low) * 0.03;
+  if (figure.distribution || !all.every(Number.isInteger)) {
+    const room = figure.distribution ? 0 : (high - low) * 0.03;
     return room ? { type: 'value', min: low - room, max: high + room, axisLabel: { color: color('--quiet'), hideOverlap: true, margin: 10,
       showMinLabel: false, showMaxLabel: false } } : { type: 'value' };
   }
@@ -115,25 +115,35 @@ function beside([min, max, interval]) {
 
 function linesOption(figure, width, height) {
   const names = figure.series.map(series => series.name), apart = figure.categories.length > 0;
-  const few = figure.series.every(series => series.x.length <= 30) && figure.id !== 'paths';
+  const few = !figure.distribution && (apart || figure.series.every(series => series.x.length <= 15));
   const [min, max, interval] = figure.ruler, gap = beside(figure.ruler);
   const { turned, foot } = footing(figure.categories, width), left = beginning(gap + 16, figure.categories, turned, width);
   const alone = figure.series.every(series => series.x.length === 1);
-  const shift = i => apart && !alone ? (i - (names.length - 1) / 2) * Math.min(0.08, 0.6 / names.length) : 0;
+  const xs = figure.series.flatMap(series => series.x), low = Math.min(...xs), high = Math.max(...xs), xAxis = across(figure, turned);
+  // Error bars at the same x stand side by side; on dense curves they take turns instead.
+  const moved = (x, i) => {
+    const place = figure.errorBars && few && !alone ? i - (names.length - 1) / 2 : 0, share = place * Math.min(0.01, 0.05 / names.length);
+    return apart ? x + place * Math.min(0.08, 0.6 / names.length) : xAxis.type === 'log' ? x * (high / low) ** share : x + share * (high - low);
+  };
+  const warmup = figure.warmup === null ? undefined : {
+    silent: true, itemStyle: { color: color('--quiet'), opacity: 0.13 }, label: { position: 'insideTopLeft', color: color('--quiet'), opacity: 1 },
+    data: [[{ name: 'warm-up', xAxis: -Infinity }, { xAxis: Math.min(figure.warmup, high) }]]
+  };
   return {
     animation: false, textStyle: { color: color('--ink') }, legend: legend(names),
     grid: { left, right: 22, top: below(names, width), bottom: foot },
     graphic: min > 0 ? [breakMark(left, height - foot)] : [],
-    xAxis: axis(figure.xLabel, Object.assign({ nameGap: foot - 16 }, across(figure, turned))),
+    xAxis: axis(figure.xLabel, Object.assign({ nameGap: foot - 16 }, xAxis)),
     yAxis: axis(figure.yLabel, { type: 'value', nameGap: gap, min, max, interval }),
-    tooltip: Object.assign({ trigger: apart || figure.id === 'paths' ? 'item' : 'axis', formatter: found => lineTip(figure, [found].flat()) }, tipStyle()),
+    tooltip: Object.assign({ trigger: apart || figure.distribution || (figure.errorBars && few) ? 'item' : 'axis', formatter: found => lineTip(figure, [found].flat()) }, tipStyle()),
     series: figure.series.flatMap((series, i) => {
-      const style = policyOf(series.name), x = series.x.map(x => x + shift(i));
+      const style = policyOf(series.name), x = series.x.map(x => moved(x, i)), step = Math.ceil(x.length / 6);
+      const marked = point => few || point % step === Math.floor((2 * i + 1) * step / (2 * names.length));
       return [{
-        name: series.name, type: 'line', z: 3, data: x.map((x, i) => [x, series.y[i]]), symbol: symbolOf(style), showSymbol: true, showAllSymbol: true,
-        symbolSize: (value, point) => few || point.dataIndex % Math.ceil(series.x.length / 6) === 2 ? 9 : 0, itemStyle: { color: style.color },
-        lineStyle: { color: style.color, width: 2, type: style.dash.length ? style.dash : 'solid' }, emphasis: { focus: 'series' }
-      }, band(series, style, x, apart)];
+        name: series.name, type: 'line', z: 1 + style.width, markArea: i === 0 ? warmup : undefined, data: x.map((x, i) => [x, series.y[i]]), symbol: symbolOf(style), showSymbol: true, showAllSymbol: true,
+        symbolSize: (value, point) => marked(point.dataIndex) ? 4.5 * style.width : 0, itemStyle: { color: style.color },
+        lineStyle: { color: style.color, width: style.width, type: style.dash.length ? style.dash : 'solid' }, emphasis: { focus: 'series' }
+      }, band(series, style, x, figure.errorBars, marked)];
     })
   };
 }
@@ -141,7 +151,7 @@ function linesOption(figure, width, height) {
 function lineTip(figure, found) {
   const lines = found.filter(point => point.seriesType === 'line');
   if (!lines.length) return '';
-  const x = lines[0].value[0];
+  const x = figure.series.find(candidate => candidate.name === lines[0].seriesName).x[lines[0].dataIndex];
   const tip = make('div', { class: 'tip' }, make('b', {}, figure.xLabel + ': ' + (figure.categories[Math.round(x)] || text(x))));
   for (const point of lines) {
     const series = figure.series.find(candidate => candidate.name === point.seriesName);
@@ -214,7 +224,7 @@ function tableOf(figure) {
   if (figure.kind === 'bars') {
     return [[figure.yLabel, ...figure.categories]].concat(figure.series.map(series => [series.name, ...series.y.map(y => text(y))]));
   }
-  const byLevel = figure.id === 'paths';
+  const byLevel = figure.distribution;
   const keys = [...new Set(figure.series.flatMap(series => byLevel ? series.y : series.x))].sort((a, b) => a - b);
   const head = [byLevel ? figure.yLabel : figure.xLabel, ...figure.series.map(series => series.name)];
   return [head].concat(keys.map(key => [figure.categories[key] || text(key), ...figure.series.map(series => {

@@ -33,20 +33,33 @@ function isChosen(figure) {
     && Object.entries(figure.at).every(([name, value]) => at[name] === value);
 }
 
+/** Whether a row has the best mean of its setting, and all other policies are significantly worse. */
+const isWinner = row => row.standing === 'best' && !rowsOf({ point: row.point, metric: row.metric, n: row.n, k: row.k, standing: 'close' }).length;
+const standingOf = row => row.standing === 'best' && !isWinner(row) ? 'leading' : row.standing;
+
 function sentence(setting) {
   const unit = unitOf(setting.metric), rows = ranked(setting), limited = rows.filter(row => row.standing);
   const where = 'With ' + setting.n + ' peers and ' + setting.k + (setting.k === 1 ? ' link' : ' links') + ' each, ';
   if (!limited.length) return where + 'there are no results.';
   const [best, second] = limited, cost = row => withHalf(row.cost, row.half) + (unit ? ' ' + unit : '');
-  let line = where + best.policy + ' is best at ' + cost(best);
+  let line = where + best.policy + (isWinner(best) ? ' is best at ' : ' has the best mean, ') + cost(best);
   if (second) {
     const factor = wider(setting.metric) ? best.cost / second.cost : second.cost / best.cost;
     line += '; next is ' + second.policy + ' at ' + cost(second) + ', ' + text(factor, 3) + ' times ' + (wider(setting.metric) ? 'less' : 'as much')
-      + (second.standing === 'worse' ? '' : ' (these seeds do not tell them apart)');
+      + (second.standing === 'worse' ? '' : ' (not significant with these seeds)');
   }
   const mesh = rows.find(row => row.policy === 'full-mesh');
   if (mesh) line += '. A link to everybody would give ' + cost(mesh);
-  return line + '.';
+  return line + '.' + penaltySentence(limited, unit);
+}
+
+/** Splits costs that include a penalty into their two parts, for the first two policies. */
+function penaltySentence(rows, unit) {
+  if (!rows.some(row => row.penalized)) return '';
+  const parts = rows.slice(0, 2).filter(row => row['path-cost'] !== null).map(row => row.policy + ' has '
+    + withHalf(row['path-cost'], row['path-costHalf']) + (unit ? ' ' + unit : '') + ' on existing paths and '
+    + text(100 * row['unreachable-share'], 2) + '\u00a0% of pairs without one');
+  return ' These costs include a penalty for each pair without a path' + (parts.length ? ': ' + parts.join('; ') : '') + '.';
 }
 
 function showHeadline() {
@@ -54,23 +67,27 @@ function showHeadline() {
   byId('headline').replaceChildren(make('p', {}, sentence(chosen)), ...notes);
 }
 
+const shownRows = () => rowsOf({ point: chosen.point, metric: chosen.metric, n: chosen.n });
 const columns = [
   ['policy', () => 'policy'], ['k', () => 'k'],
-  ['cost', metric => 'mean ' + (wider(metric) ? 'bandwidth' : 'cost') + (unitOf(metric) ? ' (' + unitOf(metric) + ')' : '')],
+  ['cost', metric => 'mean ' + (wider(metric) ? 'bandwidth' : 'cost') + (shownRows().some(row => row.penalized) ? ' including penalty' : '')
+    + (unitOf(metric) ? ' (' + unitOf(metric) + ')' : '')],
   ['ratio', () => 'ratio to best response'],
-  ...data.columns.map(({ name, title }) => [name, metric => metric === 'delay' ? title : title.replace(' (1/ms)', '')]),
+  ...data.columns.map(({ name, title }) => [name, metric => name === 'path-cost' && unitOf(metric) ? title + ' (' + unitOf(metric) + ')'
+    : metric === 'delay' ? title : title.replace(' (1/ms)', '')]),
   ['seeds', () => 'seeds']
 ];
 const halfOf = (row, key) => key === 'cost' ? row.half : row[key + 'Half'];
 const marks = {
   best: ['★', 'best of its k among the policies that keep to k links'],
+  leading: ['☆', 'best mean of its k, but not significantly ahead of all others'],
   worse: ['▼', 'worse than the best of its k by more than chance explains (paired t-tests, p < 0.05 by Holm\'s correction)'],
   moving: ['↻', 'some runs were still re-wiring at the end']
 };
 
 /** What there is to say of a row, beside its policy. */
 function marksOf(row) {
-  return [marks[row.standing], row.unconverged && [marks.moving[0] + row.unconverged, row.unconverged + ' of ' + row.seeds + ' runs were still re-wiring at the end']]
+  return [marks[standingOf(row)], row.unconverged && [marks.moving[0] + row.unconverged, row.unconverged + ' of ' + row.seeds + ' runs were still re-wiring at the end']]
     .filter(Boolean).map(([sign, title]) => make('span', { class: 'mark', title, 'aria-label': title }, sign));
 }
 
@@ -84,8 +101,9 @@ function cellsOf(row, key, withInterval) {
 }
 
 function showSummary() {
-  const rows = rowsOf({ point: chosen.point, metric: chosen.metric, n: chosen.n });
-  const used = columns.filter(([key]) => rows.some(row => row[key] !== null && !(['unreachable', 'bits'].includes(key) && row[key] === 0)));
+  const rows = shownRows();
+  const used = columns.filter(([key]) => rows.some(row => row[key] !== null && !(['unreachable', 'unreachable-share', 'bits'].includes(key) && row[key] === 0)
+    && (key !== 'path-cost' || row['unreachable-share'] > 0)));
   const spread = new Set(used.map(([key]) => key).filter(key => rows.some(row => halfOf(row, key) !== null && halfOf(row, key) !== undefined)));
   if (order.key) {
     rows.sort((a, b) => (order.down ? -1 : 1) * (typeof a[order.key] === 'string' ? a[order.key].localeCompare(b[order.key])
@@ -94,10 +112,10 @@ function showSummary() {
   const heads = used.map(([key, name]) => make('th', { scope: 'col', colspan: spread.has(key) ? 2 : false,
     'aria-sort': order.key === key ? (order.down ? 'descending' : 'ascending') : false },
     make('button', { type: 'button', 'data-sort': key, onclick: () => sortBy(key) }, name(chosen.metric) + (order.key === key ? (order.down ? ' ▾' : ' ▴') : ''))));
-  const body = rows.map((row, i) => make('tr', { class: [row.standing, !order.key && i && rows[i - 1].k !== row.k ? 'apart' : ''].join(' ') },
+  const body = rows.map((row, i) => make('tr', { class: [standingOf(row), !order.key && i && rows[i - 1].k !== row.k ? 'apart' : ''].join(' ') },
     ...used.flatMap(([key]) => cellsOf(row, key, spread.has(key)))));
   byId('summary').replaceChildren(make('table', {}, make('thead', {}, make('tr', {}, ...heads)), make('tbody', {}, ...body)));
-  const told = Object.entries(marks).filter(([name]) => rows.some(row => name === 'moving' ? row.unconverged : row.standing === name));
+  const told = Object.entries(marks).filter(([name]) => rows.some(row => name === 'moving' ? row.unconverged : standingOf(row) === name));
   byId('summary-note').textContent = told.map(([, [sign, title]]) => sign + ' ' + title).join('; ') + (told.length ? '. ' : '')
     + 'Means over the seeds ± half the 95 % confidence interval' + (used.some(([key]) => key === 'ratio') ? '; ratios are paired, seed by seed, in the same world.' : '.')
     + (wider(chosen.metric) ? ' Of bandwidth, more is better.' : '');
@@ -149,7 +167,7 @@ function showFrame() {
   byId('name').textContent = meta.name;
   byId('description').textContent = meta.description;
   byId('provenance').textContent = ['Egoist ' + meta.version, meta.commit && 'commit ' + meta.commit, meta.seed && 'seed ' + meta.seed,
-    data.runs + ' replications'].filter(Boolean).join(' · ');
+    data.runs + ' runs'].filter(Boolean).join(' · ');
   byId('command').textContent = meta.command;
   byId('command').parentElement.hidden = !meta.command;
   const entries = [['Scenario hash', meta.hash], ['Status', meta.status]];

@@ -41,7 +41,7 @@ function even(value, decimals) {
     : value.toLocaleString('en-US', { minimumFractionDigits: decimals, maximumFractionDigits: decimals, useGrouping: Math.abs(value) >= 1e4 });
 }
 
-const policyOf = name => data.policies.find(policy => policy.name === name) || { name, color: '#808890', dash: [], marker: '' };
+const policyOf = name => data.policies.find(policy => policy.name === name) || { name, color: '#808890', dash: [], width: 2, marker: '' };
 const symbolOf = policy => policy.marker ? 'path://' + policy.marker : 'circle';
 
 /** The look of a policy as in every figure: its colour, dash and marker. */
@@ -52,7 +52,7 @@ function swatch(policy) {
     return element;
   };
   const mark = draw('svg', { class: 'swatch', viewBox: '-19 -7 38 14', 'aria-hidden': 'true' });
-  mark.append(draw('path', { d: 'M-19 0H19', stroke: policy.color, 'stroke-width': 2, 'stroke-dasharray': policy.dash.join(' ') }),
+  mark.append(draw('path', { d: 'M-19 0H19', stroke: policy.color, 'stroke-width': policy.width, 'stroke-dasharray': policy.dash.join(' ') }),
     policy.marker ? draw('path', { d: policy.marker, transform: 'scale(4.6)', fill: policy.color }) : draw('circle', { r: 4.6, fill: policy.color }));
   return mark;
 }

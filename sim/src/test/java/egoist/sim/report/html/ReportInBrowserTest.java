@@ -124,14 +124,21 @@ class ReportInBrowserTest {
     @ValueSource(strings = {"light", "dark"})
     void curvesAndBandsAreWhereTheNumbersAre(String scheme) throws IOException {
         load(scheme, 1280);
+        assertEquals(true, run("return slots.find(s => s.id === 'cost-k').figure.errorBars"), "the bands overlap");
+        assertIntervals(true);
+        run("const slot = slots.find(s => s.id === 'cost-k'); slot.figure.errorBars = false; slot.draw();");
+        assertIntervals(false);
+    }
+
+    private static void assertIntervals(boolean errorBars) throws IOException {
         WebElement plot = browser.findElement(By.id("plot-cost-k"));
         run("document.getElementById('figure-cost-k').scrollIntoView()");
         BufferedImage picture = ImageIO.read(new ByteArrayInputStream(plot.getScreenshotAs(OutputType.BYTES)));
         Color paper = new Color(picture.getRGB(2, 200));
         int bands = 0;
         for (Object each : (List<?>) run("return slots.find(s => s.id === 'cost-k').figure.series.map((s, i) => {"
-                + " const chart = slots.find(s => s.id === 'cost-k').chart, px = y => chart.convertToPixel({gridIndex: 0}, [3, y]);"
-                + " const j = s.x.indexOf(3);"
+                + " const chart = slots.find(s => s.id === 'cost-k').chart, j = s.x.indexOf(3);"
+                + " const px = y => chart.convertToPixel({gridIndex: 0}, [chart.getOption().series[2 * i].data[j][0], y]);"
                 + " return [policyOf(s.name).color, ...px(s.y[j]), px(s.y[j] + s.half[j])[1], s.name]; })")) {
             List<?> point = (List<?>) each;
             Color color = Color.decode((String) point.get(0));
@@ -145,7 +152,9 @@ class ReportInBrowserTest {
                 int half = middle - top;
                 boolean found = false;
                 for (int y = middle - half + 2; y <= middle + half - 2; y++) {
-                    found |= near(picture, x + 6, y, 0, blend);
+                    found |= errorBars
+                            ? Math.abs(y - middle) > 8 && near(picture, x, y, 1, color)
+                            : near(picture, x + 6, y, 0, blend);
                 }
                 assertTrue(found, point + " has no band in its colour, not overlapped by others");
             }

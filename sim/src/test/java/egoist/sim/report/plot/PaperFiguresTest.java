@@ -98,7 +98,7 @@ class PaperFiguresTest {
         Path out = folder.resolve("table");
         assertTrue(plot("--out", out.toString()).contains("summary.tex"));
         String table = Files.readString(out.resolve("summary.tex"));
-        assertTrue(table.contains("ε = 5 \\% \\& \\textless{}b\\textgreater{}\\_x"), table);
+        assertTrue(table.contains("$\\epsilon$ = 5 \\% \\& \\textless{}b\\textgreater{}\\_x"), table);
         assertTrue(table.contains("k & policy & mean cost (ms) & ratio to best response"), table);
         assertTrue(table.contains(" \\pm "), table);
         assertEquals(

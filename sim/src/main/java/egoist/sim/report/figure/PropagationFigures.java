@@ -1,0 +1,108 @@
+package egoist.sim.report.figure;
+
+import egoist.sim.application.propagation.Propagation;
+import egoist.sim.report.Interval;
+import egoist.sim.report.Summary;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.ResultRows.MeasureMean;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.sweep.Point;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Figures of the application propagation. A time is drawn only if every seed has one, because the mean of the seeds in which
+ * messages happened to arrive would be too low.
+ */
+final class PropagationFigures {
+    static final String CURVE_ID = "propagation";
+
+    private static final int[] QUANTILES = {50, 90, 99};
+    private static final String REACHED = "propagation-reached";
+
+    private final Map<Treatment, List<MeasureMean>> means;
+
+    PropagationFigures(ResultFolder folder) {
+        this.means = Figures.groups(
+                folder.measureMeans().stream()
+                        .filter(mean -> mean.measure().startsWith("propagation-"))
+                        .toList(),
+                MeasureMean::treatment);
+    }
+
+    /** Returns the quantities to draw against each dimension of the run. */
+    List<Subject> subjects(List<Summary.Row> rows) {
+        List<Subject> subjects = new ArrayList<>();
+        for (int percent : QUANTILES) {
+            subjects.add(new Subject(
+                    "propagation-p" + percent,
+                    "Time to reach " + percent + " % of the peers",
+                    "Mean over messages and seeds; less is better. A point is left out if any message fell short of "
+                            + percent + " %.",
+                    "time to reach " + percent + " % (ms)",
+                    row -> mean(row, "propagation-p" + percent + "-ms")));
+        }
+        if (rows.stream().anyMatch(row -> mean(row, REACHED).mean() < 1)) {
+            subjects.add(new Subject(
+                    REACHED,
+                    "Share of the peers reached",
+                    "Share of the peers that get a message at all, as a mean over messages and seeds.",
+                    "share of peers reached",
+                    row -> mean(row, REACHED)));
+        }
+        return subjects;
+    }
+
+    private Interval mean(Summary.Row row, String measure) {
+        return complete(row, measure).stream()
+                .filter(mean -> mean.at().isEmpty())
+                .map(MeasureMean::value)
+                .findFirst()
+                .orElse(Interval.NONE);
+    }
+
+    private List<MeasureMean> complete(Summary.Row row, String measure) {
+        Treatment treatment = new Treatment(row.policy(), row.degree(), row.peers(), row.metric(), row.point());
+        return means.getOrDefault(treatment, List.of()).stream()
+                .filter(mean -> mean.measure().equals(measure)
+                        && mean.value().count() >= Math.max(1, row.cost().count()))
+                .toList();
+    }
+
+    /** Returns the share reached over time, one figure for each setting at a point of the sweep. */
+    List<Figure> curves(Point point, List<Summary.Row> rows) {
+        Figure.Words words = new Figure.Words(
+                "Propagation of a message",
+                "Time until a share of the peers has a message, as a mean over messages and seeds; further left is"
+                        + " better. A curve ends at the largest share that every message reached.",
+                "time since the message was sent (ms)",
+                "share of peers reached");
+        List<Figure> figures = new ArrayList<>();
+        Figures.groups(rows, row -> new Treatment.Setting(row.metric(), row.peers(), row.degree(), point))
+                .forEach((setting, policies) -> {
+                    List<Figure.Series> series = policies.stream()
+                            .map(this::curve)
+                            .filter(curve -> curve.x().length > 0)
+                            .toList();
+                    if (!series.isEmpty()) {
+                        figures.add(new Figure(CURVE_ID, Figure.Kind.LINES, words, setting, List.of(), series));
+                    }
+                });
+        return figures;
+    }
+
+    private Figure.Series curve(Summary.Row row) {
+        List<MeasureMean> times = complete(row, Propagation.CURVE);
+        double[] half = new double[times.size()];
+        Arrays.fill(half, Double.NaN);
+        return new Figure.Series(
+                row.policy(),
+                times.stream().mapToDouble(time -> time.value().mean()).toArray(),
+                times.stream()
+                        .mapToDouble(time -> Double.parseDouble(time.at()) / 100)
+                        .toArray(),
+                half);
+    }
+}

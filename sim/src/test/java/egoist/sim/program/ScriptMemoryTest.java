@@ -1,0 +1,112 @@
+package egoist.sim.program;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import egoist.config.InvalidProgramException;
+import egoist.config.Program;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.run.PolicyTrial;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A script's memory and surroundings. The scripts assert what comes back; a failed assertion fails the decision. */
+class ScriptMemoryTest {
+    private static final String SYSTEM_PYTHON = "/usr/bin/python3";
+
+    @TempDir
+    private Path folder;
+
+    private Program open(String python, String script) throws IOException {
+        Path file = Files.createDirectories(folder.resolve("a/b/c/d/e/f")).resolve("policy.py");
+        return ScriptProgram.open(
+                "mine", Files.writeString(file, script), 60, python, new ScriptOutput("policy.py", line -> {}));
+    }
+
+    /** Does what 'egoist sim check' does. */
+    private static void check(Program program) {
+        new PolicyTrial(() -> (WiringPolicy) program.entry().create(Map.of())).decide();
+    }
+
+    /** Checks a script that raises the error 'intact' once its memory has come back unchanged. */
+    private void assertIntact(String python, String script) throws IOException {
+        Program program = open(python, script);
+        String message = assertThrows(InvalidProgramException.class, () -> check(program))
+                .getMessage();
+        assertTrue(message.contains("RuntimeError: intact"), message);
+    }
+
+    @Test
+    void memoryComesBackAsItWasReturned() throws IOException {
+        assertIntact("python3", """
+                import collections, dataclasses, math
+                @dataclasses.dataclass
+                class Score:
+                    value: float
+                KEPT = {3: 1, (1, 2): {4, 5}, "best": math.inf, "nan": math.nan, "big": 1 << 80, "own": Score(0.1),
+                        "recent": collections.deque([1], maxlen=3), "seen": collections.defaultdict(list), "raw": b"x"}
+                def choose(problem):
+                    if problem.memory is not None:
+                        kept, costs = problem.memory
+                        assert repr(kept) == repr(KEPT) and costs == dict(problem.costs), kept
+                        raise RuntimeError("intact")
+                    return problem.nearest()[: problem.k], (KEPT, problem.costs)
+                """);
+    }
+
+    @Test
+    void numPyArraysServeAsLinksAndAsMemory() throws IOException, InterruptedException {
+        assumeTrue(
+                Files.isExecutable(Path.of(SYSTEM_PYTHON))
+                        && new ProcessBuilder(SYSTEM_PYTHON, "-c", "import numpy")
+                                        .start()
+                                        .waitFor()
+                                == 0,
+                "NumPy is not installed");
+        assertIntact(SYSTEM_PYTHON, """
+                import numpy
+                KEPT = [numpy.array([[1.5, numpy.inf]], dtype=numpy.float32), numpy.int64(3)]
+                def choose(problem):
+                    if problem.memory is not None:
+                        assert repr(problem.memory) == repr(KEPT) and type(problem.memory[1]) is numpy.int64
+                        problem.memory[0][0, 0] = 2
+                        raise RuntimeError("intact")
+                    return numpy.array(problem.nearest()[: problem.k]), KEPT
+                """);
+    }
+
+    @Test
+    void checkNamesWhatCannotBeKeptEvenAtASecondDecision() throws IOException {
+        Program program = open("python3", """
+                def choose(problem):
+                    return problem.nearest()[: problem.k], 1 if problem.memory is None else (p for p in problem.costs)
+                """);
+        String message = assertThrows(InvalidProgramException.class, () -> check(program))
+                .getMessage();
+        assertTrue(message.contains("the memory cannot be kept") && message.contains("generator"), message);
+    }
+
+    @Test
+    void filesBesideTheScriptAndARelativePythonDoNoHarm() throws IOException {
+        String script = "def choose(problem):\n    return problem.nearest()[: problem.k]\n";
+        Program first = open("python3", script);
+        Files.writeString(first.files().get(0).resolveSibling("random.py"), script);
+        Path python = Files.createSymbolicLink(
+                folder.resolve("python"), Path.of(first.facts().get(ScriptProgram.EXECUTABLE)));
+        String relative = Path.of("").toAbsolutePath().relativize(python).toString();
+        check(open(relative, script));
+    }
+
+    @Test
+    void theCommandLineSuitsWindows() {
+        String command = String.join(" ", ScriptProgram.pythonCommand("python3", Path.of("policy.py")));
+        assertFalse(command.contains("\"") || command.contains("'") || command.contains("\n"));
+        assertTrue(command.length() < 32_000, "Windows allows 32,767 characters");
+    }
+}
