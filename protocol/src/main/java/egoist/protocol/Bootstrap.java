@@ -14,16 +14,16 @@ import java.util.BitSet;
 import java.util.random.RandomGenerator;
 
 /**
- * The roster: it answers newcomers with a list of members. It is a state machine like a peer, with its own {@link Environment},
- * and never calls solve. Members repeat their request to remain on the list. A member that leaves is removed at once, and a
- * silent one after two to four minutes.
+ * The <em>roster</em>: a bootstrap server that gives joining peers a list of members. Like a peer, it is a state
+ * machine with its own {@link Environment}, but it never calls {@code solve}. Members repeat their join request to
+ * stay on the list. A member is removed at once if it leaves, and after two to four minutes if it goes silent.
  */
-@SuppressWarnings("deprecation") // Released programs hold it as a Machine.
+@SuppressWarnings("deprecation") // Code written against released versions assigns it to a Machine.
 public final class Bootstrap implements Machine {
-    /** The id that peers send to when they mean the roster. */
+    /** The id under which peers address the roster. */
     public static final int ID = -1;
 
-    /** Default port of a node that keeps the roster. */
+    /** Default port of a node that runs the roster. */
     public static final int DEFAULT_PORT = 61223;
 
     private static final long GENERATION_MICROS = 120_000_000;
@@ -39,13 +39,13 @@ public final class Bootstrap implements Machine {
         this.random = random;
     }
 
-    /** Begins to keep the roster. Called at most once, first. */
+    /** Starts the roster. Must be called first, and at most once. */
     @Override
     public void start() {
         environment.wake(Timer.EXPIRE, GENERATION_MICROS);
     }
 
-    /** A message arrived. The roster answers join requests and pings, and ignores messages between peers. */
+    /** Handles a join request, a departure or a ping. Other messages are ignored. */
     @Override
     public void receive(int from, Message message) {
         if (from < 0) {
@@ -64,7 +64,7 @@ public final class Bootstrap implements Machine {
         }
     }
 
-    /** A wake-up asked for by {@link Environment#wake} is due. */
+    /** Handles a timer set by {@link Environment#wake}. */
     @Override
     public void expire(Timer timer) {
         if (timer == Timer.EXPIRE) {
@@ -75,7 +75,7 @@ public final class Bootstrap implements Machine {
     }
 
     /**
-     * The roster never asks for a wiring, so there is nothing to adopt.
+     * Not supported, because the roster never requests a wiring.
      *
      * @throws IllegalStateException always
      */
@@ -84,7 +84,7 @@ public final class Bootstrap implements Machine {
         throw new IllegalStateException("a roster never asks for a wiring");
     }
 
-    /** Stops at once, because the roster has no links. Newcomers ask the next contact of their list. */
+    /** Stops at once, because the roster has no links to drain. Joining peers then try their next contact. */
     @Override
     public void leave(boolean restarts) {
         gone = true;
@@ -95,7 +95,7 @@ public final class Bootstrap implements Machine {
         return gone;
     }
 
-    /** Ids on the roster, ascending. */
+    /** Returns the ids on the roster, in ascending order. */
     public int[] members() {
         BitSet all = (BitSet) present.clone();
         all.or(presentBefore);

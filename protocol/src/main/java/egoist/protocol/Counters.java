@@ -1,6 +1,6 @@
 package egoist.protocol;
 
-/** Counts of events; {@link PeerStatus.Counts} explains each. */
+/** A peer's event counters; see {@link PeerStatus.Counts} for their meaning. */
 final class Counters {
     long originated;
     long forwarded;
@@ -17,7 +17,9 @@ final class Counters {
     long refusals;
     long joins;
 
-    /** @param renewals announcements that a driver forwarded for this peer */
+    /**
+     * @param renewals number of announcements that the driver forwarded on this peer's behalf
+     */
     PeerStatus.Counts snapshot(long renewals) {
         return new PeerStatus.Counts(
                 originated,

@@ -1,9 +1,10 @@
 package egoist.protocol;
 
 /**
- * Limits how fast decisions between epochs follow each other. Three are allowed at once. Then pauses follow that double up to
- * five seconds, as with the shortest-path throttle of OSPF routers. Without a limit, a partner that accepts and closes a link in
- * a loop would keep this peer deciding all the time. After ten seconds without such a decision, the count starts anew.
+ * Throttles rewiring decisions between epochs, like the shortest-path throttle of OSPF routers. Three decisions are
+ * allowed without a pause. After that, the pause doubles with each decision, up to five seconds. Ten seconds without
+ * such a decision reset the count. Without this limit, a partner that keeps accepting and closing a link could keep
+ * this peer deciding continuously.
  */
 final class DecisionPace {
     private static final int AT_ONCE = 3;
@@ -22,7 +23,9 @@ final class DecisionPace {
         this.pauseMicros = pauseMicros;
     }
 
-    /** Whether a decision may be made now. If not, it is postponed until {@link #isDue}. */
+    /**
+     * Returns whether a decision may be made now, and counts it if so. Otherwise it is postponed until {@link #isDue}.
+     */
     boolean take(long now) {
         if (pauseMicros == 0) {
             return true;
@@ -43,12 +46,12 @@ final class DecisionPace {
         return true;
     }
 
-    /** Whether a decision was postponed and may be made now. */
+    /** Returns whether a decision was postponed and may be made now. */
     boolean isDue(long now) {
         return waiting && now >= nextMicros;
     }
 
-    /** An epoch's regular decision was made, so a postponed one is not needed any more. */
+    /** Cancels any postponed decision, because the epoch's regular decision replaces it. */
     void decidedInTurn() {
         waiting = false;
     }

@@ -4,9 +4,9 @@ import egoist.protocol.message.Leave;
 import egoist.protocol.message.Leaving;
 
 /**
- * How this peer leaves. First it drains: it announces that it leaves soon, and forwards traffic for a configured time while
- * others find other paths. Then it announces its departure and closes its links. A peer that restarts drains too, but announces
- * no departure, so it remains a member.
+ * Runs this peer's graceful departure. The peer first <em>drains</em>: it announces that it will leave, and keeps
+ * forwarding traffic for a configured time while others find new paths. Then it announces its departure and closes its
+ * links. A restarting peer also drains, but announces no departure and so remains a member.
  */
 final class Departure {
     private final PeerConfig.Joining config;
@@ -28,7 +28,7 @@ final class Departure {
         this.news = news;
     }
 
-    /** Begins to drain. A second call ends the draining at once. */
+    /** Starts draining. A second call ends the drain immediately. */
     void begin(boolean restarts) {
         boolean again = own.draining();
         long drainMicros = config.drainMicros();
@@ -46,14 +46,14 @@ final class Departure {
         }
     }
 
-    /** With the PROBE timer. */
+    /** Called when the PROBE timer fires. */
     void tick() {
         if (own.draining()) {
             endIfDue();
         }
     }
 
-    /** Without partners there is no traffic to forward, so the peer leaves at once. */
+    /** Leaves if the drain time is over, or if there are no partners whose traffic this peer could forward. */
     private void endIfDue() {
         if (environment.nowMicros() >= endMicros || links.all().isEmpty()) {
             end();

@@ -4,50 +4,67 @@ import egoist.protocol.message.Message;
 import egoist.protocol.policy.WiringProblem;
 
 /**
- * Everything a peer may ask of the world. No method blocks, throws, or calls back into the peer; answers come later, through
- * the inputs of {@link Peer}, called by one thread at a time.
+ * The services that a <em>driver</em> (the simulator or a node) provides to a peer. No method may block, throw or call
+ * back into the peer. Results arrive later through the inputs of {@link Peer}, which one thread at a time calls.
  *
- * <p>A driver owes a peer three things more. It tags wake-ups and solutions with the life of the peer that asked, so that
- * those of a former life are never delivered. A {@link egoist.protocol.message.Chirp} is delivered with the driver's estimate
- * of the available bandwidth in it. And it may drop a repeated announcement instead of delivering it, because a peer does
- * nothing with one but count it.
+ * <p>A driver must also follow these rules:
+ *
+ * <ul>
+ *   <li>It never delivers a timer or a wiring that an earlier incarnation of the peer requested.
+ *   <li>It fills in its estimate of the available bandwidth when it delivers a {@link egoist.protocol.message.Chirp}.
+ *   <li>It may drop duplicate announcements, because the peer only counts them.
+ * </ul>
+ *
+ * <p>{@link #foresee}, {@link #regular}, {@link #irregular} and {@link #floodTargetsChanged} serve only the
+ * simulator's fast path. Other drivers keep their defaults.
  */
 public interface Environment {
     /**
-     * The time in microseconds. It never goes back, and a later life of the same peer begins at a later time than the one
-     * before: virtual time in a simulation; in a node, the wall clock read once at the start, advanced by a monotonic clock.
+     * Returns the time in microseconds. It never decreases, and each incarnation of a peer starts later than the
+     * previous one. A simulation uses virtual time. A node reads the wall clock once at startup and advances it with a
+     * monotonic clock.
      */
     long nowMicros();
 
-    /** Sends, best effort: the message may be lost, repeated or overtaken. {@link Bootstrap#ID} is the roster. */
+    /** Sends a message, which may be lost, duplicated or reordered. {@link Bootstrap#ID} addresses the roster. */
     void send(int to, Message message);
 
-    /** Asks for one {@link Peer#expire} in {@code delayMicros}, 0 or more; never while one is pending for the same timer. */
+    /**
+     * Requests one call of {@link Peer#expire} after {@code delayMicros}, 0 or more. Never called while the same timer
+     * is pending.
+     */
     void wake(Timer timer, long delayMicros);
 
-    /** Asks for the next wiring, answered by {@link Peer#adopt} once; never while an answer is pending. */
+    /**
+     * Requests the next wiring, which the driver delivers once through {@link Peer#adopt}. Never called while a
+     * request is pending.
+     */
     void solve(WiringProblem problem);
 
     /**
-     * Foresees those of the pings that certainly change nothing at either end but the measured delay, and have to be no messages.
-     * Returns their number. Only drivers of many peers can.
+     * Lets the driver predict ("foresee") pings that would change nothing at either end except the measured delay, and
+     * so need not be sent. Returns the number predicted. Only a driver that simulates both ends can predict any.
      */
     default int foresee(ForeseenPings pings) {
         return 0;
     }
 
     /**
-     * A ping to that member was answered in a time that {@link ForeseenPings#allows}. Another one would change nothing here but the
-     * measured delay, and a new announcement of it nothing but the database.
+     * Reports that a member is <em>regular</em>: it answered a ping within the time that {@link ForeseenPings#allows},
+     * and this peer awaits nothing from it. Another pong would only update the measured delay, and a new announcement
+     * would not change its membership status.
      */
     default void regular(int member) {}
 
-    /** Signs of life of that member matter from now on. Foreseen ones under way, to it or from it, must become messages. */
+    /**
+     * Reports that a member is no longer {@linkplain #regular regular}. Predicted pings and pongs in flight to or from
+     * it must now be delivered as messages.
+     */
     default void irregular(int member) {}
 
-    /** {@link Peer#floodTargets} are others from now on. */
+    /** Reports that {@link Peer#floodTargets} has changed. */
     default void floodTargetsChanged() {}
 
-    /** The load of this machine right now, like the Unix load average; the peer smooths it. */
+    /** Returns the machine's current load, like the Unix load average. The peer smooths it. */
     double localLoad();
 }

@@ -12,13 +12,15 @@ import egoist.protocol.policy.WiringPolicy;
 import java.util.Arrays;
 
 /**
- * This peer's objections to links that others announce to it: links it never accepted or has given up, and links that cost much
- * more than announced. It reports only objections. A list of all in-links would make the announcements of popular peers long, and
- * they would be most of the traffic.
+ * Maintains this peer's <em>objections</em> to the links that other peers claim to have to it. As the far end of such
+ * a link, it objects if it never accepted the link, has dropped it, or measures a much higher cost than announced.
+ * Only objections are announced, because listing all in-links would make the announcements of popular peers dominate
+ * the traffic.
  */
 final class FarEndReports {
     /**
-     * Two costs differ if their difference is more than this share of the larger one, and more than twice the noticeable change.
+     * Two costs conflict if they differ by more than this fraction of the larger one, and by more than twice the
+     * noticeable change.
      */
     private static final double SHARE = 0.2;
 
@@ -30,7 +32,7 @@ final class FarEndReports {
     private final LinkProber prober;
     private final Metric metric;
     private final boolean speaks;
-    /** The factor by which a link may be better or worse than announced, or 0 if only worse links are reported. */
+    /** The factor by which a link may be better or worse than announced; 0 to object only to links that are worse. */
     private final double tolerance;
 
     private final boolean usedBothWays;
@@ -51,7 +53,7 @@ final class FarEndReports {
         this.usedBothWays = config.policy().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
     }
 
-    /** A peer announced its links. If one leads to this peer and looks wrong, the next review checks it. */
+    /** Marks the announcement's link to this peer for the next {@link #review} if that link looks wrong. */
     void check(Announcement announcement) {
         int claimed = speaks ? announcement.costTo(self) : PathAlgebra.NO_LINK;
         if (claimed != PathAlgebra.NO_LINK && wrong(announcement.origin(), claimed) != PathAlgebra.NO_LINK) {
@@ -59,14 +61,14 @@ final class FarEndReports {
         }
     }
 
-    /** This peer gave up another peer's link. Its owner may not know yet. */
+    /** Marks an in-link that this peer has dropped. Its owner may still be announcing it. */
     void gaveUp(int owner) {
         if (speaks) {
             doubtful.set(owner);
         }
     }
 
-    /** Checks all doubtful links again. Returns true if the objections changed. */
+    /** Rechecks all marked links, and returns whether the objections changed. */
     boolean review() {
         if (!speaks) {
             return false;
@@ -115,8 +117,8 @@ final class FarEndReports {
     }
 
     /**
-     * The objection to a link to this peer: 0 if there is no such link, its measured cost if that differs, or NO_LINK for no
-     * objection.
+     * Returns the objection to an in-link: 0 if the link does not exist, the measured cost if that conflicts with the
+     * claimed one, or {@code NO_LINK} for no objection.
      */
     private int wrong(int owner, int claimed) {
         Link link = links.find(owner);
@@ -142,12 +144,12 @@ final class FarEndReports {
         return Math.abs((long) one - other) > 2L * prober.noise().worthAnnouncing();
     }
 
-    /** Owners of the links this peer objects to, ascending, as of the last review. */
+    /** Returns the owners of the links that this peer objects to as of the last review, in ascending order. */
     int[] owners() {
         return owners;
     }
 
-    /** The measured cost of each of these links; 0 if there is no such link. */
+    /** Returns the measured cost for each of the {@link #owners}; 0 if the link does not exist. */
     int[] costs() {
         return costs;
     }

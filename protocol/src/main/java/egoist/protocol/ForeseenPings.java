@@ -3,17 +3,18 @@ package egoist.protocol;
 import java.util.Arrays;
 
 /**
- * The last pings of a peer whose answers its driver knew beforehand. No message is needed for them; their round trips enter the
- * costs when the answers would have arrived.
+ * One round of a peer's pings, marking those whose round-trip times the driver predicted ("foresaw"). A predicted ping
+ * is not sent. Its round-trip time enters the link cost once the pong would have arrived. Only the simulator's fast
+ * path predicts pings.
  */
 public final class ForeseenPings {
     private int first;
     private int end;
     private long sentMicros;
     private final long mostMicros;
-    /** One bit for each id whose ping is foreseen, from the word of {@link #first} on. */
+    /** One bit per id, set if its ping is predicted. Starts at the 64-bit word that contains {@link #first}. */
     private long[] foreseen = {};
-    /** Whether {@link #roundTrips} are those of these pings. */
+    /** Whether {@link #roundTrips} holds this round's samples. If not, the predicted pings change no cost. */
     private boolean measures;
 
     private int[] roundTrips = {};
@@ -22,7 +23,7 @@ public final class ForeseenPings {
         this.mostMicros = mostMicros;
     }
 
-    /** Whether pings do nothing but measure delays and find the dead. */
+    /** Returns whether pings can be predicted, which requires that they only measure delays and detect failures. */
     static boolean possible(PeerConfig config) {
         return config.metric().name().equals("delay")
                 && !config.ignoresNoise()
@@ -30,7 +31,7 @@ public final class ForeseenPings {
                 && !config.keepsCoordinates();
     }
 
-    /** Begins with pings to the ids from {@code first} to before {@code end}, none of which is foreseen yet. */
+    /** Starts a round of pings to the ids from {@code from} to {@code to} (exclusive), with none predicted yet. */
     void begin(int from, int to, long nowMicros) {
         first = from;
         end = to;
@@ -46,32 +47,32 @@ public final class ForeseenPings {
         return (id >> 6) - (first >> 6);
     }
 
-    /** The first id whose turn it is. */
+    /** Returns the first id of this round. */
     public int first() {
         return first;
     }
 
-    /** One more than the last id whose turn it is. */
+    /** Returns one more than the last id of this round. */
     public int end() {
         return end;
     }
 
-    /** The time of these pings. */
+    /** Returns the time at which this round's pings were sent. */
     public long sentMicros() {
         return sentMicros;
     }
 
-    /** A round trip must be shorter to be foreseen. */
+    /** Returns the exclusive upper limit on a predicted round-trip time. */
     public long mostMicros() {
         return mostMicros;
     }
 
-    /** Whether a ping with that round trip can be foreseen. */
+    /** Returns whether a ping with this round-trip time may be predicted. */
     public boolean allows(long roundTripMicros) {
         return roundTripMicros > 0 && roundTripMicros < mostMicros;
     }
 
-    /** The ping to that id will be answered after so long. */
+    /** Predicts that the ping to {@code id} is answered after the given time. */
     public void foresee(int id, int roundTripMicros) {
         if (roundTrips.length < end - first) {
             roundTrips = new int[end - first];
@@ -82,19 +83,19 @@ public final class ForeseenPings {
     }
 
     /**
-     * The pings to these of 64 ids, from 64 times {@code word} on, take as long as all before them, so they change no cost. Either
-     * all foreseen pings of a turn are like that or none.
+     * Predicts that the pings to {@code ids}, a mask of the 64 ids from {@code 64 * word}, take exactly as long as all
+     * earlier ones and so change no cost. A round must use either this method or {@link #foresee}, not both.
      */
     public void foreseeUnchanged(int word, long ids) {
         foreseen[word - (first >> 6)] = ids;
     }
 
-    /** Whether the ping to that id is foreseen, and its round trip not yet taken into the costs. */
+    /** Returns whether the ping to {@code id} is predicted and has not yet been applied to the link cost. */
     public boolean has(int id) {
         return id >= first && id < end && (foreseen[word(id)] >>> id & 1) != 0;
     }
 
-    /** The least id from there on whose ping is not foreseen; at most {@link #end}. */
+    /** Returns the smallest id from {@code from} on whose ping is not predicted; at most {@link #end}. */
     int nextOther(int from) {
         int id = from;
         long others = ~foreseen[word(id)] >>> id;
@@ -105,17 +106,22 @@ public final class ForeseenPings {
         return id + Long.numberOfTrailingZeros(others);
     }
 
-    /** Whether any round trip may change a cost. */
+    /** Returns whether this round has samples that may change a cost. */
     boolean measures() {
         return measures;
     }
 
-    /** The round trip of the ping to that id if it is still to be taken into the costs, else 0. */
+    /**
+     * Returns the predicted round-trip time to {@code id} if it has yet to be applied to the link cost; otherwise 0.
+     */
     int roundTrip(int id) {
         return measures && has(id) ? roundTrips[id - first] : 0;
     }
 
-    /** Tells of the answers that change no cost, which must all have arrived, and forgets them. */
+    /**
+     * Reports the predicted pongs that change no cost to {@code health} as punctual, and clears them. All must have
+     * arrived.
+     */
     void countAnswers(LocalHealth health) {
         if (!measures) {
             for (int id = first; id < end && !health.allPunctual(); id++) {
@@ -127,7 +133,7 @@ public final class ForeseenPings {
         }
     }
 
-    /** The ping to that id is not foreseen any more, or its round trip is in the costs. */
+    /** Clears the prediction for {@code id}, because it has been applied or the ping has become a real message. */
     public void forget(int id) {
         foreseen[word(id)] &= ~(1L << id);
     }

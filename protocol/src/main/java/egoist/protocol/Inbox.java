@@ -125,7 +125,7 @@ final class Inbox implements MessageHandler {
         linkState.onSync(from, message);
     }
 
-    /** Only rosters handle it. Members learn of a departure by an announcement. */
+    /** Ignored: only the roster handles this message. Members learn of a departure from an announcement. */
     @Override
     public void onLeave(int from, Leave message) {}
 
@@ -154,7 +154,7 @@ final class Inbox implements MessageHandler {
         environment.send(from, new RttVector(Arrays.copyOf(targets, count), Arrays.copyOf(costs, count)));
     }
 
-    /** The driver sent the request for an application, and takes the answer before it arrives here. */
+    /** Ignored: the driver sends such requests for applications and intercepts the replies. */
     @Override
     public void onRttVector(int from, RttVector message) {}
 

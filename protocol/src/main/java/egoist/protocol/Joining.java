@@ -8,7 +8,10 @@ import egoist.protocol.overlay.RandomSample;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
-/** Joins through the roster or any member, asks again for ever while alone, and answers newcomers that ask this peer. */
+/**
+ * Joins the overlay through the roster or any member, and retries indefinitely while this peer has no links. Also
+ * answers other peers' join requests.
+ */
 final class Joining {
     private static final long MIN_TICK_MICROS = 10_000;
     /** Longest pause after a refusal. */
@@ -56,7 +59,9 @@ final class Joining {
         return Math.max(MIN_TICK_MICROS, Math.min(config.bootDelayMicros(), config.retryMicros()));
     }
 
-    /** Sends a join request to the next contact, and every second time to a known member instead, if there is one. */
+    /**
+     * Sends a join request to the next contact. Every second request goes to a known member instead, if there is one.
+     */
     private void ask() {
         counters.joins++;
         int turn = asked++;
@@ -78,16 +83,16 @@ final class Joining {
     }
 
     /**
-     * A random time between half the pause and all of it, so that peers that lost contact together do not all ask at the same
-     * moment.
+     * Returns a random time between half the pause and the full pause, so that peers that lost contact together do not
+     * retry together.
      */
     private long jittered(long micros) {
         return micros / 2 + random.nextLong(micros / 2 + 1);
     }
 
     /**
-     * The JOIN timer: a peer without links forms its first ones, or asks again if no member is known. A linked peer renews its
-     * entry on the roster.
+     * Called when the JOIN timer fires. A peer without links opens its first ones, or repeats its join request if it
+     * knows no member. A peer with links renews its entry on the roster.
      */
     void tick() {
         long now = environment.nowMicros();
@@ -121,8 +126,8 @@ final class Joining {
     }
 
     /**
-     * Too many peers ask to join. This peer waits for the time in the refusal, and after each further refusal at least twice as
-     * long as before, with some jitter.
+     * Backs off after an overloaded contact refused the join request. Waits for the requested time, and after each
+     * further refusal at least twice as long as before, with jitter.
      */
     void onNack(Nack nack) {
         if (nack.reason() == Nack.Reason.RETRY_AFTER && !answered) {
@@ -133,7 +138,7 @@ final class Joining {
         }
     }
 
-    /** A newcomer asks this peer instead of the roster. */
+    /** Answers a join request that was sent to this peer instead of the roster. */
     void onJoinRequest(int from, JoinRequest request) {
         if (request.newcomer()) {
             int[] others =
@@ -147,7 +152,7 @@ final class Joining {
         membership.heardFrom(from);
     }
 
-    /** Another peer is known now, from a reply or because it opened a link to this one. */
+    /** Records the first contact with another peer, which starts the boot delay. */
     void contacted() {
         if (!answered) {
             answered = true;

@@ -5,9 +5,9 @@ import egoist.protocol.metric.PathAlgebra;
 /**
  * An operator's preference for or against links to one peer. It affects the choice of links, not the announced costs.
  *
- * @param excluded whether this peer never links to it, nor sends over it
- * @param addedCost added to the cost of a link to it, in the metric's unit; may be negative
- * @param factorThousandths multiplies the cost before that, 1 or more
+ * @param excluded whether this peer never links to that peer or routes through it
+ * @param addedCost amount added to the link's cost, in the metric's unit; may be negative
+ * @param factorThousandths factor applied to the cost before {@code addedCost}, in thousandths; 1 or more
  */
 public record LinkBias(boolean excluded, int addedCost, int factorThousandths) {
     private static final int THOUSAND = 1000;
@@ -15,10 +15,10 @@ public record LinkBias(boolean excluded, int addedCost, int factorThousandths) {
     /** No preference. */
     public static final LinkBias NONE = new LinkBias(false, 0, THOUSAND);
 
-    /** No links to that peer. */
+    /** Forbids links to the peer. */
     public static final LinkBias EXCLUDED = new LinkBias(true, 0, THOUSAND);
 
-    /** Gives the preference for each peer. It is asked at each decision, and the answer may change at any time. */
+    /** Supplies the bias for each peer. It is queried at every decision, and its answers may change at any time. */
     @FunctionalInterface
     public interface Source {
         /** No preference for any peer. */
@@ -27,7 +27,7 @@ public record LinkBias(boolean excluded, int addedCost, int factorThousandths) {
         LinkBias to(int id);
     }
 
-    /** The cost to decide by for a link of that cost, or {@link PathAlgebra#NO_LINK} if the link is excluded. */
+    /** Returns the biased cost that decisions use, or {@link PathAlgebra#NO_LINK} if the link is excluded. */
     int counted(int cost) {
         if (excluded || cost == PathAlgebra.NO_LINK) {
             return PathAlgebra.NO_LINK;

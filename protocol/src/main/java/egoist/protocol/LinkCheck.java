@@ -10,11 +10,12 @@ import java.util.BitSet;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Decides at which costs announced links count, after hearing both ends. A link does not count if its far end denies it, and
- * costs at least what the far end measured. So a peer can neither invent links nor understate costs, and all peers drop a link
- * that works in one direction only as soon as one end gives it up. Far ends can lie too, so {@link LinkDisputes} decides which
- * end is believed. The papers trust every announcement, as {@code two-way: false} does. With an audit, the far end may also
- * report a lower cost.
+ * Derives the <em>effective</em> cost of each announced link from the reports of both its ends. A link is ignored if
+ * its far end denies it, and costs at least what the far end measured. A peer therefore cannot invent links or
+ * understate costs, and all peers drop a link that works in only one direction as soon as one end drops it.
+ *
+ * <p>Far ends can lie too, so {@link LinkDisputes} decides which end to believe. With {@code two-way: false}, every
+ * announcement is trusted, as in the papers. With an audit, the far end may also report a lower cost.
  */
 final class LinkCheck {
     private final boolean heard;
@@ -28,10 +29,10 @@ final class LinkCheck {
     }
 
     /**
-     * The announced links at the costs that count.
+     * Returns the announced links at their effective costs.
      *
-     * @param announced may be changed
-     * @param announcements those of all peers, by id
+     * @param announced the links as announced; may be modified
+     * @param announcements the announcements of all peers, by id
      * @param measured this peer's own link cost to each peer
      */
     Overlay counted(
@@ -45,7 +46,7 @@ final class LinkCheck {
     }
 
     private Overlay heard(Overlay announced, AnnouncementColumns announcements, IntUnaryOperator measured) {
-        // Few far ends object to anything, so only the links of the owners they name are looked at.
+        // Objections are rare, so examine only the links of owners that some objection names.
         BitSet owners = new BitSet();
         for (int id = 0; id < announced.peers(); id++) {
             Announcement farEnd = announcements.objecting(id);
@@ -64,7 +65,10 @@ final class LinkCheck {
         return farEnd == null ? PathAlgebra.NO_LINK : farEnd.objectionTo(from);
     }
 
-    /** Denials always count here. Other disputes about the cost are left to the far-end audit if that is on. */
+    /**
+     * Returns the objection to apply. Denials always apply; disputes about the cost are left to the far-end audit if
+     * that is on.
+     */
     private int objection(int from, int to, int cost, AnnouncementColumns announcements) {
         int reported = reported(from, to, announcements);
         boolean worse = auditing.audit() != PeerConfig.Audit.FAR_END && algebra.better(cost, reported);

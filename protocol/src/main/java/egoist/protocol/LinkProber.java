@@ -12,15 +12,15 @@ import egoist.protocol.overlay.IdSet;
 import java.util.random.RandomGenerator;
 
 /**
- * Measures this peer's link to each member: pings every member once a period, spread over the period, smooths the samples, and
- * reports silent members to {@link Membership}.
+ * Measures this peer's link to each member. It pings every member once per period, spread over the period, smooths the
+ * samples, and reports unresponsive members to {@link Membership}.
  *
- * <p>Each tick pings the members in one slice of the id space, so no ping times are stored. Some ticks later the same slice is
- * checked by one "unanswered" bit for each id. Pings out of turn, for new members and second tries, wait in a short queue with
- * bits of their own.
+ * <p>Each tick pings one slice of the id space, so no send times need to be stored. A few ticks later, the same slice
+ * is checked for timeouts using one "unanswered" bit per id. <em>Extra</em> pings, for new members and retries, are
+ * sent outside this schedule and tracked in a short queue of their own.
  */
 final class LinkProber {
-    /** In each period one in so many dead members is pinged, in case it returned. */
+    /** Each period, 1/{@code DEAD_SHARE} of the dead members are pinged in case they have returned. */
     private static final int DEAD_SHARE = 8;
 
     private final PeerConfig.Probing config;
@@ -78,17 +78,17 @@ final class LinkProber {
         this.foresees = ForeseenPings.possible(context.config());
     }
 
-    /** Whether this peer itself is late. */
+    /** Returns the detector of this peer's own slowness. */
     LocalHealth health() {
         return health;
     }
 
-    /** The noise of pings. */
+    /** Returns the estimate of the measurement noise. */
     PingNoise noise() {
         return noise;
     }
 
-    /** How long this peer waits for an answer now. */
+    /** Returns the current ping timeout, which is longer while this peer itself is slow. */
     long patienceMicros() {
         return health.patience() * config.timeoutMicros();
     }
@@ -100,7 +100,10 @@ final class LinkProber {
         environment.wake(Timer.PROBE, first);
     }
 
-    /** The cost of the link to a member, or {@link PathAlgebra#NO_LINK} if that is not measured or does not answer. */
+    /**
+     * Returns the cost of the link to a member, or {@link PathAlgebra#NO_LINK} if the member is unmeasured or
+     * unresponsive.
+     */
     int cost(int to) {
         learn(to);
         int state = costs.get(to);
@@ -115,17 +118,17 @@ final class LinkProber {
                 (long) cost + losses.extraMicros(to, cost), metric.algebra().mostOfLink());
     }
 
-    /** This peer's smoothed load, in thousandths. */
+    /** Returns this peer's smoothed load, in thousandths. */
     int loadThousandths() {
         return load.thousandths();
     }
 
-    /** Pings a member out of turn, as soon as the burst limit allows. */
+    /** Schedules an extra ping, to be sent as soon as the burst limit allows. */
     void pingSoon(int id) {
         soon.set(id);
     }
 
-    /** A partner sends no keep-alives: pings it out of turn, as if a first ping was already lost. */
+    /** Schedules an extra ping to an unresponsive partner. Losing this one ping is enough to suspect the partner. */
     void verify(int id) {
         if (membership.alive(id) && !restarts.awaited(id)) {
             environment.irregular(id);
@@ -135,7 +138,8 @@ final class LinkProber {
     }
 
     /**
-     * No peer links to that member, so it may be dead. If a period is too short to ping all members, it is pinged out of turn.
+     * Checks a member that has no in-links and so may be dead. Schedules an extra ping if the regular one could be
+     * more than a period away.
      */
     void checkOrphan(int id) {
         if (turns.takesLonger(membership.ids())) {
@@ -143,7 +147,9 @@ final class LinkProber {
         }
     }
 
-    /** Sends pings out of turn now, within the burst limit. A newcomer calls it when it learns the members. */
+    /**
+     * Sends scheduled extra pings now, within the burst limit. Called when a joining peer receives the member list.
+     */
     void pingNow() {
         if (config.periodMicros() > 0) {
             sendOutOfTurn(config.burst());
@@ -162,7 +168,7 @@ final class LinkProber {
         soon.clear(id);
     }
 
-    /** The PROBE timer. */
+    /** Called when the PROBE timer fires. */
     void tick() {
         long now = environment.nowMicros();
         for (int id = foreseen.first(); foreseen.measures() && id < foreseen.end(); id++) {
@@ -188,7 +194,7 @@ final class LinkProber {
         environment.wake(Timer.PROBE, tickMicros);
     }
 
-    /** With the EXPIRE timer: frees unused memory. */
+    /** Frees unused memory. Called when the EXPIRE timer fires. */
     void expire() {
         unanswered.trim();
         unansweredAgain.trim();
@@ -199,7 +205,7 @@ final class LinkProber {
         costs.trim(membership.ids());
     }
 
-    /** Finds the pings that were not answered in time. */
+    /** Treats the pings that have timed out as lost. */
     private void judge(long now) {
         int wait = turns.waitTicks(health.patience());
         for (; judged + wait <= ticks + 1; judged++) {
@@ -211,7 +217,8 @@ final class LinkProber {
                 lost(id);
             }
             if (to == turns.ids(judged)) {
-                // The next slice begins with the smallest ids, so the memory for ids in between can be freed.
+                // The next slice wraps around to the smallest ids. Trim now, so that the set does not span the whole
+                // id range.
                 unanswered.trim();
             }
         }
@@ -261,7 +268,7 @@ final class LinkProber {
         }
     }
 
-    /** Takes the foreseen round trip to that member into its cost, if the answer would be here. */
+    /** Applies a predicted round-trip time to the member's cost if the pong would have arrived by now. */
     private void learn(int id) {
         int roundTrip = foreseen.roundTrip(id);
         if (roundTrip > 0 && environment.nowMicros() - foreseen.sentMicros() >= roundTrip) {
@@ -271,18 +278,21 @@ final class LinkProber {
         }
     }
 
-    /** A foreseen ping to that member became a message, so its answer counts like any other. */
+    /** Awaits a real pong from the member, because its predicted ping has become a message. */
     void expectAnswer(int id) {
         unanswered.set(id);
     }
 
-    /** Partners reach a member that this peer suspected. */
+    /** Records a false suspicion: a partner reached a member that this peer could not. */
     void wasWrong(int member) {
         countForeseenAnswers();
         health.wasWrong(member, environment.nowMicros());
     }
 
-    /** Before a late answer is counted, those that have arrived are. If their round trips are not kept, the others become messages. */
+    /**
+     * Reports to {@link LocalHealth} the predicted pongs that have arrived, so that it sees them before a late answer.
+     * Predicted pongs that are still in flight and have no stored round-trip time become real messages.
+     */
     private void countForeseenAnswers() {
         if (foresees) {
             int arrived = metric.cost(new LinkSample(environment.nowMicros() - foreseen.sentMicros(), 0, 0, 0));
@@ -300,7 +310,10 @@ final class LinkProber {
         return (rotation + id) % Math.min(DEAD_SHARE, membership.deadCount()) == 0;
     }
 
-    /** If members are pinged only every few periods, link partners are still pinged in each. */
+    /**
+     * Pings each out-neighbour once per period. Needed when the regular schedule takes several periods to cover all
+     * members.
+     */
     private void probePartners() {
         int index = 0;
         for (Links.Link link : links.all()) {
@@ -311,8 +324,8 @@ final class LinkProber {
     }
 
     /**
-     * Continues with the id after the last one pinged. The first start is random, so that newcomers do not all begin with the
-     * same member.
+     * Sends up to {@code most} extra pings, continuing after the last id pinged. The initial id is random, so that
+     * joining peers do not all start with the same member.
      */
     private void sendOutOfTurn(int most) {
         if (soon.isEmpty()) {
@@ -353,10 +366,10 @@ final class LinkProber {
     }
 
     /**
-     * A pong or chirp report arrived.
+     * Handles a pong or a chirp report.
      *
      * @param kbps available bandwidth; 0 if the probe was a ping
-     * @param anew whether a new average begins with it
+     * @param anew whether to restart the moving average with this sample
      */
     void onAnswer(int from, long sentMicros, int remoteLoad, int kbps, boolean anew) {
         learn(from);

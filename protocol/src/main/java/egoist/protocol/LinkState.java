@@ -19,16 +19,16 @@ import java.util.random.RandomGenerator;
 final class LinkState {
     private static final Announcement[] NOTHING = {};
     private static final int NOBODY = Integer.MIN_VALUE;
-    /** An origin without announcements is forgotten at the third generation. */
+    /** The expiry time is divided into this many aging generations. */
     private static final int GENERATIONS = 3;
 
     /**
-     * Least pause before a summary out of turn, for each origin in it. An origin takes about 30 bytes, so these summaries stay
-     * below 25 kbit/s, in overlays of any size and however often a peer returns.
+     * Minimum pause between extra summaries, per origin in the summary. An origin takes about 30 bytes, so extra
+     * summaries stay below 25 kbit/s regardless of the overlay's size and of how often peers return.
      */
     private static final long SUMMARY_PAUSE_MICROS = 10_000;
 
-    /** Least time between two answers to outdated announcements. */
+    /** Minimum time between two replies to outdated announcements. */
     private static final long PUT_RIGHT_MICROS = 5_000_000;
 
     private final int self;
@@ -81,7 +81,7 @@ final class LinkState {
         environment.wake(Timer.EXPIRE, random.nextLong(config.checkMicros()));
     }
 
-    /** Takes one announcement from any peer. This is the most frequent call of a peer. */
+    /** Handles an announcement from any peer. This is a peer's most frequent operation. */
     void receive(int from, Announcement announcement) {
         if (take(announcement)) {
             pass(from, announcement);
@@ -90,7 +90,7 @@ final class LinkState {
         }
     }
 
-    /** The driver sent on a newer announcement for this peer and put it into the database. */
+    /** Updates the membership for an announcement that the driver has already stored and forwarded. */
     void note(int origin, boolean first) {
         if (first) {
             database.countIntroduced();
@@ -101,7 +101,7 @@ final class LinkState {
         restarts.forget(origin);
     }
 
-    /** A peer that sends a much older announcement missed newer ones. It gets the newest, at a limited rate. */
+    /** Replies with the newest announcement if the sender is at least two versions behind. Rate-limited. */
     private void putRight(int from, Announcement announcement) {
         Announcement known = database.newest(announcement.origin());
         if (known == null || known == announcement || database.forgotten(announcement.origin())) {
@@ -147,9 +147,8 @@ final class LinkState {
             news.overtaken(announcement);
             return false;
         }
-        // Among thousands of peers, this one's memory is rarely in the processor's cache. So most announcements touch
-        // as little
-        // of it as possible.
+        // In a large simulation this peer's state is rarely in the CPU cache, so the common case reads as little of it
+        // as possible.
         if (announcement.linksTo(self)) {
             news.linkedBy(announcement.origin());
         }
@@ -170,7 +169,7 @@ final class LinkState {
         }
     }
 
-    /** Forwards an announcement, at once or together with the next ones. */
+    /** Forwards an announcement, immediately or in the next paced batch. */
     private void pass(int from, Announcement announcement) {
         counters.forwarded++;
         if (config.pacingMicros() > 0) {
@@ -210,7 +209,7 @@ final class LinkState {
         }
     }
 
-    /** The FLOOD timer: sends the announcements held back. */
+    /** Sends the announcements held back for pacing. Called when the FLOOD timer fires. */
     void sendHeldBack() {
         sendParts(heldBack, heldBackCount, false, part -> flood(self, part));
         heldBack = NOTHING;
@@ -237,10 +236,12 @@ final class LinkState {
         } while (first < count);
     }
 
-    // Synchronization: a newcomer requests all announcements, partners compare summaries.
+    // Synchronization: a joining peer requests all announcements, and established partners exchange summaries.
 
     /**
-     * A partner reported the digest of its database. {@code sightings} counts consecutive reports that differ from this peer's.
+     * Starts a synchronization if a partner's database digest differs from this peer's.
+     *
+     * @param sightings number of consecutive differing digests from that partner
      */
     void compare(int partner, boolean differs, int sightings) {
         if (!config.sync() || !differs || catchingUpWith != NOBODY) {
@@ -259,9 +260,9 @@ final class LinkState {
     }
 
     /**
-     * The origins whose announcements to offer to others, without dead peers. Otherwise newcomers would pass on the links of a dead
-     * peer for ever, because each receives them as new. A peer that was suspended offers only its own announcement, because the
-     * others may be outdated.
+     * Returns the origins whose announcements this peer offers to others. Dead peers are excluded; otherwise their
+     * links would circulate forever, because each joining peer accepts them as new. After a suspension, this peer
+     * offers only its own announcement, because the others may be outdated.
      */
     private int[] offered(AnnouncementColumns known) {
         if (outOfDate()) {
@@ -277,7 +278,7 @@ final class LinkState {
         return membership.withoutDead(all, count);
     }
 
-    /** A partner refused this peer's request. The next partner with a different database is asked instead. */
+    /** Abandons a refused sync request, so that the next partner with a different database is asked. */
     void refused(int from) {
         if (catchingUpWith == from) {
             catchingUpWith = NOBODY;
@@ -316,8 +317,8 @@ final class LinkState {
     }
 
     /**
-     * Several announcements arrived. New ones are forwarded, unless this peer is a newcomer that fetches what the others already
-     * have.
+     * Handles a batch of announcements. New ones are forwarded, unless they answer this peer's initial sync request,
+     * in which case the other peers already have them.
      */
     void onSync(int from, DatabaseSync sync) {
         Announcement[] news = new Announcement[sync.announcements().length];
@@ -341,23 +342,23 @@ final class LinkState {
         }
     }
 
-    /**
-     * A dead peer returned: the next partner with a different database gets a summary, even if the regular one was already sent.
-     */
+    /** Allows an extra summary for the next partner with a different database. Called when a dead peer returns. */
     void wantSummary() {
         summaryWanted = true;
     }
 
-    /** The EXPIRE timer: forgets origins that stopped announcing, and allows the next regular summary. */
+    /**
+     * Expires origins that stopped announcing, and allows the next regular summary. Called when the EXPIRE timer
+     * fires.
+     */
     void expire() {
         summaryDue = true;
         catchingUpWith = NOBODY;
         long now = environment.nowMicros();
         long passed = (now - expiredMicros + config.checkMicros() / 2) / config.checkMicros();
         expiredMicros = now;
-        // Counts all periods that passed, because this peer may have been suspended. Only one generation ends at a
-        // time, so that
-        // new announcements can arrive before the next ends.
+        // Count all elapsed periods, because this peer may have been suspended. End at most one generation per call,
+        // so that new announcements can arrive before the next one ends.
         agingTicks = (int) Math.min(agingTicks + Math.max(1, passed), (long) GENERATIONS * ticks());
         if (agingTicks >= ticks()) {
             agingTicks -= ticks();
@@ -368,12 +369,12 @@ final class LinkState {
         environment.wake(Timer.EXPIRE, config.checkMicros());
     }
 
-    /** Number of EXPIRE timers in a generation. */
+    /** Returns the number of EXPIRE periods in a generation. */
     private int ticks() {
         return (int) Math.max(1, config.expiryMicros() / GENERATIONS / config.checkMicros());
     }
 
-    /** Whether this peer was suspended and its database may still hold peers that left long ago. */
+    /** Returns whether this peer was suspended and its database may still hold peers that left long ago. */
     private boolean outOfDate() {
         return agingTicks >= ticks() || environment.nowMicros() - expiredMicros > 2 * config.checkMicros();
     }

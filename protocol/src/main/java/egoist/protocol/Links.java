@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This peer's links to others and their links to it, and the partners to flood to. A linear search is enough, because there are
- * few.
+ * This peer's links in both directions, and the partners that it floods to. A <em>partner</em> is a peer at the other
+ * end of an out-link or in-link. There are few, so they are searched linearly.
  */
 final class Links {
     /** The state of this peer's own link to a partner. */
@@ -27,7 +27,7 @@ final class Links {
         boolean ownDonated;
         boolean incoming;
         boolean incomingDonated;
-        /** Number of requests for the own link, and the time of the last. */
+        /** Number of open requests sent for the out-link, and the time of the last one. */
         byte asked;
 
         long askedMicros;
@@ -36,8 +36,8 @@ final class Links {
          */
         long partnerEpoch;
         /**
-         * Epochs for which this link is kept although it is not chosen any more. The partner leaves soon and closes the link
-         * itself.
+         * 0 for a normal link. For a link kept only because its partner is draining, one more than the epochs since it
+         * was last chosen. The partner normally closes it.
          */
         byte kept;
         /** Keep-alives missed since the last one. */
@@ -58,7 +58,7 @@ final class Links {
     private final PeerConfig.Flooding flooding;
     private final boolean usedBothWays;
     private final List<Link> links = new ArrayList<>();
-    /** Replaced when it changes, so that others may keep it. */
+    /** Replaced on change and never modified, so callers may keep a reference. */
     private int[] floodTargets = {};
 
     Links(PeerConfig config, Environment environment) {
@@ -67,7 +67,7 @@ final class Links {
         this.usedBothWays = config.policy().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
     }
 
-    /** The links with that peer, or null. */
+    /** Returns the links with that peer, or null. */
     @Nullable
     Link find(int partner) {
         for (int i = 0; i < links.size(); i++) {
@@ -87,12 +87,12 @@ final class Links {
         return link;
     }
 
-    /** All partners. The list must not be changed during iteration. */
+    /** Returns the links of all partners. Partners must not be added or removed during iteration. */
     List<Link> all() {
         return links;
     }
 
-    /** A copy for iterations that change links. */
+    /** Returns a copy of {@link #all}, for loops that add or remove partners. */
     List<Link> copy() {
         return List.copyOf(links);
     }
@@ -114,12 +114,15 @@ final class Links {
         }
     }
 
-    /** Peers to flood to. The array never changes, and is the same one until they do. */
+    /**
+     * Returns the peers to flood to. The array is never modified, and the same one is returned until the targets
+     * change.
+     */
     int[] floodTargets() {
         return floodTargets;
     }
 
-    /** How many links of this peer are open or being opened. */
+    /** Returns the number of this peer's out-links that are open or opening. */
     int own() {
         int count = 0;
         for (Link link : links) {
@@ -144,7 +147,7 @@ final class Links {
         return count;
     }
 
-    /** Ids of the peers that link to this one, ascending. */
+    /** Returns the ids of the peers that link to this one, in ascending order. */
     int[] incomingIds() {
         return links.stream()
                 .filter(link -> link.incoming)
@@ -153,14 +156,14 @@ final class Links {
                 .toArray();
     }
 
-    /** The open links of this peer. */
+    /** Returns the open links of this peer. */
     Wiring wiring() {
         return wiring(false);
     }
 
     /**
-     * The links that carry this peer's traffic: its open ones, and under a policy that uses links both ways also those of others
-     * to it, up to the limit of an announcement.
+     * Returns the links that carry this peer's traffic: its open out-links and, under a two-way policy, its in-links,
+     * up to the limit of an announcement.
      */
     Wiring carrying() {
         return wiring(usedBothWays);

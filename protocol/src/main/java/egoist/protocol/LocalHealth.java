@@ -1,17 +1,17 @@
 package egoist.protocol;
 
 /**
- * Detects that this peer itself is late, so that it does not suspect others for it. The peer waits a few times longer for all
- * answers while its timers fire late, while most answers come late, or after others reached members that it suspected (after
- * Dadgar, Phillips and Currey, Lifeguard, DSN-W 2018).
+ * Detects that this peer itself is slow, so that it does not blame others for it (after Dadgar, Phillips and Currey,
+ * Lifeguard, DSN-W 2018). It raises a timeout multiplier, the <em>patience</em>, while the peer's timers fire late,
+ * while most replies arrive late, or after partners reached members that it suspected.
  *
- * <p>Late answers count only if most of the members that answered last were late, each counted once. So a few members cannot make
- * this peer patient by answering late on purpose.
+ * <p>Late replies count only if most of the recent responders were late, each counted once. A few members therefore
+ * cannot raise this peer's timeouts by deliberately replying late.
  */
 final class LocalHealth {
-    /** Number of members remembered, those that answered last. */
+    /** Number of recent responders that are remembered. */
     private static final int HEARD = 16;
-    /** Least number of late members that counts. */
+    /** Minimum number of late responders needed to raise the multiplier. */
     private static final int FEWEST = 3;
 
     private final int most;
@@ -22,28 +22,32 @@ final class LocalHealth {
     private int late;
 
     private int heardCount;
-    /** Index of the newest member. The oldest one follows it, cyclically. */
+    /** Index of the newest responder in the circular buffer. The oldest one follows it. */
     private int last;
 
     private long changedMicros;
 
-    /** @param most greatest factor, at least 1; 1 turns this off */
+    /**
+     * @param most maximum timeout multiplier, at least 1; 1 disables this mechanism
+     */
     LocalHealth(int most, long timeoutMicros) {
         this.most = most;
         this.timeoutMicros = timeoutMicros;
     }
 
-    /** The present factor for timeouts: 1 on a healthy peer. */
+    /** Returns the current timeout multiplier, which is 1 on a healthy peer. */
     int patience() {
         return patience;
     }
 
-    /** Whether the last members that answered all did in time, so that it does not matter which they are. */
+    /**
+     * Returns whether the buffer is full of punctual responders. Further punctual replies then need not be recorded.
+     */
     boolean allPunctual() {
         return late == 0 && heardCount == HEARD;
     }
 
-    /** The PROBE timer fired with that delay. */
+    /** Records that the PROBE timer fired {@code lateMicros} late. */
     void woke(long lateMicros, long nowMicros) {
         if (3 * lateMicros >= timeoutMicros) {
             need(2 + lateMicros / timeoutMicros, nowMicros);
@@ -54,7 +58,7 @@ final class LocalHealth {
         }
     }
 
-    /** A member answered a probe, in time or late. */
+    /** Records a reply to a probe, punctual or late. */
     void answered(int from, long roundTripMicros, long nowMicros) {
         if (roundTripMicros > timeoutMicros) {
             count(from, true);
@@ -64,20 +68,20 @@ final class LocalHealth {
         }
     }
 
-    /** A member answered in time. The order of such answers between two late ones does not matter. */
+    /** Records a punctual reply. The order of punctual replies between two late ones does not matter. */
     void punctual(int from) {
         if (!allPunctual()) {
             count(from, false);
         }
     }
 
-    /** Partners reach a member that this peer suspected. */
+    /** Records a false suspicion: a partner reached a member that this peer could not. */
     void wasWrong(int target, long nowMicros) {
         count(target, true);
         blameMyself(patience + 1, nowMicros);
     }
 
-    /** Records the member as the newest, in place of its old entry or the oldest one. */
+    /** Records a member as the newest responder, replacing its earlier entry or the oldest one. */
     private void count(int id, boolean isLate) {
         int at = 0;
         while (at < heardCount && heard[at] != id) {
@@ -85,7 +89,7 @@ final class LocalHealth {
         }
         int place = last;
         if (at < heardCount) {
-            // The entries after it move forward by one, cyclically.
+            // Shift the newer entries back by one to close the gap.
             for (place = at; place != last; place = at) {
                 at = (place + 1) % heardCount;
                 put(place, heard[at], (late >>> at & 1) != 0);

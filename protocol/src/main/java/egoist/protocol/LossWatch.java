@@ -7,20 +7,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pings this peer's own links often, and adds to the cost of a lossy link the delay that lost packets cause. Two losses in the
- * last eight pings count as loss, one does not. A lossy link that was closed is still watched, so that it is not chosen again
- * before eight pings in a row were answered.
+ * Measures packet loss on this peer's out-links with frequent pings, and adds the expected retransmission delay to a
+ * lossy link's cost. A link is lossy if at least two of its last eight pings were lost. A lossy link is monitored even
+ * after it is closed, and keeps a penalty until its recent pings are answered again.
  */
 final class LossWatch {
     private static final int WINDOW = 8;
     private static final int ALL = (1 << WINDOW) - 1;
-    /** Closed links are watched only up to this number. If more are lossy, the cause is not a single link. */
+    /**
+     * Closed links are monitored only while at most this many links are. If more are lossy, the cause is not a single
+     * link.
+     */
     private static final int MOST = 32;
-    /** Least time after which TCP repeats a lost packet (RFC 6298 and common systems). */
+    /** Minimum TCP retransmission timeout on common systems (see also RFC 6298). */
     private static final long RESEND_MICROS = 200_000;
     /**
-     * Average number of repetitions of a packet, in thousandths, by the number of lost pings out of eight: p / (1 - p), where the
-     * loss in one direction is p = 1 - sqrt(1 - lost / 8). Eight lost pings count as seven and a half.
+     * Expected retransmissions per packet in thousandths, indexed by the number of pings lost out of eight. It is p /
+     * (1 - p), where p = 1 - sqrt(1 - lost / 8) is the one-way loss rate. Eight lost pings count as seven and a half.
      */
     private static final int[] RESENT_THOUSANDTHS = {0, 0, 155, 265, 414, 633, 1000, 1828, 3000};
 
@@ -37,7 +40,7 @@ final class LossWatch {
     private long dueMicros = NEVER;
     private boolean lossy;
 
-    /** A watched link: one bit for each of the last pings, the newest lowest, and the state of the ping in flight. */
+    /** A monitored link: a loss bit for each recent ping, newest lowest, and the state of the ping in flight. */
     private static final class Watched {
         private final int id;
         private int lost;
@@ -64,7 +67,7 @@ final class LossWatch {
         this.intervalMicros = config.watchesLoss() ? config.probing().linkMicros() : 0;
     }
 
-    /** With the PROBE timer. */
+    /** Called when the PROBE timer fires. */
     void tick() {
         long now = environment.nowMicros();
         if (intervalMicros == 0 || now < dueMicros) {
@@ -117,9 +120,10 @@ final class LossWatch {
     }
 
     /**
-     * Records an answer. Returns true if it belongs to a ping of this watch.
+     * Records a pong, and returns whether it answers one of this class's pings.
      *
-     * @param sentMicros from the answer; in live nodes it is computed from the round trip, and slightly later than the real time
+     * @param sentMicros the send time in the pong; live nodes derive it from the round trip, so it may be slightly
+     *     late
      */
     boolean answered(int from, long sentMicros) {
         Watched link = find(from);
@@ -130,7 +134,7 @@ final class LossWatch {
         return true;
     }
 
-    /** The added cost of a link with that delay, in microseconds; 0 if it has no losses. */
+    /** Returns the loss penalty in microseconds for a link with the given delay; 0 if the link is not lossy. */
     long extraMicros(int to, int delayMicros) {
         if (!lossy) {
             return 0;

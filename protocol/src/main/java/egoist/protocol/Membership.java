@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Known peers, and which of them this peer considers dead. That verdict is never sent to others, and the first sign of life
- * revokes it.
+ * The peers known to this one, and its failure detector. A member is <em>suspected</em> after two lost pings, and
+ * <em>dead</em> if partners cannot reach it either. This verdict is local and never sent to others. Any direct ping,
+ * pong or keep-alive from the member revokes it.
  */
 final class Membership {
     private static final int MAX_REQUESTS = 256;
@@ -36,7 +37,9 @@ final class Membership {
 
     private final TimedIds verdicts = new TimedIds(false);
     private final TimedIds requests = new TimedIds(true);
-    /** Targets of requests that have not answered since. Their requests may have expired. */
+    /**
+     * Targets of other peers' probe requests that have not answered since. The requests themselves may have expired.
+     */
     private final IdSet askedAbout = new IdSet();
 
     private long nextForgetMicros = Long.MAX_VALUE;
@@ -52,7 +55,7 @@ final class Membership {
         known.set(self);
     }
 
-    /** One more than the greatest id this peer knows of. */
+    /** Returns one more than the greatest id this peer knows of. */
     int ids() {
         return known.length();
     }
@@ -61,12 +64,12 @@ final class Membership {
         return id != self && known.get(id);
     }
 
-    /** The least known id from there on, this peer's own included, or -1. */
+    /** Returns the smallest known id from {@code from} on, including this peer's own, or -1. */
     int nextKnown(int from) {
         return known.nextSetBit(from);
     }
 
-    /** Whether any other peer is known. */
+    /** Returns whether any other peer is known. */
     boolean knowsOthers() {
         return known.cardinality() > 1;
     }
@@ -79,7 +82,7 @@ final class Membership {
         return deadCount;
     }
 
-    /** Known and not dead. */
+    /** Returns whether the peer is known and not dead. */
     boolean alive(int id) {
         return known.get(id) && !dead(id);
     }
@@ -88,17 +91,19 @@ final class Membership {
         return suspected.get(id);
     }
 
-    /** Known, not dead, and not suspected. */
+    /** Returns whether the peer is known, not dead and not suspected. */
     boolean trusted(int id) {
         return alive(id) && !suspected.get(id);
     }
 
-    /** Whether a sign of life of that peer changes nothing. */
+    /**
+     * Returns whether hearing from the peer would change nothing: it is trusted and no probe request is open for it.
+     */
     boolean regular(int id) {
         return known(id) && trusted(id) && !askedAbout.get(id);
     }
 
-    /** Ids of known peers that are not dead, this one included, ascending. */
+    /** Returns the ids of the known peers that are not dead, including this one, in ascending order. */
     int[] alive() {
         int[] alive = new int[known.cardinality()];
         int count = 0;
@@ -108,7 +113,7 @@ final class Membership {
         return withoutDead(alive, count);
     }
 
-    /** Those of the first so many ascending ids that are not dead. It overwrites the array. */
+    /** Returns the first {@code count} of the ascending {@code ids} without the dead ones. Overwrites {@code ids}. */
     int[] withoutDead(int[] ids, int count) {
         int kept = 0;
         int nextDead = dead.nextSetBit(0);
@@ -123,7 +128,7 @@ final class Membership {
         return Arrays.copyOf(ids, kept);
     }
 
-    /** Another peer mentioned that id. */
+    /** Learns of a peer from another peer's message. Schedules a ping if it is new or dead. */
     void learn(int id) {
         if (id < 0) {
             return;
@@ -136,14 +141,14 @@ final class Membership {
         }
     }
 
-    /** A known peer has a new announcement. If it was dead, it may be back. */
+    /** Handles a new announcement of a known peer. Schedules a ping if it is dead, because it may have returned. */
     void announced(int origin) {
         if (dead(origin)) {
             news.worthAPing(origin);
         }
     }
 
-    /** A message arrived from that peer itself. */
+    /** Handles a message that came directly from a peer, which proves that it is alive. */
     void heardFrom(int id) {
         if (id < 0 || id == self) {
             return;
@@ -166,8 +171,8 @@ final class Membership {
     }
 
     /**
-     * A dead peer returned, perhaps with others, because a network partition ended. So some more dead peers are pinged, and each
-     * that answers leads to the next ones.
+     * Pings a few more dead peers after one has returned, because a network partition may have ended. Each one that
+     * answers triggers further pings.
      */
     private void lookForOthers(int id) {
         int other = id;
@@ -178,7 +183,7 @@ final class Membership {
         }
     }
 
-    /** That peer announced its departure. */
+    /** Removes a peer that announced its departure. */
     void departed(int id) {
         if (id == self) {
             return;
@@ -194,7 +199,7 @@ final class Membership {
         news.departed(id);
     }
 
-    /** That peer did not answer two pings in a row. It is suspected, and some partners are asked to ping it too. */
+    /** Suspects a peer that missed two pings in a row, and asks some partners to ping it too. */
     void silent(int id) {
         if (dead(id) || suspected.get(id)) {
             return;
@@ -215,7 +220,7 @@ final class Membership {
         verdicts.add(id, environment.nowMicros());
     }
 
-    /** A partner reaches a suspected peer, so that one is alive. */
+    /** Clears a suspicion because a partner reached the peer. */
     void onProbeReply(int target) {
         if (target >= 0 && suspected.get(target)) {
             news.wronglySuspected(target);
@@ -231,9 +236,9 @@ final class Membership {
     }
 
     /**
-     * With the PROBE timer: suspected peers that did not answer in time are dead now.
+     * Declares suspected peers dead after twice the timeout. Called when the PROBE timer fires.
      *
-     * @param patienceMicros how long this peer waits for an answer now
+     * @param patienceMicros the current ping timeout
      */
     void tick(long patienceMicros) {
         long now = environment.nowMicros();
@@ -259,7 +264,10 @@ final class Membership {
         news.died(id);
     }
 
-    /** With the EXPIRE timer: forgets peers that have been dead for one to two days, and frees unused memory. */
+    /**
+     * Forgets peers that have been dead for one to two days, and frees unused memory. Called when the EXPIRE timer
+     * fires.
+     */
     void expire() {
         known.trim();
         suspected.trim();
@@ -280,7 +288,7 @@ final class Membership {
         deadLongAgo = dead.copy();
     }
 
-    /** Another peer asks whether this one reaches a peer that it suspects. */
+    /** Pings {@code target} on behalf of a peer that suspects it. */
     void onProbeRequest(int from, int target) {
         if (target < 0 || target == self || requests.size() >= MAX_REQUESTS) {
             return;

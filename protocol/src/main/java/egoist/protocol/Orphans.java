@@ -10,13 +10,13 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orphans are members without in-links: newcomers, and dead members that some peers still consider alive. No path leads to them,
- * so under the papers' cost every peer that decides next must link to them first. That gives many links where one is enough, or
- * none.
+ * Decides which peer links to an <em>orphan</em>, a member without in-links. Orphans are usually peers that just
+ * joined, or dead peers that some still consider alive. No path leads to an orphan, so under the papers' cost function
+ * every deciding peer would link to it first. That spends many links where at most one is needed.
  *
- * <p>Here only peers linked with an orphan care for it at first. One of the peers it links to, the same in every view, decides at
- * once. A peer not linked with the orphan links to it only after seeing it orphaned for two epochs. With {@code orphans: all},
- * every peer follows the papers' cost.
+ * <p>Instead, at first only the peers linked with an orphan count it as a target. One of its out-neighbours, the same
+ * in every peer's view, is <em>responsible</em> and decides immediately. Other peers count the orphan only after
+ * seeing it orphaned in two consecutive epochs. With {@code orphans: all}, every peer uses the papers' cost.
  */
 final class Orphans {
     private final int self;
@@ -35,14 +35,14 @@ final class Orphans {
         this.prober = prober;
     }
 
-    /** An epoch begins. */
+    /** Starts a new epoch. */
     void nextEpoch() {
         seenBefore = seen;
         seenBefore.trim();
         seen = new IdSet();
     }
 
-    /** Remembers the orphans of a view. New ones are pinged, because they may be dead. */
+    /** Records the orphans in a view, and has new ones pinged because they may be dead. */
     void note(Overlay view, int[] members, Wiring chosen) {
         BitSet orphans = among(view, members, chosen);
         for (int id = orphans.nextSetBit(0); id >= 0; id = orphans.nextSetBit(id + 1)) {
@@ -54,9 +54,9 @@ final class Orphans {
     }
 
     /**
-     * The weights of all targets for this peer, with 0 for the orphans that others care for.
+     * Returns the target weights, with 0 for the orphans that are left to other peers.
      *
-     * @param weights as in a problem, null for one each
+     * @param weights as in a wiring problem; null if all are 1
      */
     int @Nullable [] weights(Overlay view, int[] members, Wiring chosen, int @Nullable [] weights) {
         if (config.rewiring().orphansForAll()) {
@@ -79,7 +79,7 @@ final class Orphans {
         return cares;
     }
 
-    /** Members without in-links that are not linked with this peer in either direction. */
+    /** Returns the members that have no in-links and do not link to this peer. */
     private BitSet among(Overlay view, int[] members, Wiring chosen) {
         boolean[] linked = new boolean[view.peers()];
         int[] targets = view.targets();
@@ -103,8 +103,8 @@ final class Orphans {
     }
 
     /**
-     * Whether a peer that lost a link by a new announcement {@link #waits} for this one now. {@code next} is null if the origin
-     * died.
+     * Returns whether a change from {@code before} to {@code next} orphans a peer that now {@link #waits} for this
+     * one. {@code next} is null if the origin died.
      */
     boolean leftWaiting(Announcement before, @Nullable Announcement next, Wiring chosen) {
         Announcement after = next == null || next.draining() ? null : next;
@@ -120,9 +120,7 @@ final class Orphans {
         return false;
     }
 
-    /**
-     * Whether that peer waits for a link from this one: it is an orphan, it links to this peer, and it is this peer's turn.
-     */
+    /** Returns whether the peer is an orphan for which this peer is responsible and to which it can link. */
     boolean waits(int id, Wiring chosen) {
         Announcement announcement = database.live(id);
         if (!takesTurns() || announcement == null || announcement.draining() || !announcement.linksTo(self)) {
@@ -140,14 +138,17 @@ final class Orphans {
         return true;
     }
 
-    /** Whether orphans can wait for this peer: they are left to their neighbours, and it ever chooses links. */
+    /**
+     * Returns whether this peer can be responsible for orphans: {@code orphans} is {@code one}, and rewiring is
+     * enabled.
+     */
     private boolean takesTurns() {
         return !config.rewiring().orphansForAll() && config.rewiring().epochMicros() > 0;
     }
 
     /**
-     * The neighbour whose turn it is to link back to an orphan, given the orphan's announcement. Neighbours that leave soon are
-     * skipped. Places on the ring decide, because small ids differ between live nodes.
+     * Returns the neighbour that is responsible for the orphan with this announcement, skipping neighbours that are
+     * draining. The choice uses ring positions, because local ids differ between live nodes.
      */
     private int turn(Announcement announcement) {
         RingOrder ring = config.ring().ordersOrphanTurns() ? config.ring() : RingOrder.BY_ID;

@@ -34,7 +34,7 @@ final class OwnCoordinate {
         return VivaldiPoint.beginning(x, y);
     }
 
-    /** Learns from a measured delay. */
+    /** Adjusts the coordinate to a measured delay. */
     void measured(int to, int delayMicros) {
         Coordinate other = point == null ? null : announced(to);
         if (point != null && other != null) {
@@ -47,13 +47,13 @@ final class OwnCoordinate {
         return announcement == null ? null : announcement.coordinate();
     }
 
-    /** The present coordinate, or null if this peer keeps none. */
+    /** Returns the current coordinate, or null if this peer keeps none. */
     @Nullable
     Coordinate now() {
         return point == null ? null : point.coordinate();
     }
 
-    /** Whether the coordinate moved noticeably since it was announced. */
+    /** Returns whether the coordinate moved noticeably since it was announced. */
     boolean movedFrom(@Nullable Coordinate announced) {
         Coordinate now = now();
         if (now == null || announced == null) {
@@ -66,14 +66,15 @@ final class OwnCoordinate {
     }
 
     /**
-     * The predicted delay between this peer and another, or {@link PathAlgebra#NO_LINK} if that one announced no coordinate.
+     * Returns the predicted delay between this peer and another, or {@link PathAlgebra#NO_LINK} if that one announced
+     * no coordinate.
      */
     int foretold(int to) {
         Coordinate other = point == null ? null : announced(to);
         return point == null || other == null ? PathAlgebra.NO_LINK : point.delayMicros(VivaldiPoint.at(other));
     }
 
-    /** The predicted delay between any two peers. */
+    /** Returns the predicted delay between any two peers. */
     int foretold(int from, int to) {
         if (from == self) {
             return foretold(to);

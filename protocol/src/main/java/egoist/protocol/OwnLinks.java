@@ -9,11 +9,14 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * Announces this peer's own links: periodically as in the paper, or on change and slowly again. Announcements on change have a
- * budget, which grows by one in each interval.
+ * Announces this peer's own links: either periodically as in the paper, or on change with a slow refresh.
+ * Announcements on change are rate-limited by a token bucket that gains one token per interval.
  */
 final class OwnLinks {
-    /** The low bits of an epoch are random, so that peers started in the same microsecond differ. */
+    /**
+     * Number of random low bits in an announcement epoch, so that peers started in the same microsecond get different
+     * epochs.
+     */
     private static final int EPOCH_RANDOM_BITS = 10;
 
     private static final long UNDAMPED_TICK_MICROS = 1_000_000;
@@ -67,7 +70,7 @@ final class OwnLinks {
         return config.intervalMicros() > 0 ? config.intervalMicros() : UNDAMPED_TICK_MICROS;
     }
 
-    /** A link was opened, closed or lost. */
+    /** Records that a link was opened, closed or lost, and announces it if the rate limit allows. */
     void changed() {
         dirty = true;
         if (config.when() == PeerConfig.Announce.ON_CHANGE && (budget > 0 || config.intervalMicros() == 0)) {
@@ -75,14 +78,14 @@ final class OwnLinks {
         }
     }
 
-    /** A partner was gained. Earlier changes are announced now if there was no partner to send them to. */
+    /** Announces changes that were pending because there was no partner to send them to. */
     void partnerGained() {
         if (dirty) {
             changed();
         }
     }
 
-    /** The ANNOUNCE timer. */
+    /** Called when the ANNOUNCE timer fires. */
     void tick() {
         environment.wake(Timer.ANNOUNCE, tickMicros());
         if (config.when() == PeerConfig.Announce.PERIODIC) {
@@ -126,7 +129,7 @@ final class OwnLinks {
         linkState.originate(last);
     }
 
-    /** Whether this peer leaves soon, as it announces. */
+    /** Returns the leaving status that this peer announces. */
     Leaving leaving() {
         return leaving;
     }
@@ -135,7 +138,7 @@ final class OwnLinks {
         return leaving != Leaving.NO;
     }
 
-    /** Announces from now on that this peer leaves soon. */
+    /** Marks all further announcements as coming from a draining peer. */
     void drain(Leaving how) {
         leaving = how;
     }
@@ -148,8 +151,8 @@ final class OwnLinks {
     }
 
     /**
-     * The links that carry this peer's traffic, with their costs, and its objections. Links without a measured cost are left out,
-     * because no path can use them.
+     * Builds an announcement of the links that carry this peer's traffic, their costs and its objections. Links
+     * without a measured cost are omitted, because no path can use them.
      */
     private Announcement describe(long number) {
         Wiring wiring = links.carrying();
@@ -180,7 +183,8 @@ final class OwnLinks {
     }
 
     /**
-     * Takes the next sequence number. After the last one a new epoch begins, because receivers accept no greater numbers.
+     * Advances the sequence number. Starts a new announcement epoch at the limit, because receivers reject larger
+     * numbers.
      */
     private void count() {
         sequence++;
@@ -199,13 +203,13 @@ final class OwnLinks {
     }
 
     /**
-     * Another peer has a newer announcement of this peer than its own, from before a restart, or a forged one. In both cases the
-     * next announcement must be newer still.
+     * Handles an announcement in this peer's name that is newer than its own latest. It is either forged or from
+     * before a restart. In both cases this peer's next announcement must supersede it.
      */
     void overtaken(Announcement announcement) {
         boolean numbersRunOut = announcement.sequence() >= Limits.SEQUENCES - 1;
         if (numbersRunOut && announcement.epoch() == Long.MAX_VALUE) {
-            // Nothing can be newer than this one, so it is forged.
+            // No announcement can supersede this one, so it must be forged.
             return;
         }
         epoch = Math.max(epoch(), numbersRunOut ? announcement.epoch() + 1 : announcement.epoch());

@@ -17,19 +17,19 @@ final class OwnLoad {
         this.smoothing = Smoothing.overTime(tickMicros, CONSTANT_MICROS);
     }
 
-    /** Takes a sample, once a tick. */
+    /** Samples the load. Called once per tick. */
     void sense() {
         double sensed = environment.localLoad() * THOUSAND;
         int sample = sensed > 0 ? (int) Math.min(Math.round(sensed), PathAlgebra.MAX_LINK_COST) : 0;
         load = smoothing.next(load, sample);
     }
 
-    /** The load in thousandths, 0 or greater. */
+    /** Returns the load in thousandths, 0 or greater. */
     int thousandths() {
         return Math.max(0, Smoothing.value(load));
     }
 
-    /** The load as the cost of a link. */
+    /** Returns the load as the cost of a link. */
     int cost() {
         return Math.min(Smoothing.value(load), PathAlgebra.MAX_LINK_COST);
     }

@@ -12,8 +12,8 @@ import egoist.protocol.overlay.LinkStateDatabase;
 import java.util.random.RandomGenerator;
 
 /**
- * Opens and closes links with the consent of both ends, and checks open links by keep-alives, donated ones more often (EGOIST,
- * CoNEXT 2008, section 3.3).
+ * Opens and closes links with the consent of both ends, and monitors open links with keep-alives, which are more
+ * frequent on donated links (EGOIST, CoNEXT 2008, section 3.3).
  */
 final class Partners {
     private static final int MAX_ASKED = 2;
@@ -69,7 +69,8 @@ final class Partners {
     }
 
     /**
-     * Asks a peer to become this one's out-neighbour. If it is one already, reports whether the link is donated now.
+     * Asks a peer to become an out-neighbour. If it is one already, informs it of any change in whether the link is
+     * donated.
      */
     void open(int partner, boolean donated) {
         Link link = links.findOrAdd(partner);
@@ -158,7 +159,7 @@ final class Partners {
         }
     }
 
-    /** With the PROBE timer: repeats unanswered requests for a link once, then gives up. */
+    /** Repeats an unanswered link request once, then gives up. Called when the PROBE timer fires. */
     void tick() {
         if (links.count(Own.OPENING) == 0) {
             return;
@@ -176,7 +177,7 @@ final class Partners {
         }
     }
 
-    /** The KEEP_ALIVE timer. */
+    /** Called when the KEEP_ALIVE timer fires. */
     void keepAlive() {
         boolean watched = false;
         for (Link link : links.all()) {
@@ -207,7 +208,7 @@ final class Partners {
         }
     }
 
-    /** Whether too many keep-alives are missing on the link with that peer. */
+    /** Returns whether too many keep-alives are missing on the link with that peer. */
     boolean silent(int id) {
         Link link = links.find(id);
         return link != null && silent(link);
@@ -244,8 +245,8 @@ final class Partners {
     }
 
     /**
-     * With the EXPIRE timer: requests the link anew from partners that restarted. Without keep-alives, it also drops in-links
-     * that their owners no longer announce, and sends one partner the digest of this peer's database.
+     * Reopens links to partners that restarted. If keep-alives are off, also drops in-links that their owners no
+     * longer announce, and sends this peer's database digest to one partner. Called when the EXPIRE timer fires.
      */
     void audit() {
         for (Link link : links.copy()) {
@@ -270,7 +271,7 @@ final class Partners {
         }
     }
 
-    /** A partner died or left: removes the links in both directions. */
+    /** Removes the links in both directions with a partner that died or left. */
     void gone(int id) {
         Link link = links.find(id);
         if (link == null) {

@@ -14,17 +14,20 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tests the paths that this peer would send traffic over, one at a time, because both ends of a link can agree on a false cost.
- * Links that turn out worse than announced become {@link SuspectLinks} of this peer only.
+ * Tests end to end, one at a time, the paths that this peer would send traffic over. This catches links whose two ends
+ * agree on a false cost. Links that prove worse than announced are recorded in this peer's own {@link SuspectLinks}.
  */
 final class PathProber {
-    /** Greatest number of other peers' probes forwarded in a second. */
+    /** Maximum number of other peers' probes forwarded per second. */
     private static final int FORWARDS_PER_SECOND = 64;
 
     private static final long SECOND_MICROS = 1_000_000;
     private static final int NOBODY = -1;
     private static final int DRAWS = 8;
-    /** After this many unanswered probes, blame this peer's connection or old peers, not the links. */
+    /**
+     * After this many consecutive probes without any reply, the links are not blamed. The likely cause is this peer's
+     * connection, or peers too old to support path probes.
+     */
     private static final int DEAF = 5;
 
     private final int self;
@@ -39,7 +42,7 @@ final class PathProber {
     private final SuspectLinks suspects;
     private @Nullable PathTrial trial;
     private long dueMicros;
-    /** Target of a path to test again, because a link on it was worse than announced; {@link #NOBODY} for none. */
+    /** Target of a path to retest because one of its links was worse than announced, or {@link #NOBODY}. */
     private int again = NOBODY;
 
     private int unanswered = DEAF;
@@ -72,7 +75,7 @@ final class PathProber {
         }
     }
 
-    /** With the PROBE timer. */
+    /** Called when the PROBE timer fires. */
     void tick() {
         long now = environment.nowMicros();
         PathTrial ended = trial;
@@ -130,7 +133,8 @@ final class PathProber {
     }
 
     /**
-     * A trial of the best path to that target. Null if the path has no relay, or if this peer has no link cost for a peer on it.
+     * Creates a trial of the best path to {@code target}. Returns null if the path has no relay, or if this peer has
+     * no measured cost to one of the peers on it.
      */
     private @Nullable PathTrial trial(int target, Overlay overlay, long[] costs, long now) {
         int[] path = new int[Limits.ROUTE];
@@ -152,12 +156,12 @@ final class PathProber {
             direct[i] = prober.cost(route[i]);
             legs[i] = overlay.cost(i == 0 ? self : route[i - 1], route[i]);
         }
-        // Only half of each random number is sent, so that others cannot compute the next ones.
+        // Send only half of each random number, so that receivers cannot predict the following ones.
         PathProbe probe = new PathProbe(self, random.nextLong() >>> Integer.SIZE, route, 0);
         return new PathTrial(probe, Arrays.copyOf(legs, length), direct, now);
     }
 
-    /** The peer before {@code to} on the best path, or {@link #NOBODY}. */
+    /** Returns the peer before {@code to} on the best path, or {@link #NOBODY}. */
     private static int before(int to, Overlay overlay, long[] costs) {
         for (int from = 0; from < overlay.peers(); from++) {
             int cost =

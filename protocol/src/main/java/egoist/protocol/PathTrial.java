@@ -5,26 +5,26 @@ import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 
 /**
- * One test of a path: the time of each peer's answer, and what these times say about the links between them.
+ * One end-to-end test of a path: when each peer on it replied, and what that implies for the links between them.
  *
- * <p>Each answer returns directly, and its delay is known from pings, so it shows when the probe arrived. A peer cannot answer
- * before the probe arrives, so it cannot make the path to an honest peer look shorter. A peer that answers late makes only the
- * link to itself look longer. The answer of the first peer is not judged, because this peer measures that link itself.
+ * <p>Each reply returns directly, with a delay known from pings, so it reveals when the probe arrived. A peer cannot
+ * reply before it has the probe, so it cannot make the path to an honest peer look shorter. By replying late it only
+ * makes the link to itself look longer. The first link is not evaluated, because this peer measures it directly.
  */
 final class PathTrial {
     /** The result of a trial for one link. */
     enum Verdict {
-        /** The trial shows nothing about it. */
+        /** The trial gives no information about the link. */
         UNKNOWN,
-        /** It is as announced, or only slightly worse. */
+        /** The link is as good as announced, or only slightly worse. */
         RIGHT,
         /** The probe took longer than announced. */
         LATE,
-        /** No peer from the far end of the link on answered. */
+        /** Neither the link's far end nor any later peer replied. */
         SILENT
     }
 
-    /** The delays of the two directions are assumed to differ by less than one part in so many. */
+    /** The delays of a link's two directions are assumed to differ by less than 1/{@code PART}. */
     private static final int PART = 5;
 
     private static final long NOT_YET = -1;
@@ -95,10 +95,10 @@ final class PathTrial {
     }
 
     /**
-     * Judges all links of the path.
+     * Evaluates all links of the path.
      *
-     * @param noticeable smaller differences of a cost are ignored
-     * @param patience factor for tolerances, because this peer itself may be late
+     * @param noticeable smallest cost difference that matters
+     * @param patience multiplier for the tolerances, above 1 while this peer itself is slow
      */
     void judge(int noticeable, int patience) {
         int known = 0;
@@ -112,7 +112,7 @@ final class PathTrial {
             long late = came - there - leg;
             long tolerated = Math.max(2L * noticeable, (leg + direct[i] + direct[known]) / PART);
             Verdict verdict = late > tolerated * patience ? Verdict.LATE : Verdict.RIGHT;
-            // If peers in between did not answer, each link among them may be the cause.
+            // If intermediate peers did not reply, any link in this section may be the cause.
             Arrays.fill(verdicts, known + 1, i + 1, verdict);
             Arrays.fill(excess, known + 1, i + 1, Math.max(0, late));
             known = i;
@@ -136,9 +136,9 @@ final class PathTrial {
     }
 
     /**
-     * The cost to assume for a late or silent link. For a late one it is the announced cost plus the delay of the probe. For a
-     * silent one it is one and a half times the announced cost, but at least so much that the path is no better than the direct
-     * link.
+     * Returns the cost to assume for a late or silent link. For a late link it is the announced cost plus the probe's
+     * excess delay. For a silent link it is 1.5 times the announced cost, and at least enough to make the path no
+     * better than the direct link.
      */
     int worth(int leg) {
         long announced = foretold[leg] - (leg == 0 ? 0 : foretold[leg - 1]);

@@ -15,16 +15,16 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One peer of the overlay: a single-threaded state machine. Its inputs are {@link #start}, {@link #receive}, {@link #expire},
- * {@link #adopt} and {@link #leave}; its outputs are the calls it makes on its {@link Environment}. The same inputs give the same
- * outputs, because the peer takes the time and all random numbers from outside.
+ * One peer of the overlay, as a single-threaded state machine. Its inputs are {@link #start}, {@link #receive},
+ * {@link #expire}, {@link #adopt} and {@link #leave}. Its outputs are its calls to the {@link Environment}. The same
+ * inputs give the same outputs, because time and randomness are injected.
  *
- * <p>The parts do the work: {@link Joining} finds members, {@link Membership} knows which are alive, {@link LinkProber} measures
- * links, {@link LinkState} floods announcements, {@link Rewirer} chooses links, {@link Partners} opens and closes them, and
- * {@link PathProber} tests paths. Each part sees only those below it. What a part learns it reports as {@link PeerNews}, and the
- * methods that handle news here are the protocol, event by event.
+ * <p>Components do the work: {@link Joining} finds members, {@link Membership} detects failures, {@link LinkProber}
+ * measures links, {@link LinkState} floods announcements, {@link Rewirer} chooses links, {@link Partners} opens and
+ * closes them, and {@link PathProber} tests paths. Each component calls only those below it, and reports events
+ * upwards through {@link PeerNews}. The event handlers in this class define how the protocol reacts.
  */
-@SuppressWarnings("deprecation") // Released programs hold it as a Machine.
+@SuppressWarnings("deprecation") // Code written against released versions assigns it to a Machine.
 public final class Peer extends PeerNews implements Machine {
     private static final int INITIAL_IDS = 64;
     private static final int[] NOBODY = {};
@@ -49,23 +49,23 @@ public final class Peer extends PeerNews implements Machine {
     private final Joining joining;
     private final Departure departure;
     private final Inbox inbox;
-    /** Here and not in {@link Departure}, because every message looks at it. */
+    /** Kept here instead of in {@link Departure}, because it is read for every message. */
     private boolean gone;
 
     /**
-     * A peer that has not started.
+     * Creates a peer that has not started yet.
      *
-     * @param id 0 or greater, the same in every life of this peer
-     * @param random its own random stream, which nothing else uses
+     * @param id 0 or greater; the same for every incarnation of this peer
+     * @param random a random generator that only this peer uses
      */
     public Peer(int id, PeerConfig config, Environment environment, RandomGenerator random) {
         this(id, config, environment, random, new AnnouncementArray(INITIAL_IDS));
     }
 
     /**
-     * The same for drivers of many peers.
+     * Creates a peer with an external announcement store, for drivers that run many peers.
      *
-     * @param store where it keeps announcements; empty
+     * @param store an empty store for this peer's announcements
      */
     public Peer(int id, PeerConfig config, Environment environment, RandomGenerator random, AnnouncementStore store) {
         if (id < 0) {
@@ -94,7 +94,7 @@ public final class Peer extends PeerNews implements Machine {
         this.inbox = new Inbox(environment, membership, prober, linkState, partners, pathProber, joining);
     }
 
-    /** Begins to join the overlay. Called at most once, first. */
+    /** Starts joining the overlay. Must be called first, and at most once. */
     @Override
     public void start() {
         joining.start();
@@ -107,8 +107,8 @@ public final class Peer extends PeerNews implements Machine {
     }
 
     /**
-     * A message arrived. Any message may arrive at any time, from any peer, and repeatedly. A repeated announcement only
-     * increases a counter.
+     * Handles a message. Any message may arrive at any time, from any peer, and more than once. A duplicate
+     * announcement only increments a counter.
      */
     @Override
     public void receive(int from, Message message) {
@@ -124,18 +124,21 @@ public final class Peer extends PeerNews implements Machine {
     }
 
     /**
-     * For drivers of many peers: an announcement arrived, and the driver has put it into this peer's store and sent it on to
-     * {@link #floodTargets}. It must replace one that neither of the two begins or ends anything with (a departure, a link with this
-     * peer, the last link to an orphan this peer cares for). Then it may be noted at any time before the next input; if the origin is
-     * {@link Environment#regular}, it need not be.
+     * Reports an announcement that the driver has already put into this peer's store and forwarded to the
+     * {@link #floodTargets}. For the simulator's fast path.
      *
-     * @param first whether it replaces none; then it must be noted
+     * <p>The driver may do this only if the peer would not react: neither the announcement nor the one it replaces may
+     * involve a departure or a link to this peer, and it must not orphan a peer for which this one is responsible. The
+     * call may come at any time before the peer's next input, and may be omitted if the origin is
+     * {@link Environment#regular}.
+     *
+     * @param first whether the store had no announcement from this origin; the call is then mandatory
      */
     public void note(int origin, boolean first) {
         linkState.note(origin, first);
     }
 
-    /** For drivers of many peers: a foreseen ping to that member is a message after all. */
+    /** Reports that a predicted ping to {@code member} has become a real message. For the simulator's fast path. */
     public void expectAnswer(int member) {
         prober.expectAnswer(member);
     }
@@ -144,7 +147,7 @@ public final class Peer extends PeerNews implements Machine {
         return message instanceof JoinReply || message instanceof Nack;
     }
 
-    /** A wake-up asked for by {@link Environment#wake} is due. */
+    /** Handles a timer set by {@link Environment#wake}. */
     @Override
     public void expire(Timer timer) {
         if (gone()) {
@@ -173,7 +176,10 @@ public final class Peer extends PeerNews implements Machine {
         }
     }
 
-    /** The answer to {@link Environment#solve}; a driver may also call it unasked, to impose a wiring. */
+    /**
+     * Delivers the result of {@link Environment#solve}. A driver may also call this without a request, to impose a
+     * wiring.
+     */
     @Override
     public void adopt(Wiring wiring) {
         if (!gone()) {
@@ -188,7 +194,7 @@ public final class Peer extends PeerNews implements Machine {
         }
     }
 
-    // The protocol, event by event: the consequences of what the parts report. PeerNews describes each event.
+    // The protocol's reactions to the events that components report. PeerNews documents each event.
 
     @Override
     void worthAPing(int member) {
@@ -222,7 +228,7 @@ public final class Peer extends PeerNews implements Machine {
 
     @Override
     void returned(int member) {
-        // Both may have missed announcements meanwhile, so they compare databases.
+        // Each side may have missed announcements in the meantime, so they compare databases.
         prober.pingSoon(member);
         linkState.wantSummary();
         environment.send(member, new KeepAlive(false, database.digest()));
@@ -272,7 +278,7 @@ public final class Peer extends PeerNews implements Machine {
 
     @Override
     void drains(int member) {
-        // This peer replaces its link before the other one leaves.
+        // Replace the link before the neighbour leaves.
         if (rewirer.chosen().contains(member)) {
             rewirer.decideSoon();
         }
@@ -298,14 +304,14 @@ public final class Peer extends PeerNews implements Machine {
         gone = true;
     }
 
-    // State for observers.
+    // Accessors for observers.
 
     @Override
     public boolean gone() {
         return gone;
     }
 
-    /** Whether it is leaving, or has left. */
+    /** Returns whether the peer is leaving or has left. */
     public boolean leaving() {
         return own.draining();
     }
@@ -314,66 +320,76 @@ public final class Peer extends PeerNews implements Machine {
         return id;
     }
 
-    /** Its open links, donated ones marked. */
+    /** Returns the open out-links, with donated ones marked. */
     public Wiring wiring() {
         return gone() ? Wiring.EMPTY : links.wiring();
     }
 
     /**
-     * The links that carry its traffic: its open ones, and under a policy that uses links both ways also those of others to it.
+     * Returns the links that carry this peer's traffic: its open out-links and, under a two-way policy, its in-links.
      */
     public Wiring carrying() {
         return gone() ? Wiring.EMPTY : links.carrying();
     }
 
-    /** The wiring chosen last. Some of its links may not be open yet. */
+    /** Returns the most recently chosen wiring. Some of its links may not be open yet. */
     public Wiring chosen() {
         return gone() ? Wiring.EMPTY : rewirer.chosen();
     }
 
-    /** The peers it sends news on to, in that order. The array is the same one until they change, and must not be changed. */
+    /**
+     * Returns the peers that announcements are forwarded to, in sending order. The same array is returned until the
+     * targets change. The caller must not modify it.
+     */
     public int[] floodTargets() {
         return gone() ? NOBODY : links.floodTargets();
     }
 
-    /** Its smoothed cost of a link to that peer, or -1. */
+    /** Returns the smoothed cost of a direct link to {@code to}, or -1 if it is unknown. */
     public int linkCost(int to) {
         return prober.cost(to);
     }
 
-    /** The predicted delay of a link to that peer by network coordinates, or -1 without them. */
+    /**
+     * Returns the delay to {@code to} as predicted ("foretold") by network coordinates, or -1 if coordinates are
+     * unavailable.
+     */
     public int foretoldCost(int to) {
         return coordinate.foretold(to);
     }
 
-    /** The newest known announcement of an origin, which may be its departure, or null. */
+    /** Returns the newest known announcement of an origin, which may be its departure, or null. */
     public @Nullable Announcement announcement(int origin) {
         return database.newest(origin);
     }
 
     /**
-     * The announced links between members at the costs that count for this peer. Links it does not believe are left out.
+     * Returns the announced links between members at the costs that this peer believes. Links that it does not believe
+     * are omitted.
      */
     public Overlay countedLinks() {
         return view.countedLinks();
     }
 
-    /** One more than the greatest id that may be in use, for observers that iterate over ids. */
+    /** Returns one more than the greatest id that may be in use, for observers that iterate over ids. */
     public int ids() {
         return Math.max(database.ids(), membership.ids());
     }
 
-    /** The problem its policy would get now, with a seed of 0, so that observers can rate its wiring. */
+    /**
+     * Returns the problem that the policy would receive now, with a seed of 0, so that observers can evaluate the
+     * wiring.
+     */
     public WiringProblem problem() {
         return rewirer.freeze(0);
     }
 
-    /** Counts of events since its start. */
+    /** Returns the event counts since the peer started. */
     public PeerStatus.Counts counts() {
         return counters.snapshot(database.renewals());
     }
 
-    /** A snapshot of its state. */
+    /** Returns a snapshot of the peer's state. */
     public PeerStatus status() {
         Wiring wiring = wiring();
         int[] costs = new int[wiring.size()];

@@ -8,15 +8,16 @@ import egoist.protocol.policy.WiringPolicy;
 import java.util.List;
 
 /**
- * A peer's configuration. {@link #parameters()} describes the {@code protocol:} block, which is the same in a scenario and in a
- * node's file. Its defaults are the constants of the original client, if that had one.
+ * A peer's configuration. {@link #parameters()} describes the {@code protocol:} block, which is the same in a scenario
+ * and in a node's file. The defaults are the constants of the original client, where it had one; their names appear in
+ * parentheses.
  *
  * @param degree k, the number of links a peer may have
  * @param policy chooses these links; drivers answer {@link Environment#solve} with {@code policy().choose(problem)}
- * @param metric what a link costs
+ * @param metric defines the cost of a link
  * @param preference the weight of each target
- * @param ring the order of peers on rings of links
- * @param bias its operator's preferences for or against single peers
+ * @param ring the order of peers for policies that build rings
+ * @param bias the operator's preferences for or against individual peers
  */
 public record PeerConfig(
         int degree,
@@ -35,25 +36,30 @@ public record PeerConfig(
         LinkBias.Source bias) {
 
     /**
-     * @param bootDelayMicros time from the first answer to the first links, to measure some members (BOOT_DELAY 500)
+     * Settings for joining and leaving.
+     *
+     * @param bootDelayMicros time from the first reply to the first links, used to measure some members (BOOT_DELAY
+     *     500)
      * @param contacts peers to send join requests to: {@link Bootstrap#ID}, or any member
-     * @param retryMicros first pause between two requests to join; doubles up to {@code retryMaxMicros}
-     * @param drainMicros time from the order to leave to the departure, in which others find other paths; 0 for none
+     * @param retryMicros initial pause between join requests; doubles up to {@code retryMaxMicros}
+     * @param drainMicros time that a leaving peer keeps forwarding while others find new paths; 0 for none
      */
     public record Joining(
             List<Integer> contacts, long bootDelayMicros, long retryMicros, long retryMaxMicros, long drainMicros) {}
 
     /**
-     * @param periodMicros time in which every member is pinged once (PING_PERIOD 35); 0 for never
-     * @param timeoutMicros time after which an unanswered ping is lost (PING_TIMEOUT 3)
-     * @param linkMicros time between two pings on each own link, to measure its losses; 0 for none
-     * @param limit greatest number of members pinged in a period, in turn; 0 for all
-     * @param burst greatest number of members pinged out of turn in a second
+     * Settings for pings and failure detection.
+     *
+     * @param periodMicros period in which every member is pinged once (PING_PERIOD 35); 0 for never
+     * @param timeoutMicros time after which an unanswered ping counts as lost (PING_TIMEOUT 3)
+     * @param linkMicros interval between the pings that measure loss on each out-link; 0 for none
+     * @param limit maximum number of members pinged per period, in rotation; 0 for all
+     * @param burst maximum number of extra pings per second, for new members and retries
      * @param smoothing weight of the newest sample in a link cost
      * @param indirect number of partners asked to ping a suspected member; 0 for none
-     * @param patience greatest factor for timeouts while this peer itself is late; 1 turns this off
-     * @param ignoreNoise whether a late ping is repeated before it counts, and cost differences within the noise of pings are
-     *     ignored
+     * @param patience maximum multiplier for timeouts while this peer itself is slow; 1 disables this
+     * @param ignoreNoise whether to repeat a late ping before counting it, and to ignore cost differences within the
+     *     measurement noise
      */
     public record Probing(
             long periodMicros,
@@ -65,7 +71,7 @@ public record PeerConfig(
             int indirect,
             int patience,
             boolean ignoreNoise) {
-        /** Probing that does not ignore noise. */
+        /** Creates settings that do not ignore noise. */
         public Probing(
                 long periodMicros,
                 long timeoutMicros,
@@ -80,43 +86,48 @@ public record PeerConfig(
     }
 
     /**
-     * @param keepAliveMicros time between two keep-alives on a link; 0 for none, so that only pings check links
-     * @param donatedMicros the same on donated links
+     * Settings for maintaining links.
+     *
+     * @param keepAliveMicros interval between keep-alives on a link; 0 for none, so that only pings check links
+     * @param donatedMicros interval between keep-alives on a donated link
      * @param misses number of missing keep-alives after which a partner is pinged
-     * @param maxInLinks greatest number of links accepted from others
+     * @param maxInLinks maximum number of links accepted from other peers
      */
     public record Partnership(long keepAliveMicros, long donatedMicros, int misses, int maxInLinks) {}
 
-    /** When to announce. */
+    /** When a peer announces its links. */
     public enum Announce {
-        /** When links change, at a limited rate, and repeated slowly. */
+        /** When links change, at a limited rate, with a slow refresh in between. */
         ON_CHANGE,
         /** Every T_announce, as in the paper. */
         PERIODIC
     }
 
-    /** Which way announcements travel along links. */
+    /** The directions in which announcements travel along links. */
     public enum Flooding {
         /** To all link partners except the sender. */
         BOTH,
         /**
-         * Over all of the peer's own links, but not over in-links, as in the original client. That one could not tell which link
-         * led back to the sender.
+         * Over all out-links and no in-links, as in the original client. This includes any link back to the sender,
+         * which that client could not identify.
          */
         OUT
     }
 
     /**
+     * Settings for announcing and flooding links.
+     *
      * @param periodMicros T_announce, with {@link Announce#PERIODIC}
-     * @param intervalMicros with {@link Announce#ON_CHANGE}, time after which one more announcement is allowed
-     * @param burst with {@link Announce#ON_CHANGE}, greatest number of announcements at once
-     * @param refreshMicros with {@link Announce#ON_CHANGE}, time after which unchanged links are announced again (ERASE_HASH 300)
-     * @param change share by which a link cost must change, noticeably too, to be announced
-     * @param pacingMicros time for which announcements are held back to be forwarded together; 0 forwards each at once
+     * @param intervalMicros with {@link Announce#ON_CHANGE}, the time after which one more announcement is allowed
+     * @param burst with {@link Announce#ON_CHANGE}, the maximum number of announcements without a pause
+     * @param refreshMicros with {@link Announce#ON_CHANGE}, the time after which unchanged links are announced again
+     *     (ERASE_HASH 300)
+     * @param change fraction by which a link cost must change to be announced; the change must also exceed the noise
+     * @param pacingMicros time for which announcements are collected to be forwarded together; 0 forwards each at once
      * @param expiryMicros time without an announcement after which an origin is forgotten
-     * @param checkMicros time between two checks for expired origins (REMOVE_PERIOD 50)
+     * @param checkMicros interval between checks for expired origins (REMOVE_PERIOD 50)
      * @param sync whether partners compare databases and fetch missing announcements
-     * @param twoWay whether the far end of a link may object if there is no such link, or if it costs more than announced
+     * @param twoWay whether the far end of a link may deny the link or report a higher cost than announced
      */
     public record Announcing(
             Announce when,
@@ -141,11 +152,13 @@ public record PeerConfig(
     }
 
     /**
-     * @param epochMicros T, time from one rewiring to the next (REWIRING_PERIOD 60); 0 for never
-     * @param orphansForAll whether every peer that decides links to peers without in-links first, as the papers' cost demands;
-     *     otherwise one neighbour does
-     * @param epochJitter greatest share by which an epoch is longer or shorter
-     * @param decisionPauseMicros first pause after three decisions between epochs; 0 for none
+     * Settings for rewiring.
+     *
+     * @param epochMicros T, the time from one rewiring to the next (REWIRING_PERIOD 60); 0 for never
+     * @param orphansForAll whether every deciding peer gives priority to peers without in-links, as the papers' cost
+     *     function requires; otherwise one neighbour does
+     * @param epochJitter maximum fraction by which an epoch is randomly lengthened or shortened
+     * @param decisionPauseMicros initial pause after three decisions between epochs; 0 for none
      */
     public record Rewiring(
             long epochMicros, Repair repair, boolean orphansForAll, double epochJitter, long decisionPauseMicros) {}
@@ -162,7 +175,7 @@ public record PeerConfig(
         /** By the prediction of network coordinates. */
         COORDINATES;
 
-        /** The audit of that name in settings. */
+        /** Returns the audit with this name in the settings; {@link #NONE} for any other name. */
         public static Audit of(String name) {
             return switch (name) {
                 case "far-end" -> FAR_END;
@@ -172,53 +185,61 @@ public record PeerConfig(
         }
     }
 
-    /** @param tolerance factor by which an announced cost may be higher or lower without a dispute */
+    /**
+     * Settings for checking announced costs.
+     *
+     * @param tolerance factor by which an announced cost may be too high or too low without being disputed
+     */
     public record Auditing(Audit audit, double tolerance) {}
 
     /**
-     * Network coordinates.
+     * Settings for network coordinates.
      *
-     * @param decides whether wirings are chosen by predicted delays; open links still announce measured ones
-     * @param filter number of candidates of a decision, half of them the nearest by coordinates, half random; 0 for all members
+     * @param decides whether wirings are chosen by predicted delays; open links are still announced with measured ones
+     * @param filter number of candidates per decision, half of them the nearest by coordinates and half random; 0 for
+     *     all members
      */
     public record Coordinates(boolean decides, int filter) {}
 
     /**
-     * Testing paths end to end.
+     * Settings for testing ("trying") paths end to end.
      *
-     * @param intervalMicros time between two tests; 0 for never
-     * @param memoryMicros time for which a link counts at the cost found by tests instead of the announced one
+     * @param intervalMicros interval between tests; 0 for never
+     * @param memoryMicros how long the cost found by tests replaces a link's announced cost
      */
     public record Trying(long intervalMicros, long memoryMicros) {}
 
-    /** Whether peers test paths. That needs the metric delay, because a test measures when a probe arrives. */
+    /**
+     * Returns whether peers test paths. This requires the delay metric, because a test measures when a probe arrives.
+     */
     public boolean triesPaths() {
         return trying.intervalMicros > 0 && metric.name().equals("delay");
     }
 
     /**
-     * Whether peers measure the losses of their own links. That needs the metric delay, because losses are added to it.
+     * Returns whether peers measure loss on their out-links. This requires the delay metric, because loss is counted
+     * as added delay.
      */
     public boolean watchesLoss() {
         return probing.linkMicros > 0 && metric.name().equals("delay");
     }
 
-    /** Whether peers ignore the noise of pings. Only the metric delay has such noise. */
+    /** Returns whether peers ignore measurement noise. This applies only to the delay metric. */
     public boolean ignoresNoise() {
         return probing.ignoreNoise && metric.name().equals("delay");
     }
 
-    /** Whether peers keep and announce a coordinate. */
+    /** Returns whether peers keep and announce a coordinate. */
     public boolean keepsCoordinates() {
         return coordinates.decides || coordinates.filter > 0 || auditing.audit == Audit.COORDINATES;
     }
 
-    /** Whether objections of far ends are reported and used. */
+    /** Returns whether peers announce objections to their in-links and apply the objections of others. */
     public boolean hearsFarEnds() {
         return announcing.twoWay || auditing.audit == Audit.FAR_END;
     }
 
-    /** The same with another degree. */
+    /** Returns a copy with a different degree. */
     public PeerConfig withDegree(int k) {
         return new PeerConfig(
                 k,
@@ -237,7 +258,7 @@ public record PeerConfig(
                 bias);
     }
 
-    /** The same with another audit of announced costs. */
+    /** Returns a copy with a different audit of announced costs. */
     public PeerConfig withAuditing(Auditing other) {
         return new PeerConfig(
                 degree,
@@ -256,7 +277,7 @@ public record PeerConfig(
                 bias);
     }
 
-    /** The same with other contacts for join requests: {@link Bootstrap#ID}, or any member. */
+    /** Returns a copy with different contacts for join requests: {@link Bootstrap#ID}, or any member. */
     public PeerConfig withContacts(List<Integer> contacts) {
         Joining asking = new Joining(
                 List.copyOf(contacts),
@@ -267,12 +288,12 @@ public record PeerConfig(
         return with(asking, ring, bias);
     }
 
-    /** The same with another order of peers on the ring. */
+    /** Returns a copy with a different ring order. */
     public PeerConfig withRing(RingOrder order) {
         return with(joining, order, bias);
     }
 
-    /** The same with preferences of its operator. */
+    /** Returns a copy with the operator's link preferences. */
     public PeerConfig withBias(LinkBias.Source source) {
         return with(joining, ring, source);
     }
@@ -295,15 +316,15 @@ public record PeerConfig(
                 source);
     }
 
-    /** The {@code protocol:} block. */
+    /** Returns the keys of the {@code protocol:} block. */
     public static List<Parameter> parameters() {
         return ProtocolKeys.all();
     }
 
     /**
-     * A peer's configuration from its {@code protocol:} block and the choices that stand beside it.
+     * Builds a configuration from a {@code protocol:} block and the settings that are given outside it.
      *
-     * @throws IllegalArgumentException naming the keys whose values contradict each other
+     * @throws IllegalArgumentException if values conflict; the message names their keys
      */
     public static PeerConfig from(
             Parameters protocol, int degree, WiringPolicy policy, Metric metric, Preference preference) {

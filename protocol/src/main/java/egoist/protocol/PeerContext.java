@@ -3,9 +3,9 @@ package egoist.protocol;
 import java.util.random.RandomGenerator;
 
 /**
- * What the parts of a peer share.
+ * The dependencies that all components of a peer share.
  *
- * @param id of the peer
- * @param random the peer's random stream, used by all its parts
+ * @param id the peer's id
+ * @param random the peer's random generator
  */
 record PeerContext(int id, PeerConfig config, Environment environment, RandomGenerator random, Counters counters) {}

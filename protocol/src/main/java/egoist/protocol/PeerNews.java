@@ -5,11 +5,11 @@ import egoist.protocol.message.Announcement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the parts of a peer report upwards. {@link Peer} lists the consequences of each report. This is a class and not an
- * interface, because the methods of an interface would be public in {@code Peer}.
+ * The events that a peer's components report to {@link Peer}, which handles them. This is a class because the methods
+ * of an interface would have to be public in {@code Peer}.
  */
 abstract sealed class PeerNews permits Peer {
-    /** That peer should be pinged soon: it is new, or a dead one that may have returned. */
+    /** A peer should be pinged soon: it is new, or it is dead and may have returned. */
     abstract void worthAPing(int id);
 
     /** A member did not answer two pings in a row. */
@@ -27,19 +27,19 @@ abstract sealed class PeerNews permits Peer {
     /** A peer announced its departure. */
     abstract void departed(int id);
 
-    /** A ping to that member gave a cost; {@code first} if none was known. */
+    /** A ping to a member yielded a cost sample. {@code first} is true if no cost was known before. */
     abstract void measured(int id, int cost, boolean first);
 
-    /** An announcement of this peer arrived that is newer than its own last one. */
+    /** An announcement in this peer's name arrived that is newer than its own latest. */
     abstract void overtaken(Announcement announcement);
 
     /** A new announcement of that peer has a link to this one. */
     abstract void linkedBy(int id);
 
-    /** A peer announced other links than before; {@code after} is null if it died. */
+    /** A peer's set of links changed. {@code after} is null if it died. */
     abstract void linksChanged(Announcement before, @Nullable Announcement after);
 
-    /** A peer announced that it leaves soon. */
+    /** A peer announced that it is draining and will leave soon. */
     abstract void drains(int id);
 
     /** A peer asked to link to this one. */
@@ -48,7 +48,10 @@ abstract sealed class PeerNews permits Peer {
     /** A partner accepted this peer's link. */
     abstract void linkOpened();
 
-    /** This peer lost its own link, or did not get it. {@code refused} if the partner rejected it or never answered. */
+    /**
+     * An out-link was lost or could not be opened. {@code refused} is true if the partner rejected the request or
+     * never answered it.
+     */
     abstract void linkLost(Link link, boolean refused);
 
     /** This peer has left the overlay. */

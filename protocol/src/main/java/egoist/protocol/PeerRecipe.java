@@ -10,15 +10,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A peer's configuration as text, as in a file or a journal: names of registry entries and their parameters. All targets have the
- * same weight.
+ * A peer's configuration in the textual form used by files and journals: registry names and their parameters. All
+ * targets have the same weight.
  *
  * @param degree k
- * @param policy a name of {@link WiringPolicies}
+ * @param policy a name registered in {@link WiringPolicies}
  * @param policyParameters the policy's parameters
- * @param metric a name of {@link Metrics}
+ * @param metric a name registered in {@link Metrics}
  * @param protocol the keys of the {@code protocol:} block that differ from their defaults
- * @param own the policy itself if it is none of {@link WiringPolicies}, otherwise null
+ * @param own a custom policy to use instead of a registered one, or null
  */
 public record PeerRecipe(
         int degree,
@@ -32,7 +32,7 @@ public record PeerRecipe(
         protocol = new TreeMap<>(protocol);
     }
 
-    /** With a policy of {@link WiringPolicies}. */
+    /** Creates a recipe with a policy from {@link WiringPolicies}. */
     public PeerRecipe(
             int degree,
             String policy,
@@ -42,19 +42,23 @@ public record PeerRecipe(
         this(degree, policy, policyParameters, metric, protocol, null);
     }
 
-    /** Best response on delays with k links and the default timers. */
+    /** Returns a recipe for best response on delays, with k links and the default timers. */
     public static PeerRecipe bestResponse(int degree) {
         return new PeerRecipe(degree, "best-response", Map.of(), "delay", Map.of());
     }
 
-    /** The same with one key of the {@code protocol:} block set. */
+    /** Returns a copy with one key of the {@code protocol:} block set. */
     public PeerRecipe with(String key, String value) {
         Map<String, String> more = new TreeMap<>(protocol);
         more.put(key, value);
         return new PeerRecipe(degree, policy, policyParameters, metric, more, own);
     }
 
-    /** @throws IllegalArgumentException naming the unknown or invalid value */
+    /**
+     * Builds the configuration.
+     *
+     * @throws IllegalArgumentException if a name is unknown or a value is invalid; the message identifies it
+     */
     public PeerConfig config() {
         WiringPolicy wiring =
                 own == null ? WiringPolicies.registry().get(policy).create(policyParameters) : own;

@@ -3,22 +3,23 @@ package egoist.protocol;
 import egoist.protocol.overlay.Wiring;
 
 /**
- * A snapshot of a peer's state, for observers, the command line and the live map. The reader may change its arrays.
+ * A snapshot of a peer's state, for observers, the command line and the live map. The arrays are copies that the
+ * caller may modify.
  *
- * @param id the peer
- * @param phase its phase of life
- * @param wiring its open links, donated ones marked
- * @param chosen the wiring it chose last; some of its links may not be open yet
- * @param linkCosts its own smoothed cost of each of these, in order of the wiring; -1 where unknown
- * @param inLinks peers that link to it, ascending
- * @param members members it considers alive, ascending, itself included
- * @param measured number of them with a measured link cost
+ * @param id the peer's id
+ * @param phase its lifecycle phase
+ * @param wiring its open out-links, with donated ones marked
+ * @param chosen the wiring it chose last; some of those links may not be open yet
+ * @param linkCosts the smoothed cost of each link in {@code wiring}, in the same order; -1 where unknown
+ * @param inLinks the peers that link to it, ascending
+ * @param members the members it considers alive, including itself, ascending
+ * @param measured number of those members with a measured link cost
  * @param announced number of origins in its link-state database
  * @param digest digest of its link-state database; equal on peers with equal databases
- * @param loadThousandths its own smoothed load
- * @param patience factor for its timeouts while it is late itself; otherwise 1
- * @param doubted number of other peers' links that it found worse than announced
- * @param counts counts of events since its start
+ * @param loadThousandths its smoothed load
+ * @param patience multiplier for its timeouts; above 1 only while the peer itself is slow
+ * @param doubted number of other peers' links that its path tests found worse than announced
+ * @param counts event counts since it started
  */
 public record PeerStatus(
         int id,
@@ -36,15 +37,15 @@ public record PeerStatus(
         int doubted,
         Counts counts) {
 
-    /** A peer's phase of life. */
+    /** A peer's lifecycle phase. */
     public enum Phase {
-        /** It has no open links yet. */
+        /** The peer has no open out-links. */
         JOINING,
-        /** It has open links. */
+        /** The peer has open out-links. */
         MEMBER,
-        /** It leaves soon, and waits until others have found other paths. */
+        /** The peer is draining: it will leave once others have had time to find new paths. */
         LEAVING,
-        /** It left. */
+        /** The peer has left. */
         GONE
     }
 

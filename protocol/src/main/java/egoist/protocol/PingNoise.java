@@ -5,15 +5,15 @@ import egoist.protocol.overlay.IdSet;
 import java.util.Arrays;
 
 /**
- * Measures the noise of pings: the differences between single samples and the smoothed costs of their links. On a busy machine
- * answers can be late by more than the costs of links differ. Smaller differences of costs than a few times this noise are
- * therefore ignored.
+ * Estimates the noise of pings from the differences between single samples and the smoothed costs of their links. On a
+ * busy machine, replies can be delayed by more than the differences between links. Cost differences below a few times
+ * the noise are therefore ignored.
  */
 final class PingNoise {
     private static final int PINGS = 32;
     private static final int TIMES = 3;
 
-    /** Share by which the memory of a late wake-up fades at the next one. */
+    /** The remembered timer delay decays by 1/{@code FADING} each time a timer fires. */
     private static final int FADING = 16;
 
     private final boolean ignored;
@@ -35,9 +35,9 @@ final class PingNoise {
     }
 
     /**
-     * Takes a sample of a link. Returns whether it is noticeably above the cost, for the first time. Most likely a thread was late,
-     * and the sample would distort the cost until the next ping. So it must be ignored, and another ping sent soon, which counts in
-     * any case.
+     * Records a sample, and returns whether it is an outlier: noticeably above the link's cost, unless the previous
+     * sample was already ignored. The likely cause is a delayed thread, and the sample would distort the cost until
+     * the next ping. The caller must ignore it and send another ping soon, whose sample always counts.
      */
     boolean isLateOnce(int id, int sample, int cost) {
         if (!ignored) {
@@ -62,7 +62,7 @@ final class PingNoise {
         }
     }
 
-    /** That member is gone. */
+    /** Clears the state of a member that died or left. */
     void forget(int id) {
         lateOnce.clear(id);
     }
@@ -72,7 +72,7 @@ final class PingNoise {
         lateOnce.trim();
     }
 
-    /** Costs that differ by less count as equal; 0 if noise is not ignored. */
+    /** Returns the cost difference below which costs count as equal; 0 if noise is not ignored. */
     int level() {
         if (count == 0) {
             return 0;
@@ -82,19 +82,19 @@ final class PingNoise {
         return TIMES * sorted[count / 2];
     }
 
-    /** The least change of a cost that is not noise. */
+    /** Returns the smallest cost change that is not noise. */
     int noticeable() {
         return Math.max(leastNoticeable, level());
     }
 
-    /** A timer of this peer fired with that delay. */
+    /** Records that one of this peer's timers fired {@code late} microseconds late. */
     void woke(long late) {
         lateMicros = Math.max(late, lateMicros - lateMicros / FADING);
     }
 
     /**
-     * The least change of a cost worth announcing. A peer that is late itself measures others late, and its announcements would
-     * make them late as well.
+     * Returns the smallest cost change worth announcing. It is larger on an overloaded peer, whose measurements are
+     * inflated and whose announcements would add to the load of others.
      */
     int worthAnnouncing() {
         boolean late = ignored && measuresTime;

@@ -2,13 +2,13 @@ package egoist.protocol;
 
 import java.util.random.RandomGenerator;
 
-/** Whose turn it is to be pinged: in each tick that of one slice of the id space. So no ping times are stored. */
+/** The schedule of regular pings. Each tick covers one slice of the id space, so no send times need to be stored. */
 final class PingTurns {
     private static final long MAX_TICK_MICROS = 1_000_000;
     private static final long MIN_TICK_MICROS = 10_000;
     private static final int MARGIN_TICKS = 2;
 
-    /** Greatest number of members pinged in a period, 0 for all. */
+    /** Maximum number of members pinged per period; 0 for all. */
     private final int limit;
 
     private final long tickMicros;
@@ -17,7 +17,7 @@ final class PingTurns {
     private final int ticksPerPeriod;
     /** The slice of tick 0. */
     private final int phase;
-    /** Number of ids at each of the last ticks, to find their slices again. */
+    /** The number of ids at each recent tick, needed to recompute that tick's slice. */
     private final int[] idsThen;
 
     PingTurns(PeerConfig.Probing config, RandomGenerator random) {
@@ -36,27 +36,27 @@ final class PingTurns {
         return tickMicros;
     }
 
-    /** The greatest patience for which pings are judged before the same members are pinged again. */
+    /** Returns the largest timeout multiplier for which pings time out before the same members are pinged again. */
     int mostPatience() {
         return mostPatience;
     }
 
-    /** After so many ticks a slice is judged. */
+    /** Returns the number of ticks after which a slice is checked for timeouts. */
     int waitTicks(int patience) {
         return patience * timeoutTicks + MARGIN_TICKS;
     }
 
-    /** A tick's share of so many pings a second; at least one. */
+    /** Converts a rate per second to a count per tick, which is at least 1. */
     int inTick(int perSecond) {
         return (int) Math.max(1, perSecond * tickMicros / MAX_TICK_MICROS);
     }
 
-    /** Whether a tick has that place in its period, counted cyclically. */
+    /** Returns whether {@code tick} is at offset {@code place} within its period. The offset wraps around. */
     boolean isInPeriod(long tick, int place) {
         return tick % ticksPerPeriod == place % ticksPerPeriod;
     }
 
-    /** Whether it takes more than a period to ping so many ids. */
+    /** Returns whether pinging {@code ids} members takes more than one period. */
     boolean takesLonger(int ids) {
         return slices(ids) > ticksPerPeriod;
     }
@@ -66,22 +66,22 @@ final class PingTurns {
         return (long) ticksPerPeriod * rounds;
     }
 
-    /** A tick begins while there are so many ids. */
+    /** Records the number of ids at the start of a tick. */
     void begin(long tick, int ids) {
         idsThen[(int) (tick % idsThen.length)] = ids;
     }
 
-    /** Number of ids at one of the last ticks. */
+    /** Returns the number of ids at a recent tick. */
     int ids(long tick) {
         return idsThen[(int) (tick % idsThen.length)];
     }
 
-    /** The first id of a tick's slice. */
+    /** Returns the first id of a tick's slice. */
     int first(long tick) {
         return start(tick, 0);
     }
 
-    /** One more than the last id of a tick's slice. */
+    /** Returns one more than the last id of a tick's slice. */
     int end(long tick) {
         return start(tick, 1);
     }
@@ -92,7 +92,7 @@ final class PingTurns {
         return (int) (((tick + phase) % slices + further) * ids / slices);
     }
 
-    /** How many times all ids have had their turn. */
+    /** Returns the number of complete passes over the id space before {@code tick}. */
     long rotation(long tick) {
         return (tick + phase) / slices(ids(tick));
     }

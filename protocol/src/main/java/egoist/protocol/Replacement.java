@@ -7,13 +7,14 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 
 /**
- * Replaces only the links to neighbours that leave soon. All peers with a link to such a neighbour decide at the same moment. If
- * two of them also dropped their links to a third peer, each relying on the other's link, that peer would be unreachable.
+ * Restricts a decision to replacing the links to draining neighbours. All peers that link to such a neighbour decide
+ * at the same moment. If two of them also dropped their links to a third peer, each relying on the other's link, that
+ * peer would become unreachable.
  */
 final class Replacement {
     private Replacement() {}
 
-    /** Whether that wiring has a link to a peer that leaves soon. */
+    /** Returns whether the wiring has a link to a draining peer. */
     static boolean isDue(Wiring chosen, LinkStateDatabase database) {
         for (int i = 0; i < chosen.size(); i++) {
             if (database.draining(chosen.neighbour(i))) {
@@ -24,8 +25,8 @@ final class Replacement {
     }
 
     /**
-     * The chosen wiring, with the best links of the policy's answer in place of those to leaving peers. If links are donated,
-     * returns the answer itself, because donated links keep the overlay connected.
+     * Returns {@code chosen} with its links to draining peers replaced by the best links of the policy's answer. If
+     * either wiring has donated links, returns the answer unchanged, because those links keep the overlay connected.
      */
     static Wiring of(WiringProblem problem, Wiring chosen, Wiring answer, LinkStateDatabase database) {
         if (chosen.hasDonated() || answer.hasDonated()) {

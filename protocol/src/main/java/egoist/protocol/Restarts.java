@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Members that announced a restart. For a minute they are not pinged and not suspected, so they are still members when they
- * return. After that, a member without a new announcement is treated like any silent one.
+ * The members that announced a restart. For one minute they are neither pinged nor suspected, so they are still
+ * members when they return. After that, a member without a new announcement is treated like any unresponsive one.
  */
 final class Restarts {
     private static final long WAIT_MICROS = 60_000_000;
@@ -22,7 +22,7 @@ final class Restarts {
         this.environment = environment;
     }
 
-    /** A peer announced anew. Repeating that it restarts gives it no more time. */
+    /** Handles a new announcement. A repeated restart notice does not extend the grace period. */
     void announced(Announcement announcement) {
         int id = announcement.origin();
         if (announcement.leaving() != Leaving.RESTARTS) {
@@ -33,19 +33,19 @@ final class Restarts {
         }
     }
 
-    /** Stops waiting for a restarting peer: it left, or it is back. */
+    /** Stops waiting for a restarting peer because it has returned or left. */
     void forget(int id) {
         if (!restarts.isEmpty()) {
             restarts.removeIf(restart -> restart.id == id);
         }
     }
 
-    /** Whether that peer announced a restart, however long ago, and nothing else since. */
+    /** Returns whether the peer's latest announcement is a restart notice, even if the grace period is over. */
     boolean noted(int id) {
         return !restarts.isEmpty() && restarts.stream().anyMatch(restart -> restart.id == id);
     }
 
-    /** Whether that peer is restarting. A linear search is enough, because there are few. */
+    /** Returns whether the peer is within its grace period. The list is short, so it is searched linearly. */
     boolean awaited(int id) {
         for (int i = 0; i < restarts.size(); i++) {
             if (restarts.get(i).id == id) {

@@ -21,13 +21,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses this peer's wiring anew every epoch: freezes its view into a {@link WiringProblem}, has it solved, and moves its links
- * to the answer. It opens the new links first, so that it never has fewer than before.
+ * Chooses this peer's links in every epoch. It takes a snapshot of the peer's view as a {@link WiringProblem}, has the
+ * driver solve it, and changes the links to match the result. New links are opened before old ones are closed, so the
+ * peer never has fewer links than before.
  */
 final class Rewirer {
-    /** Epochs after which a peer that refused a link is asked again. */
+    /** Peers that refused a link become candidates again after at most this many epochs. */
     private static final int REFUSAL_EPOCHS = 5;
-    /** After this many epochs, this peer closes a link that it kept for a leaving partner. */
+    /** Number of epochs after which a link kept for a draining partner is closed. */
     private static final int EPOCHS_KEPT = 2;
 
     private final int self;
@@ -52,13 +53,13 @@ final class Rewirer {
     private @Nullable WiringProblem pending;
     private boolean again;
     private boolean unsettled;
-    /** New links that failed since the last decision. The same number of old ones is kept instead. */
+    /** Number of new links that failed to open since the last decision. That many old links are kept instead. */
     private int failed;
 
     private int epochs;
     /**
-     * Number of members it could choose from at the last decision. If that was less than k, the peer decides again as soon as it
-     * measures another member.
+     * Number of candidates at the last decision. If it was below k, the peer decides again as soon as it measures
+     * another member.
      */
     private int choice;
 
@@ -94,12 +95,12 @@ final class Rewirer {
         }
     }
 
-    /** The wiring chosen last. Some of its links may not be open yet. */
+    /** Returns the most recently chosen wiring. Some of its links may not be open yet. */
     Wiring chosen() {
         return chosen;
     }
 
-    /** The REWIRE timer: an epoch begins. */
+    /** Starts an epoch. Called when the REWIRE timer fires. */
     void tick() {
         environment.wake(Timer.REWIRE, nextEpochMicros());
         if (++epochs % REFUSAL_EPOCHS == 0) {
@@ -112,8 +113,8 @@ final class Rewirer {
     }
 
     /**
-     * Epochs vary in length. Otherwise peers that once decided at the same moment would always do so, each relying on links that
-     * the others give up.
+     * Returns a randomized epoch length. With equal lengths, peers that once decided simultaneously would always do
+     * so, each relying on links that the others are dropping.
      */
     private long nextEpochMicros() {
         long most = (long) (config.rewiring().epochMicros() * config.rewiring().epochJitter());
@@ -122,7 +123,7 @@ final class Rewirer {
                 : config.rewiring().epochMicros() - most + random.nextLong(2 * most + 1);
     }
 
-    /** With the PROBE timer: makes a postponed decision. */
+    /** Makes a postponed decision if it is due. Called when the PROBE timer fires. */
     void decideIfDue() {
         if (pace.isDue(environment.nowMicros())) {
             decideSoon();
@@ -138,7 +139,7 @@ final class Rewirer {
         }
     }
 
-    /** Closes links to leaving partners that those should have closed by now. */
+    /** Closes links to draining partners that should have closed them by now. */
     private void closeKept() {
         boolean closed = false;
         for (Link link : links.copy()) {
@@ -153,7 +154,7 @@ final class Rewirer {
         }
     }
 
-    /** Has the wiring chosen anew. */
+    /** Requests a new wiring, or queues the request if one is already pending. */
     void decide() {
         if (own.draining()) {
             return;
@@ -171,7 +172,7 @@ final class Rewirer {
         }
     }
 
-    /** Whether it has fewer than k links because too few members were measured, and can choose another one now. */
+    /** Returns whether this peer has fewer than k links because it had too few candidates, and now has another one. */
     boolean isShort() {
         return config.rewiring().epochMicros() > 0
                 && choice < config.degree()
@@ -180,12 +181,12 @@ final class Rewirer {
                 && view.linkable(refused, true).length > chosen.size();
     }
 
-    /** The present view as a problem for the policy. */
+    /** Returns the current view as a problem for the policy. */
     WiringProblem freeze(long seed) {
         return view.freeze(refused, chosen, memory, seed);
     }
 
-    /** The answer to {@link #decide}, or a wiring imposed from outside. */
+    /** Applies the result of {@link #decide}, or a wiring imposed by the driver. */
     void adopt(Wiring answer) {
         WiringProblem problem = pending;
         pending = null;
@@ -210,11 +211,14 @@ final class Rewirer {
         }
     }
 
-    /** Whether an answer is better than the present links only within the noise of pings, for each target. */
+    /**
+     * Returns whether the improvement of {@code next} over the current links, per target, is within the measurement
+     * noise.
+     */
     private boolean isNoise(WiringProblem problem, Wiring next) {
         boolean selfish = config.policy().connectivity() == Connectivity.SELFISH
                 && config.policy().linkUse() == WiringPolicy.LinkUse.ONE_WAY;
-        // A neighbour of late may have a greater id than anybody had when the problem was posed.
+        // A neighbour added after the problem was created may have an id beyond the problem's range.
         boolean posed = Arrays.stream(chosen.toArray())
                 .allMatch(id -> id < problem.overlay().peers());
         if (!selfish || !posed || next.equals(chosen) || next.size() != chosen.size()) {
@@ -241,10 +245,10 @@ final class Rewirer {
     }
 
     /**
-     * The ring rule (EGOIST, CoNEXT 2008, section 3.2): if the links that peers chose for themselves do not make the overlay
-     * strongly connected, this peer donates its costliest link to its successor on the ring of ids. The test ignores donated
-     * links, so that all peers with the same view reach the same result. A donated link is kept as long as the successor is the
-     * same.
+     * Applies the ring rule (EGOIST, CoNEXT 2008, section 3.2). If the links that peers chose for themselves do not
+     * make the overlay strongly connected, this peer replaces its most expensive link with a donated link to its
+     * successor on the ring of ids. The test ignores donated links, so that all peers with the same view reach the
+     * same result. A donated link is kept as long as the successor stays the same.
      */
     private Wiring keepConnected(WiringProblem problem, Wiring answer) {
         if (config.policy().connectivity() != Connectivity.RING) {
@@ -295,7 +299,10 @@ final class Rewirer {
         settle();
     }
 
-    /** When no link is being opened any more: closes the links not chosen, and announces the change. */
+    /**
+     * Completes a rewiring once no link is still opening: closes the links that were not chosen and announces the
+     * change.
+     */
     void settle() {
         if (!unsettled || links.count(Own.OPENING) > 0) {
             return;
@@ -312,8 +319,8 @@ final class Rewirer {
     }
 
     /**
-     * Closes a link that is not chosen any more. A link to a leaving partner is kept, because it may be the last path there, and
-     * the partner closes it.
+     * Closes a link that is no longer chosen. A link to a draining partner is kept, because it may be the last path to
+     * that partner, which will close it.
      */
     private void drop(Link link) {
         if (!database.draining(link.partner)) {
@@ -343,7 +350,7 @@ final class Rewirer {
         }
     }
 
-    /** This peer's own link was lost or refused. A partner that refused is not asked again for some epochs. */
+    /** Handles the loss or refusal of an out-link. A partner that refused is not asked again for some epochs. */
     void lost(Link link, boolean refusal) {
         if (refusal) {
             refused.set(link.partner);
@@ -370,19 +377,19 @@ final class Rewirer {
         }
     }
 
-    /** Allows links to all peers that refused. A peer without links calls it, because any link is welcome. */
+    /** Makes all peers that refused a link candidates again. Used when this peer has no links at all. */
     void forgetRefusals() {
         refused.clear();
     }
 
-    /** That peer died or left. If it returns, it may be asked for a link. */
+    /** Forgets the refusal of a peer that died or left, so that it can be asked again if it returns. */
     void forget(int id) {
         refused.clear(id);
     }
 
     /**
-     * Links a newcomer, or a peer that lost all its neighbours, to random members. Measured ones are preferred. Returns false if
-     * there are none.
+     * Links this peer to random members when it has just joined or has lost all neighbours. Prefers measured members.
+     * Returns false if there are no candidates.
      */
     boolean formOverlay() {
         int[] pool = view.linkable(refused, true);

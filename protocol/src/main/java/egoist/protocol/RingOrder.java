@@ -4,18 +4,18 @@ import java.util.Arrays;
 import java.util.Comparator;
 
 /**
- * The order of peers on the ring that k-regular wirings and donated links use. All peers must use the same order. Live nodes
- * therefore order by global ids, because small ids differ between processes.
+ * The order of peers on the ring that k-regular wirings and donated links use. All peers must use the same order. Live
+ * nodes therefore order by global ids, because local ids differ between processes.
  */
 @FunctionalInterface
 public interface RingOrder {
-    /** The order of small ids, for peers of one process. */
+    /** Orders by local id. Suitable if all peers run in one process. */
     RingOrder BY_ID = id -> id;
 
-    /** The position of a peer, different for each; the ring ascends. */
+    /** Returns a peer's unique sort key. The ring is in ascending order of these keys. */
     long place(int id);
 
-    /** Ascending ids in this order; the same array if that is {@link #BY_ID}. */
+    /** Sorts ids, given in ascending order, into ring order. Returns the same array for {@link #BY_ID}. */
     default int[] sorted(int[] ids) {
         return this == BY_ID
                 ? ids
@@ -26,12 +26,12 @@ public interface RingOrder {
                         .toArray();
     }
 
-    /** The number by which the peer of that id orders equals ({@link egoist.protocol.policy.WiringProblem#tieOrder}). */
+    /** Returns the seed of a peer's tie-breaking order; see {@link egoist.protocol.policy.WiringProblem#tieOrder}. */
     default long ties(int self) {
         return place(self);
     }
 
-    /** Whether this order also says whose turn it is to link to an orphan. If not, small ids do. */
+    /** Returns whether this order also selects the neighbour that links to an orphan. If not, local ids select it. */
     default boolean ordersOrphanTurns() {
         return true;
     }

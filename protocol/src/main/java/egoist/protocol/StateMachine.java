@@ -4,31 +4,32 @@ import egoist.protocol.message.Message;
 import egoist.protocol.overlay.Wiring;
 
 /**
- * A machine with five inputs that a driver runs: a {@link Peer}, a peer with a journal, or the {@link Bootstrap}. Its outputs are
- * calls to its {@link Environment}; the inputs return nothing.
+ * A state machine with five inputs, run by a driver: a {@link Peer}, a peer with a journal, or the {@link Bootstrap}.
+ * Its outputs are calls to its {@link Environment}; the inputs return nothing.
  */
 public interface StateMachine {
-    /** Starts it: it joins and sets its first timers. Called once, first. */
+    /** Starts joining and sets the first timers. Must be called first, and only once. */
     void start();
 
-    /** A message arrived from the peer {@code from}. */
+    /** Handles a message from the peer {@code from}. */
     void receive(int from, Message message);
 
-    /** A timer asked for by {@link Environment#wake} is due. */
+    /** Handles a timer set by {@link Environment#wake}. */
     void expire(Timer timer);
 
-    /** The answer to {@link Environment#solve}. */
+    /** Delivers the result of {@link Environment#solve}. */
     void adopt(Wiring wiring);
 
     /**
-     * Begins to leave. The peer announces it, forwards traffic for the configured time while others find other paths, then
-     * announces its departure and closes its links. Then {@link #gone} is true. A second call ends this at once.
+     * Starts leaving. The peer announces this and keeps forwarding traffic for the configured time while others find
+     * new paths. It then announces its departure and closes its links, and {@link #gone} becomes true. A second call
+     * skips the remaining wait.
      *
-     * @param restarts whether it will return in a moment. Then it announces a restart and no departure: others keep it as a
-     *     member, and neither ping nor suspect it for a minute. After that they treat it like a crashed one
+     * @param restarts whether the peer will return shortly. It then announces a restart instead of a departure. Other
+     *     peers keep it as a member, neither ping nor suspect it for one minute, and after that treat it as crashed
      */
     void leave(boolean restarts);
 
-    /** Whether it has left. From then on it ignores all inputs. */
+    /** Returns whether the peer has left. From then on it ignores all inputs. */
     boolean gone();
 }

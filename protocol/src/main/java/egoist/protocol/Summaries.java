@@ -10,19 +10,19 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Makes the summaries by which partners compare their databases, and finds what differs. */
+/** Builds the summaries that partners exchange to compare their databases, and finds the differences. */
 final class Summaries {
     /**
-     * How a partner's summary differs from a database.
+     * The differences between a partner's summary and the local database.
      *
-     * @param wanted the origins of which the partner has something newer
-     * @param departures those that the partner has missed
+     * @param wanted the origins for which the partner has a newer announcement
+     * @param departures the departure announcements that the partner has missed
      */
     record Difference(int[] wanted, Announcement[] departures) {}
 
     private Summaries() {}
 
-    /** The summary of these origins, in parts that fit a frame. */
+    /** Returns the summary of these origins, in parts that fit a frame. */
     static List<DatabaseSummary> of(int[] origins, AnnouncementColumns known) {
         List<DatabaseSummary> parts = new ArrayList<>();
         for (int first = 0; first < origins.length; first += Limits.SUMMARY) {

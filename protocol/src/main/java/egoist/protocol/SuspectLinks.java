@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Links of other peers that path trials found worse than announced. After three such trials in a row, the link counts at the cost
- * found, for this peer only and for a limited time. After that time, one more such trial is enough. The suspicion is never
- * announced, so liars cannot misuse it.
+ * Other peers' links that path tests found worse than announced. After three such tests in a row, the suspicion is
+ * <em>proven</em>: this peer uses the measured cost for a limited time. After that time, one more bad test proves it
+ * again. Suspicions are never announced, so a malicious peer cannot use them against others.
  */
 final class SuspectLinks {
     private static final int TRIALS = 3;
@@ -17,7 +17,9 @@ final class SuspectLinks {
     private final long memoryMicros;
     private final List<Suspicion> suspicions = new ArrayList<>();
 
-    /** @param worth the least cost found in these trials */
+    /**
+     * @param worth the lowest cost that the tests found
+     */
     private record Suspicion(int from, int to, int times, int worth, long untilMicros) {
         private boolean proven() {
             return times >= TRIALS;
@@ -32,7 +34,7 @@ final class SuspectLinks {
         this.memoryMicros = memoryMicros;
     }
 
-    /** A linear search is enough, because there are few. */
+    /** Returns the index of a link's suspicion, or -1. The list is short, so it is searched linearly. */
     private int find(int from, int to) {
         for (int i = 0; i < suspicions.size(); i++) {
             if (suspicions.get(i).from == from && suspicions.get(i).to == to) {
@@ -42,7 +44,7 @@ final class SuspectLinks {
         return -1;
     }
 
-    /** A trial confirmed the announced cost: clears the suspicion unless it was already proven. */
+    /** Records that a test confirmed the announced cost. Clears the suspicion unless it is already proven. */
     void confirmed(int from, int to) {
         int at = find(from, to);
         if (at >= 0 && !suspicions.get(at).proven()) {
@@ -50,7 +52,7 @@ final class SuspectLinks {
         }
     }
 
-    /** A trial found the link worse than announced, at the cost {@code worth}. */
+    /** Records that a test found the link worse than announced, at the cost {@code worth}. */
     void foundWorse(int from, int to, int worth, long now) {
         long until = now + memoryMicros;
         int at = find(from, to);
@@ -62,7 +64,7 @@ final class SuspectLinks {
         }
     }
 
-    /** Forgets old suspicions. A proven one becomes a suspicion again, for the same time. */
+    /** Drops expired suspicions. An expired proven one becomes unproven and is kept for another period. */
     void forget(long now) {
         suspicions.removeIf(suspicion -> !suspicion.proven() && now >= suspicion.untilMicros);
         suspicions.replaceAll(suspicion -> suspicion.proven() && now >= suspicion.untilMicros
@@ -70,12 +72,12 @@ final class SuspectLinks {
                 : suspicion);
     }
 
-    /** Number of links with a proven suspicion. */
+    /** Returns the number of links with a proven suspicion. */
     int count() {
         return (int) suspicions.stream().filter(Suspicion::proven).count();
     }
 
-    /** The overlay with proven suspect links at the costs found; the same overlay if there are none. */
+    /** Returns the overlay with the measured costs for proven suspect links; the same object if there are none. */
     Overlay applied(Overlay counted) {
         IdSet owners = new IdSet();
         suspicions.stream().filter(Suspicion::proven).forEach(suspicion -> owners.set(suspicion.from));

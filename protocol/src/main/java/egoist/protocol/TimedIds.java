@@ -3,8 +3,9 @@ package egoist.protocol;
 import java.util.function.IntConsumer;
 
 /**
- * A queue of peer ids with due times in ascending order, and optionally the id of an asking peer. A peer has three of these
- * queues, so entries are small: eight bytes, or twelve with an asker. Times are stored as microseconds since the entry before.
+ * A FIFO queue of peer ids with non-decreasing due times, and optionally the id of a requesting peer for each. A peer
+ * has three of these queues, so entries are compact: eight bytes, or twelve with a requester. Each time is stored as
+ * the difference from the previous entry.
  */
 final class TimedIds {
     /** Marks a cancelled entry. */
@@ -12,13 +13,14 @@ final class TimedIds {
 
     private static final int INITIAL = 4;
     /**
-     * The array shrinks when less than one part in so many is used. A newcomer pings all members out of turn, but later only few.
+     * The array shrinks when less than 1/{@code SPARE} of it is used. A joining peer queues pings to all members, but
+     * few later.
      */
     private static final int SPARE = 4;
 
     private static final int[] NOTHING = {};
 
-    /** Ints of an entry: id, microseconds since the entry before, and optionally the asker. */
+    /** Number of ints per entry: the id, the microseconds since the previous entry, and optionally the requester. */
     private final int stride;
 
     private int[] entries = NOTHING;
@@ -29,17 +31,19 @@ final class TimedIds {
     private long firstMicros;
     private long lastMicros;
 
-    /** @param asked whether entries have an asker */
+    /**
+     * @param asked whether entries have a requester
+     */
     TimedIds(boolean asked) {
         this.stride = asked ? 3 : 2;
     }
 
-    /** Adds an id, due at the same time as the last one or later. */
+    /** Adds an id. Its due time must not be before that of the last entry. */
     void add(int id, long micros) {
         add(id, CANCELLED, micros);
     }
 
-    /** Adds an id on behalf of an asking peer. */
+    /** Adds an id together with the peer that requested it. */
     void add(int id, int asker, long micros) {
         if (count == 0) {
             firstMicros = micros;
@@ -65,7 +69,7 @@ final class TimedIds {
         lastMicros += micros;
     }
 
-    /** Array index of the entry at that position of the queue. */
+    /** Returns the array index of the entry at the given queue position. */
     private int place(int behind) {
         return (first + behind) * stride % entries.length;
     }
@@ -79,7 +83,7 @@ final class TimedIds {
         first = 0;
     }
 
-    /** Whether the first entry is due. */
+    /** Returns whether the first entry is due. */
     boolean isDue(long nowMicros) {
         return count > 0 && firstMicros <= nowMicros;
     }
@@ -121,7 +125,7 @@ final class TimedIds {
         return count;
     }
 
-    /** Calls {@code asker} with the asker of each entry of that id, and cancels these entries. */
+    /** Passes the requester of each entry for {@code id} to {@code asker}, and cancels those entries. */
     void answer(int id, IntConsumer asker) {
         for (int i = 0; i < count; i++) {
             int at = place(i);

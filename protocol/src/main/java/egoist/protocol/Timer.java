@@ -1,10 +1,10 @@
 package egoist.protocol;
 
-/** The timers of a peer. Each has at most one pending wake-up, so none is ever cancelled. */
+/** The timers of a peer. Each is pending at most once at a time, and none is ever cancelled. */
 public enum Timer {
     /** Ask for members, open the first links, and later renew the entry on the roster. */
     JOIN,
-    /** Ping the next few members and judge the pings that were not answered. */
+    /** Ping the next few members and detect pings that timed out. */
     PROBE,
     /** Send keep-alives to link partners and check for missing ones. */
     KEEP_ALIVE,
@@ -12,7 +12,7 @@ public enum Timer {
     ANNOUNCE,
     /** Forward announcements that were held back to be sent together. */
     FLOOD,
-    /** An epoch begins: choose the wiring anew. */
+    /** Start an epoch and choose the wiring again. */
     REWIRE,
     /** Forget origins that stopped announcing. */
     EXPIRE

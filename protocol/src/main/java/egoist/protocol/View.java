@@ -16,8 +16,8 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This peer's view of the overlay at one moment. It is a copy, so a policy can work on it in another thread while the peer goes
- * on.
+ * Builds snapshots of the overlay as this peer sees it. A snapshot is a copy, so a policy can use it on another thread
+ * while the peer continues.
  */
 final class View {
     private final int self;
@@ -50,14 +50,14 @@ final class View {
     }
 
     /**
-     * The present view as a problem for the policy.
+     * Returns the current view as a problem for the policy.
      *
      * @param refused peers that refused a link
-     * @param chosen the wiring chosen last
-     * @param memory what the policy remembered of earlier decisions
+     * @param chosen the most recently chosen wiring
+     * @param memory what the policy remembered from earlier decisions
      */
     WiringProblem freeze(IdSet refused, Wiring chosen, Memory memory, long seed) {
-        // A neighbour that just left may have had the greatest id of all.
+        // A neighbour that just left may have had the highest id.
         int ids = Arrays.stream(chosen.toArray()).map(id -> id + 1).reduce(membership.ids(), Math::max);
         AnnouncementColumns announcements = database.columns();
         int[] members = staying(announcements);
@@ -87,8 +87,8 @@ final class View {
     }
 
     /**
-     * Ids of members that are not dead and were measured or announce themselves, this peer included, ascending. Peers known by
-     * their id alone do not count.
+     * Returns, in ascending order, this peer and the live members that it has measured or has an announcement from.
+     * Peers known only by id are excluded.
      */
     int[] members() {
         return members(database.columns());
@@ -105,7 +105,7 @@ final class View {
         return count == members.length ? members : Arrays.copyOf(members, count);
     }
 
-    /** Members that do not leave soon, because the chosen wiring must be good without the leaving ones. */
+    /** Returns the members that are not draining. The new wiring must work without those that are. */
     private int[] staying(AnnouncementColumns announcements) {
         int[] members = members(announcements);
         int count = 0;
@@ -118,7 +118,8 @@ final class View {
     }
 
     /**
-     * The measured cost, or the predicted one if there is none; with {@code source: coordinates} the other way round.
+     * Returns the measured cost, falling back to the predicted one. With {@code source: coordinates}, prefers the
+     * predicted one.
      */
     private int linkCost(int member) {
         PeerConfig.Coordinates coordinates = config.coordinates();
@@ -143,7 +144,7 @@ final class View {
         return CandidateFilter.candidates(self, foretold, filter, members, chosen.toArray(), seed);
     }
 
-    /** The announced links between members at the costs that count. */
+    /** Returns the announced links between members at their effective costs; see {@link LinkCheck}. */
     Overlay countedLinks() {
         AnnouncementColumns announcements = database.columns();
         return overlay(members(announcements), announcements, membership.ids());
@@ -168,8 +169,8 @@ final class View {
     }
 
     /**
-     * The links that members chose for themselves, as announced. Objections of far ends are ignored here, because an objection
-     * that is merely out of date must not trigger the ring rule.
+     * Returns the announced links that are not donated. Objections are ignored here, because an outdated objection
+     * must not trigger the ring rule.
      */
     Overlay selfish(int[] members, int ids) {
         BitSet there = new BitSet(ids);
@@ -187,7 +188,7 @@ final class View {
         return overlay;
     }
 
-    /** Members that this peer may link to; with {@code measured} only those with a known link cost. */
+    /** Returns the members that this peer may link to; if {@code measured}, only those with a known link cost. */
     int[] linkable(IdSet refused, boolean measured) {
         int[] linkable = new int[membership.ids()];
         int count = 0;
@@ -201,7 +202,7 @@ final class View {
         return Arrays.copyOf(linkable, count);
     }
 
-    /** Whether every member has announced its links. */
+    /** Returns whether every member has announced its links. */
     boolean isComplete(WiringProblem problem) {
         for (int member : problem.members()) {
             if (member != self && database.live(member) == null) {

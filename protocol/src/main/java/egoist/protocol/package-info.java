@@ -1,25 +1,61 @@
 /**
- * The peer: a single-threaded state machine without I/O. Start at {@link egoist.protocol.Environment} (its outputs) and
- * {@link egoist.protocol.Peer} (its five inputs and the protocol, event by event). {@code src/test/resources/conversations} holds
- * example conversations, and {@code SEED.md} compares the peer with the original client.
+ * The overlay peer: a single-threaded state machine without I/O. Start at {@link egoist.protocol.Peer} (its inputs and
+ * event handlers) and {@link egoist.protocol.Environment} (its outputs). A <em>driver</em>, either the simulator or a
+ * node, supplies time, randomness and the network. {@code protocol/README.md} defines the terms,
+ * {@code src/test/resources/conversations} holds example exchanges, and {@code protocol/SEED.md} compares the peer
+ * with the original client.
  *
- * <table>
- * <caption>One join, ping, announcement and rewiring</caption>
- * <tr><th>step</th><th>what the peer does, the same in a simulation and between nodes</th></tr>
- * <tr><td>join</td><td>{@link egoist.protocol.Peer#start}: {@code Joining} sends a JoinRequest to the roster or to any member.
- * The reply lists members, {@code LinkProber} measures them, and after the boot delay {@code Rewirer} links to some</td></tr>
- * <tr><td>catch up</td><td>the peer requests the whole link-state database from the first partner that accepts a link</td></tr>
- * <tr><td>ping</td><td>{@code LinkProber} pings each member once a period, spread over it; the metric turns the answer into a
- * cost, which is smoothed</td></tr>
- * <tr><td>announce</td><td>{@code OwnLinks} announces the open links when they change, at a limited rate, and repeats them
- * slowly; {@code LinkState} floods announcements, and forwards each of other peers' once</td></tr>
- * <tr><td>rewire</td><td>in each epoch {@code Rewirer} freezes the view into a WiringProblem; the driver has it solved and
- * answers by {@link egoist.protocol.Peer#adopt}; {@code Partners} opens the new links, then closes the old ones</td></tr>
- * <tr><td>fail</td><td>after two lost pings partners ping the member too; if none reaches it, {@code Membership} considers it
- * dead, for this peer only. Links to it are replaced at the next epoch or at once</td></tr>
- * <tr><td>forget</td><td>an origin without an announcement for {@code expiry} becomes a tombstone in the database, which is
- * removed later</td></tr>
- * </table>
+ * <h2>What a peer does</h2>
+ *
+ * <ol>
+ *   <li>Join: {@code Joining} asks the roster or any member for the member list. {@code LinkProber} measures those
+ *       members, and after the boot delay {@code Rewirer} links to some of them.
+ *   <li>Catch up: {@code LinkState} requests the whole link-state database from the first partner.
+ *   <li>Measure: {@code LinkProber} pings each member once per period. The metric converts each reply to a cost, which
+ *       is smoothed.
+ *   <li>Announce: {@code OwnLinks} announces the open links when they change, and {@code LinkState} floods
+ *       announcements, forwarding each one once.
+ *   <li>Rewire: in each epoch, {@code Rewirer} passes a snapshot from {@code View} to the driver, which runs the
+ *       policy and calls {@link egoist.protocol.Peer#adopt}. {@code Partners} opens the new links and then closes the
+ *       old ones.
+ *   <li>Detect failures: after two lost pings, partners ping the member too. If none reaches it, {@code Membership}
+ *       considers it dead, for this peer only. Links to it are replaced at once or in the next epoch.
+ *   <li>Expire: an origin that has not announced for the {@code expiry} time becomes a tombstone in the database, and
+ *       is removed later.
+ * </ol>
+ *
+ * <h2>Classes</h2>
+ *
+ * <ul>
+ *   <li>For drivers: {@code StateMachine}, {@code Peer}, {@code Bootstrap} (the roster), {@code Environment},
+ *       {@code Timer}, {@code PeerStatus}, {@code ForeseenPings}.
+ *   <li>Configuration: {@code PeerConfig}, {@code ProtocolKeys}, {@code PeerRecipe}, {@code RingOrder},
+ *       {@code LinkBias}.
+ *   <li>Shared by the components: {@code PeerContext}, {@code PeerNews}, {@code Inbox}, {@code Counters},
+ *       {@code TimedIds}.
+ *   <li>Membership: {@code Joining}, {@code Membership}, {@code Restarts}, {@code Departure}, {@code LocalHealth}.
+ *   <li>Measurement: {@code LinkProber}, {@code PingTurns}, {@code PingNoise}, {@code LossWatch}, {@code OwnLoad},
+ *       {@code OwnCoordinate}.
+ *   <li>Link state: {@code LinkState}, {@code OwnLinks}, {@code Summaries}.
+ *   <li>Links and rewiring: {@code Links}, {@code Partners}, {@code Rewirer}, {@code View}, {@code Orphans},
+ *       {@code Replacement}, {@code DecisionPace}.
+ *   <li>Checking other peers' claims: {@code FarEndReports}, {@code LinkCheck}, {@code PathProber}, {@code PathTrial},
+ *       {@code SuspectLinks}.
+ * </ul>
+ *
+ * <h2>Threads</h2>
+ *
+ * <p>A peer has no locks, and the driver must call it from one thread at a time. A wiring problem is a copy, so the
+ * policy may run on another thread.
+ *
+ * <h2>Invariants</h2>
+ *
+ * <ul>
+ *   <li>The same inputs, times and random numbers produce the same outputs.
+ *   <li>At most one request for a wiring, and at most one instance of each timer, is pending.
+ *   <li>Any message may be lost, duplicated or reordered.
+ *   <li>Verdicts about dead peers and suspect paths are local and never sent to others.
+ * </ul>
  */
 @NullMarked
 package egoist.protocol;

@@ -8,11 +8,12 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A peer's own links and their costs, flooded to all members: the link-state announcement of EGOIST (CoNEXT 2008, section 3.1).
- * Only the origin announces its links, and its announcement with the greatest (epoch, sequence) is valid. The announcement also
- * lists the origin's objections to links that other peers announce to it, so that both ends of a link are heard.
+ * A link-state announcement (EGOIST, CoNEXT 2008, section 3.1): a peer's own links and their costs, flooded to all
+ * members. That peer is the <em>origin</em>. Its announcement with the highest (epoch, sequence) supersedes all
+ * others. The epoch here identifies a run of the origin and is unrelated to rewiring epochs. An announcement also
+ * lists the origin's <em>objections</em> to links that other peers claim to have to it.
  *
- * <p>All peers of a process share one object, so a repeated copy is usually the same reference.
+ * <p>All peers in a process share one object, so a duplicate is usually the same reference.
  */
 public final class Announcement implements Message {
     private static final int[] NONE = {};
@@ -31,10 +32,7 @@ public final class Announcement implements Message {
     private final @Nullable Signed signed;
     private final int wireBytes;
     private final long digest;
-    /**
-     * One bit for each neighbour, at its id modulo 64. A cleared bit proves that there is no link, without a look at the
-     * neighbours.
-     */
+    /** A one-word filter with a bit for each neighbour id modulo 64. A clear bit proves that there is no such link. */
     private final long neighbourBits;
 
     private final long objectedBits;
@@ -46,11 +44,11 @@ public final class Announcement implements Message {
      */
     @Deprecated
     public enum Stay {
-        /** {@link Leaving#NO}. */
+        /** Equivalent to {@link Leaving#NO}. */
         STAYS,
-        /** {@link Leaving#DRAINS}. */
+        /** Equivalent to {@link Leaving#DRAINS}. */
         DRAINS,
-        /** {@link Leaving#RESTARTS}. */
+        /** Equivalent to {@link Leaving#RESTARTS}. */
         RESTARTS
     }
 
@@ -64,16 +62,16 @@ public final class Announcement implements Message {
     public record Signed(byte[] payload, byte[] signature) {}
 
     /**
-     * An announcement that is not encoded yet.
+     * Creates an announcement without objections.
      *
      * @param origin the peer whose links these are
-     * @param epoch grows with each start of the origin
-     * @param sequence grows with each announcement of an epoch
-     * @param departed whether the origin has left; then it has no links
-     * @param neighbours ids of its out-neighbours, ascending
-     * @param costs announced cost of the link to each
-     * @param donated whether each is a donated link
-     * @throws IllegalArgumentException if the values contradict each other
+     * @param epoch increases with each start of the origin
+     * @param sequence increases with each announcement within an epoch
+     * @param departed whether the origin has left; it then has no links
+     * @param neighbours ids of the origin's out-neighbours, ascending
+     * @param costs the announced cost of each link
+     * @param donated whether each link is donated
+     * @throws IllegalArgumentException if the values are invalid or inconsistent
      */
     public Announcement(
             int origin, long epoch, long sequence, boolean departed, int[] neighbours, int[] costs, boolean[] donated) {
@@ -81,11 +79,12 @@ public final class Announcement implements Message {
     }
 
     /**
-     * The same with objections.
+     * Creates an announcement with objections.
      *
-     * @param objectedOwners ids of peers that announce a link to the origin which is not there or not as good, ascending
-     * @param objectedCosts what the origin itself measured each of these links to cost; 0 for one that is not there
-     * @throws IllegalArgumentException if the values contradict each other
+     * @param objectedOwners ids of the peers whose announced link to the origin does not exist or has a wrong cost,
+     *     ascending
+     * @param objectedCosts the cost that the origin measured for each of these links; 0 if the link does not exist
+     * @throws IllegalArgumentException if the values are invalid or inconsistent
      */
     public Announcement(
             int origin,
@@ -112,7 +111,10 @@ public final class Announcement implements Message {
                 null);
     }
 
-    /** The last announcement of an origin that leaves: newer than the ones before, and without links. */
+    /**
+     * Returns the final announcement of an origin that leaves. It has no links, and must be newer than the earlier
+     * ones.
+     */
     public static Announcement departure(int origin, long epoch, long sequence) {
         return new Announcement(origin, epoch, sequence, true, new int[0], new int[0], new boolean[0]);
     }
@@ -183,17 +185,17 @@ public final class Announcement implements Message {
         }
     }
 
-    /** The same announcement together with the bytes it travels in. */
+    /** Returns a copy that carries its encoded, signed form. */
     public Announcement as(Signed bytes) {
         return with(leaving, coordinate, bytes);
     }
 
-    /** The same with the coordinate of its origin, or null for none. */
+    /** Returns this announcement with the origin's network coordinate; null for none. */
     public Announcement at(@Nullable Coordinate place) {
         return place == null && coordinate == null ? this : with(leaving, place, null);
     }
 
-    /** The same, saying whether its origin leaves. */
+    /** Returns this announcement with the given leaving status. */
     public Announcement with(Leaving intent) {
         return intent == leaving ? this : with(intent, coordinate, null);
     }
@@ -240,7 +242,7 @@ public final class Announcement implements Message {
         return departed;
     }
 
-    /** Whether the origin leaves soon, and how. */
+    /** Returns whether the origin is about to leave or restart. */
     public Leaving leaving() {
         return leaving;
     }
@@ -255,12 +257,12 @@ public final class Announcement implements Message {
         return Stay.values()[leaving.ordinal()];
     }
 
-    /** Whether the origin leaves soon, for good or to restart. */
+    /** Returns whether the origin is draining, either to leave or to restart. */
     public boolean draining() {
         return leaving != Leaving.NO;
     }
 
-    /** Number of links announced. */
+    /** Returns the number of links announced. */
     public int degree() {
         return neighbours.length;
     }
@@ -269,17 +271,19 @@ public final class Announcement implements Message {
         return neighbours[index];
     }
 
-    /** Announced cost of the link to the {@code index}-th neighbour. */
+    /** Returns the announced cost of the link to the {@code index}-th neighbour. */
     public int cost(int index) {
         return costs[index];
     }
 
-    /** Whether the {@code index}-th link is donated. */
+    /** Returns whether the {@code index}-th link is donated. */
     public boolean donated(int index) {
         return donated[index];
     }
 
-    /** Announced cost of the link to that peer, or {@link PathAlgebra#NO_LINK} if there is none. */
+    /**
+     * Returns the announced cost of the link to {@code neighbour}, or {@link PathAlgebra#NO_LINK} if there is none.
+     */
     public int costTo(int neighbour) {
         if (surelyNotTo(neighbour)) {
             return PathAlgebra.NO_LINK;
@@ -288,23 +292,26 @@ public final class Announcement implements Message {
         return at < 0 ? PathAlgebra.NO_LINK : costs[at];
     }
 
-    /** Number of links to the origin that it objects to. */
+    /** Returns the number of links to the origin that it objects to. */
     public int objections() {
         return objectedBits == 0 ? 0 : objectedOwners.length;
     }
 
-    /** The peer that announces the {@code index}-th of these links. */
+    /** Returns the owner of the link in the {@code index}-th objection. */
     public int objectedOwner(int index) {
         return objectedOwners[index];
     }
 
-    /** The cost of the {@code index}-th of these links as the origin measured it; 0 if the origin denies the link. */
+    /**
+     * Returns the cost that the origin measured for the link in the {@code index}-th objection; 0 if it denies the
+     * link.
+     */
     public int objectedCost(int index) {
         return objectedCosts[index];
     }
 
     /**
-     * The origin's objection to a link from that peer to it: the cost it measured, 0 if it denies the link, or
+     * Returns the origin's objection to a link from that peer to it: the cost it measured, 0 if it denies the link, or
      * {@link PathAlgebra#NO_LINK} if it does not object.
      */
     public int objectionTo(int owner) {
@@ -312,7 +319,7 @@ public final class Announcement implements Message {
         return at < 0 ? PathAlgebra.NO_LINK : objectedCosts[at];
     }
 
-    /** Whether a link to that peer is announced. */
+    /** Returns whether a link to that peer is announced. */
     public boolean linksTo(int peer) {
         if (surelyNotTo(peer)) {
             return false;
@@ -329,39 +336,39 @@ public final class Announcement implements Message {
         return (neighbourBits >>> peer & 1) == 0;
     }
 
-    /** Whether both announce the same links, at whatever costs. */
+    /** Returns whether both announcements list the same links, regardless of their costs. */
     public boolean hasLinksOf(Announcement other) {
         return Arrays.equals(neighbours, other.neighbours);
     }
 
-    /** The origin's coordinate, or null if it announces none. */
+    /** Returns the origin's coordinate, or null if it announces none. */
     public @Nullable Coordinate coordinate() {
         return coordinate;
     }
 
-    /** The received or encoded bytes, or null if it is not encoded yet. */
+    /** Returns the received or encoded bytes, or null if it is not encoded yet. */
     public @Nullable Signed signed() {
         return signed;
     }
 
-    /** Length of the frame that carries this announcement, in bytes; see {@link MessageCodec#wireBytes}. */
+    /** Returns the length in bytes of the frame that carries this announcement; see {@link MessageCodec#wireBytes}. */
     int wireBytes() {
         return wireBytes;
     }
 
-    /** Whether this supersedes {@code other} of the same origin. */
+    /** Returns whether this supersedes {@code other} of the same origin. */
     public boolean isNewerThan(Announcement other) {
         return isNewerThan(other.epoch, other.sequence);
     }
 
-    /** Whether this supersedes one of that epoch and sequence number. */
+    /** Returns whether this supersedes one of that epoch and sequence number. */
     public boolean isNewerThan(long otherEpoch, long otherSequence) {
         return epoch != otherEpoch ? epoch > otherEpoch : sequence > otherSequence;
     }
 
     /**
-     * A hash of the epoch and the sequence number. The sum over all origins tells whether two databases are equal. Ids take no
-     * part in it, because they differ between processes; the epoch differs from peer to peer.
+     * Returns a hash of the epoch and the sequence number. Its sum over all origins is used to compare databases. The
+     * origin's id is excluded because local ids differ between processes; the epoch already distinguishes origins.
      */
     public long digest() {
         return digest;
@@ -382,8 +389,8 @@ public final class Announcement implements Message {
     }
 
     /**
-     * For example {@code 7@1:12 -> 3 (250) 9* (1200) no 4 (300)}: donated links have a star, objections follow {@code no}. The
-     * coordinate comes last, and {@code drains} or {@code restarts} stands before the links.
+     * Returns text such as {@code 7@1:12 -> 3 (250) 9* (1200) no 4 (300)}. Donated links have a star, and objections
+     * follow {@code no}. {@code drains} or {@code restarts} precedes the links, and the coordinate comes last.
      */
     @Override
     public String toString() {

@@ -8,7 +8,7 @@ package egoist.protocol.message;
  * @param estimateKbps available bandwidth from sender to receiver in kbit/s, 0 before it is estimated
  */
 public record Chirp(long sentMicros, int estimateKbps) implements Message {
-    /** This chirp as it arrives, with the receiving driver's estimate. */
+    /** Returns a copy with the receiving driver's bandwidth estimate. */
     public Chirp withEstimate(int kbps) {
         return new Chirp(sentMicros, kbps);
     }

@@ -1,12 +1,12 @@
 package egoist.protocol.message;
 
 /**
- * A part of the sender's link-state database in short: for each origin the epoch and sequence number of its newest announcement.
- * The receiver requests those newer than its own ({@link SyncRequest}).
+ * A summary of part of the sender's link-state database: the epoch and sequence number of each origin's newest
+ * announcement. The receiver requests those that are newer than its own with a {@link SyncRequest}.
  *
- * @param origins ids of origins, at most {@link Limits#SUMMARY}
- * @param epochs the epoch of each
- * @param sequences the sequence number of each
+ * @param origins ids of the origins, at most {@link Limits#SUMMARY}
+ * @param epochs the epoch for each origin
+ * @param sequences the sequence number for each origin
  */
 public record DatabaseSummary(int[] origins, long[] epochs, long[] sequences) implements Message {
     @Override

@@ -1,11 +1,11 @@
 package egoist.protocol.message;
 
 /**
- * Announcements in bulk: an answer to a {@link SyncRequest}, in parts of at most {@link Limits#SYNC_PART}, or announcements that
- * a peer collected for a moment to forward them together.
+ * A batch of announcements. It is either one part, of at most {@link Limits#SYNC_PART}, of the reply to a
+ * {@link SyncRequest}, or a set of announcements that a peer forwards together.
  *
- * @param announcements each the newest its sender has of its origin
- * @param last whether this is the last part of the answer
+ * @param announcements the sender's newest announcement from each of some origins
+ * @param last whether this is the last part of a reply
  */
 public record DatabaseSync(Announcement[] announcements, boolean last) implements Message {
     @Override

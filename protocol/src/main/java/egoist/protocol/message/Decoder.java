@@ -13,7 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes protobuf into messages. It checks sizes first, then signatures, and only then gives small ids to unknown peers.
+ * Decodes protobuf into messages. It checks sizes first, then signatures, and only then assigns local ids to unknown
+ * peers.
  */
 final class Decoder {
     private static final int MAX_TEXT_BYTES = 4 * Limits.TEXT;
@@ -136,7 +137,7 @@ final class Decoder {
                 : null;
     }
 
-    /** Links, ascending by the small id of their other end. */
+    /** Links in ascending order of the local id of their other end. */
     private record Ends(int[] neighbours, int[] costs, boolean[] donated) {}
 
     private Ends ends(List<Link> links) throws MalformedMessageException {

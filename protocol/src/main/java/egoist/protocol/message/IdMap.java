@@ -1,15 +1,18 @@
 package egoist.protocol.message;
 
-/** Maps the small peer ids of a process to global ids and back. Only {@link MessageCodec} uses both. */
+/**
+ * Maps between <em>local ids</em>, the small integers that identify peers within one process, and the global ids used
+ * on the wire. Within this module, only {@link MessageCodec} sees both.
+ */
 public interface IdMap {
-    /** Bytes of a global id. */
+    /** Length of a global id, in bytes. */
     int GLOBAL_BYTES = 16;
 
-    /** The global id, {@link #GLOBAL_BYTES} long, of a known small id. */
+    /** Returns the global id, {@link #GLOBAL_BYTES} long, of a known local id. */
     byte[] globalId(int localId);
 
     /**
-     * The small id of a peer. A peer seen for the first time gets a new one.
+     * Returns a peer's local id, assigning one if the peer is new.
      *
      * @param globalId {@link #GLOBAL_BYTES} long
      * @return 0 or greater, or -1 if this process has no room for another peer

@@ -1,11 +1,11 @@
 package egoist.protocol.message;
 
 /**
- * A sign of life between link partners.
+ * A periodic message that shows a link partner that the sender is alive.
  *
- * @param linked whether the sender has an open link to the receiver; a receiver that has no such link answers with
- *     {@link LinkClose}
- * @param digest digest of the sender's link-state database; a difference shows the partner that an announcement was lost
+ * @param linked whether the sender has an open link to the receiver; a receiver that knows of no such link replies
+ *     with {@link LinkClose}
+ * @param digest digest of the sender's link-state database; a lasting difference reveals a lost announcement
  */
 public record KeepAlive(boolean linked, long digest) implements Message {
     @Override

@@ -1,6 +1,6 @@
 package egoist.protocol.message;
 
-/** Tells the roster that the sender leaves. Members learn it from the sender's last announcement. */
+/** Notifies the roster that the sender is leaving. Members learn of this from the sender's last announcement. */
 public record Leave() implements Message {
     @Override
     public void deliver(int from, MessageHandler handler) {

@@ -2,13 +2,14 @@ package egoist.protocol.message;
 
 /** Whether the origin of an announcement is about to leave. */
 public enum Leaving {
-    /** It stays. */
+    /** The origin is not leaving. */
     NO,
     /**
-     * It drains: it leaves soon, and forwards traffic only until others have found other paths. No peer chooses it as a neighbour, and
-     * paths avoid it where they can, as with the overload bit of IS-IS and the greatest metric of OSPF (RFC 6987).
+     * The origin is draining: it will leave soon, and forwards traffic only until others have found new paths. No peer
+     * chooses it as a neighbour, and paths avoid it where possible, as with the overload bit of IS-IS and the maximum
+     * metric of OSPF (RFC 6987).
      */
     DRAINS,
-    /** It drains and comes back in a moment. It remains a member while it does not answer. */
+    /** The origin is draining and will return shortly. It remains a member while it restarts. */
     RESTARTS
 }

@@ -1,30 +1,30 @@
 package egoist.protocol.message;
 
-/** How large things on the wire may be. A receiver enforces every one of them before it reserves memory. */
+/** Size limits for messages on the wire. A receiver checks each limit before it allocates memory for the content. */
 public final class Limits {
-    /** Bytes of one frame, its length field not counted. */
+    /** Maximum bytes in a frame, excluding its length field. */
     public static final int FRAME = 65_536;
-    /** Bytes of one announcement with its signature (the original client: PKT_LIMIT 8190). */
+    /** Maximum bytes in an announcement, including its signature (PKT_LIMIT in the original client). */
     public static final int ANNOUNCEMENT = 8_190;
-    /** Links in one announcement. */
+    /** Maximum number of links in an announcement. */
     public static final int LINKS = 256;
-    /** Number of announcements in one epoch. After that the origin begins a new epoch. */
+    /** Exclusive limit on sequence numbers. An origin that reaches it starts a new epoch. */
     public static final long SEQUENCES = 1L << 31;
-    /** Objections in one announcement. */
+    /** Maximum number of objections in an announcement. */
     public static final int OBJECTIONS = 64;
-    /** Announcements in one part of a sync. */
+    /** Maximum number of announcements in a {@link DatabaseSync}. */
     public static final int SYNC_PART = 64;
-    /** A part of a sync is full when its announcements reach this many bytes, so that it always fits a frame. */
+    /** A {@link DatabaseSync} is full once its announcements reach this many bytes, so that it always fits a frame. */
     public static final int SYNC_PART_BYTES = 32_768;
-    /** Origins in one summary or sync request. */
+    /** Maximum number of origins in a summary or sync request. */
     public static final int SUMMARY = 1_024;
-    /** Members in one join reply. */
+    /** Maximum number of members in a join reply. */
     public static final int MEMBERS = 2_048;
-    /** Targets in one vector. */
+    /** Maximum number of targets in an {@link RttVector} or its request. */
     public static final int VECTOR = 256;
-    /** Peers on a probed path, without its origin. */
+    /** Maximum number of peers on a probed path, excluding its origin. */
     public static final int ROUTE = 16;
-    /** Characters of a text for people. */
+    /** Maximum number of characters in the text of a {@link Nack}. */
     public static final int TEXT = 200;
 
     private Limits() {}

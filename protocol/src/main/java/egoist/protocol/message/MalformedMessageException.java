@@ -1,7 +1,8 @@
 package egoist.protocol.message;
 
 /**
- * The bytes are no message of this protocol, or exceed its {@link Limits}. Decoding throws nothing else, whatever the input.
+ * Thrown if bytes are not a valid message of this protocol or exceed its {@link Limits}. Decoding throws no other
+ * exception, whatever the input.
  */
 public final class MalformedMessageException extends Exception {
     public MalformedMessageException(String message) {

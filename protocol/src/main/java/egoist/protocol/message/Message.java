@@ -1,10 +1,10 @@
 package egoist.protocol.message;
 
 /**
- * A message between peers. Immutable: one object may be delivered to any number of peers, also by several threads.
+ * A message between peers. Messages are immutable, so one object may be delivered to any number of peers and threads.
+ * Arrays inside messages must not be modified.
  *
- * <p>Messages name peers by the small ids of the process. {@link MessageCodec} maps these to global ids. Arrays inside messages
- * must not be changed.
+ * <p>Messages refer to peers by local ids, which {@link MessageCodec} maps to global ids.
  */
 public sealed interface Message
         permits Announcement,
@@ -36,54 +36,54 @@ public sealed interface Message
      */
     void deliver(int from, MessageHandler handler);
 
-    /** The kind of this message, for counters. */
+    /** Returns the kind of this message, for counters. */
     Kind kind();
 
-    /** The kinds of messages and what each says. In brackets: its packet in the original client. */
+    /** The kinds of messages. The corresponding packet of the original client is in parentheses. */
     enum Kind {
-        /** To the roster or a member: which peers are members? (REG) */
+        /** Asks the roster or a member for the member list (REG). */
         JOIN_REQUEST,
-        /** The answer: ids of members. (OVER) */
+        /** Answers a join request with member ids (OVER). */
         JOIN_REPLY,
-        /** Please answer; I measure the round trip. (the PingProtocol line) */
+        /** Requests a pong, to measure the round-trip time (the PingProtocol line). */
         PING,
-        /** The answer to a ping, with the load of the peer that answers. */
+        /** Answers a ping and reports the sender's load. */
         PONG,
         /** A train of probes. Their spacing on arrival shows the available bandwidth. */
         CHIRP,
-        /** The answer to a chirp, with the estimate made on arrival. */
+        /** Answers a chirp with the bandwidth estimated on arrival. */
         CHIRP_REPORT,
-        /** Please become my out-neighbour. (a NEIGHBOR_CONNECTOR being connected) */
+        /** Asks the receiver to become an out-neighbour (connecting a NEIGHBOR_CONNECTOR). */
         LINK_OPEN,
-        /** I am your out-neighbour now. */
+        /** Accepts a link request. */
         LINK_ACCEPT,
-        /** A link between us is closed. (TRD) */
+        /** Closes a link (TRD). */
         LINK_CLOSE,
-        /** I am alive, and this is the state of our link. */
+        /** Shows a partner that the sender is alive, and reports the state of their link. */
         KEEP_ALIVE,
         /** A peer's own links and their costs, flooded. (UPT) */
         ANNOUNCEMENT,
-        /** The epochs and sequence numbers of the announcements I have. */
+        /** Lists the epochs and sequence numbers of the sender's announcements. */
         DATABASE_SUMMARY,
-        /** Send me the announcements of these origins, or all. */
+        /** Requests the announcements of some or all origins. */
         SYNC_REQUEST,
-        /** Announcements in bulk. (NET, in parts like SEG) */
+        /** Carries a batch of announcements (NET, in parts like SEG). */
         DATABASE_SYNC,
-        /** I leave; remove me from the roster. (RMV, which could also name another peer) */
+        /** Removes the sender from the roster (RMV, which could also name another peer). */
         LEAVE,
-        /** That peer does not answer me. Does it answer you? */
+        /** Asks the receiver to ping a peer that does not answer the sender. */
         PROBE_REQUEST,
-        /** That peer answers me. */
+        /** Reports that the target of a probe request answered. */
         PROBE_REPLY,
-        /** What do your links to these peers cost? */
+        /** Requests the receiver's link costs to some peers. */
         RTT_VECTOR_REQUEST,
-        /** The costs of my links to these peers. */
+        /** Answers with the sender's link costs. */
         RTT_VECTOR,
-        /** I refuse a request, for this reason. (NACK) */
+        /** Refuses a request and gives the reason (NACK). */
         NACK,
-        /** Forward this along the path, and answer its origin. */
+        /** Travels along a path and asks each peer on it to reply to the origin. */
         PATH_PROBE,
-        /** The path probe arrived here. */
+        /** Reports to its origin that a path probe arrived. */
         PATH_ECHO
     }
 }

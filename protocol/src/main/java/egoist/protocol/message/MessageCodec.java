@@ -8,9 +8,10 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes messages as protobuf, decodes them, and computes their size on the wire. One instance serves one thread.
+ * Encodes messages as protobuf, decodes them, and computes their size on the wire. This class is not thread-safe.
  *
- * <p>A received announcement is forwarded in the same bytes, so its signature and fields unknown to this version survive.
+ * <p>A received announcement is forwarded byte for byte, which preserves its signature and any fields unknown to this
+ * version.
  */
 public final class MessageCodec {
     private static final int MAX_DEPTH = 8;
@@ -19,8 +20,8 @@ public final class MessageCodec {
     private final Decoder decoder;
 
     /**
-     * @param ids the small ids of this process
-     * @param signatures signs this process's announcements and checks those of others
+     * @param ids the mapping between this process's local ids and global ids
+     * @param signatures signs this process's announcements and verifies those of others
      */
     public MessageCodec(IdMap ids, Signatures signatures) {
         this.encoder = new Encoder(ids, signatures);
@@ -28,15 +29,16 @@ public final class MessageCodec {
     }
 
     /**
-     * Bytes of this message on the wire between two nodes: the length of {@link #frame}, with three exceptions. Pings, pongs and
-     * path echoes count as the 64-byte datagrams that carry them. An unsigned announcement counts as a signed one. A chirp counts
-     * as its header only; the driver counts its packet train. Takes constant time for announcements.
+     * Returns the size of a message on the wire, in bytes. This is the length of its {@link #frame}, with three
+     * exceptions. Pings, pongs and path echoes count as the 64-byte datagrams that carry them. An unsigned
+     * announcement counts as a signed one. A chirp counts as its header only, because the driver counts its packet
+     * train. Takes constant time for announcements.
      */
     public static int wireBytes(Message message) {
         return WireSize.of(message);
     }
 
-    /** A message as sent over a stream: its length in four bytes, then the {@link #encode}d message. */
+    /** Encodes a message for a stream: its length in four bytes, followed by the {@link #encode}d message. */
     public byte[] frame(Message message) {
         byte[] body = encode(message);
         return ByteBuffer.allocate(WireSize.FRAME_HEADER + body.length)
@@ -46,9 +48,10 @@ public final class MessageCodec {
     }
 
     /**
-     * A message without its frame.
+     * Encodes a message without the length prefix.
      *
-     * @throws IllegalArgumentException if it is longer than {@link Limits#FRAME}; no peer produces such a message
+     * @throws IllegalArgumentException if the result is longer than {@link Limits#FRAME}; no peer produces such a
+     *     message
      */
     public byte[] encode(Message message) {
         byte[] bytes = encoder.encode(message).toByteArray();
@@ -58,16 +61,16 @@ public final class MessageCodec {
         return bytes;
     }
 
-    /** The bytes of an announcement that its origin signs. */
+    /** Returns the bytes of an announcement that its origin signs. */
     public byte[] payload(Announcement announcement) {
         return encoder.payload(announcement);
     }
 
     /**
-     * The message in these bytes, or null if its kind is unknown to this version.
+     * Decodes a message. Returns null if its kind is unknown to this version.
      *
-     * @param bytes a frame's contents, without the length
-     * @throws MalformedMessageException saying what is wrong with it
+     * @param bytes the contents of a frame, without the length prefix
+     * @throws MalformedMessageException if the bytes are invalid; the message gives the cause
      */
     public @Nullable Message decode(byte[] bytes) throws MalformedMessageException {
         if (bytes.length > Limits.FRAME) {

@@ -1,6 +1,6 @@
 package egoist.protocol.message;
 
-/** One method per kind of message; see {@link Message.Kind} for what each is for. */
+/** A visitor with one method per kind of message; see {@link Message.Kind}. */
 public interface MessageHandler {
     void onJoinRequest(int from, JoinRequest message);
 

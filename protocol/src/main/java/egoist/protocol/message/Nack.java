@@ -1,22 +1,22 @@
 package egoist.protocol.message;
 
 /**
- * A refusal.
+ * The refusal of a request.
  *
- * @param reason the reason, for the receiving program
- * @param text the reason, for people; at most {@link Limits#TEXT} characters
+ * @param reason the machine-readable reason
+ * @param text a human-readable explanation of at most {@link Limits#TEXT} characters
  * @param retryMillis with {@link Reason#RETRY_AFTER}, how long to wait before the next request; otherwise 0
  */
 public record Nack(Reason reason, String text, int retryMillis) implements Message {
     /** Why a request was refused. */
     public enum Reason {
-        /** The peer has the greatest number of in-links it accepts. */
+        /** The peer has reached its limit of in-links. */
         FULL,
         /** The peer is still joining, or leaving. */
         NOT_READY,
         /** The answer would exceed the limits of one message. */
         TOO_MUCH,
-        /** Too many peers ask to join at the moment. */
+        /** The receiver has too many join requests at the moment. */
         RETRY_AFTER
     }
 
@@ -27,7 +27,7 @@ public record Nack(Reason reason, String text, int retryMillis) implements Messa
         }
     }
 
-    /** A refusal without a waiting time. */
+    /** Creates a refusal without a retry time. */
     public Nack(Reason reason, String text) {
         this(reason, text, 0);
     }

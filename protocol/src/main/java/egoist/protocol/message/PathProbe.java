@@ -26,17 +26,17 @@ public record PathProbe(int origin, long nonce, int[] route, int position) imple
         }
     }
 
-    /** The probe for the next peer on the route. */
+    /** Returns the probe for the next peer on the route. */
     public PathProbe next() {
         return new PathProbe(origin, nonce, route, position + 1);
     }
 
-    /** Whether its receiver is the target. */
+    /** Returns whether the receiver of this probe is the end of the route. */
     public boolean arrived() {
         return position == route.length - 1;
     }
 
-    /** The peer before the receiver on the route, which must be the sender. */
+    /** Returns the peer before the receiver on the route, which must be the sender. */
     public int before() {
         return position == 0 ? origin : route[position - 1];
     }

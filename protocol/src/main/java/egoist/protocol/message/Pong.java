@@ -1,15 +1,16 @@
 package egoist.protocol.message;
 
 /**
- * The answer to a {@link Ping}.
+ * The reply to a {@link Ping}.
  *
  * @param sentMicros copied from the ping
- * @param loadThousandths load of the peer that answers, in thousandths
- * @param anew whether the driver changed the transport since the last answer, for example from datagrams to a stream; then a new
- *     average begins, because round trips of two transports must not be mixed. Set by the receiving driver, never sent
+ * @param loadThousandths load of the replying peer, in thousandths
+ * @param anew whether the moving average should restart with this sample. The receiving driver sets it if the
+ *     transport changed since the last reply, for example from datagrams to a stream, because their round-trip times
+ *     must not be mixed. It is never sent
  */
 public record Pong(long sentMicros, int loadThousandths, boolean anew) implements Message {
-    /** An answer over the same transport as the last one. */
+    /** Creates a reply that arrived over the same transport as the previous one. */
     public Pong(long sentMicros, int loadThousandths) {
         this(sentMicros, loadThousandths, false);
     }

@@ -1,10 +1,10 @@
 package egoist.protocol.message;
 
 /**
- * Asks for the receiver's link costs to some peers. Applications find the best single relay with it, and no peer has to flood all
- * n squared costs.
+ * Requests the receiver's link costs to some peers. Applications use it to find the best single relay without all n
+ * squared costs being flooded.
  *
- * @param targets ids of these peers, at most {@link Limits#VECTOR}
+ * @param targets ids of those peers, at most {@link Limits#VECTOR}
  */
 public record RttVectorRequest(int[] targets) implements Message {
     @Override

@@ -1,8 +1,8 @@
 package egoist.protocol.message;
 
 /**
- * Signs announcements and checks their origins. The codec checks before it reserves small ids for the peers an announcement
- * names.
+ * Signs announcements and verifies their origins. The codec verifies an announcement before it assigns local ids to
+ * the peers in it.
  */
 public interface Signatures {
     /** No signatures: every announcement is accepted. */
@@ -18,11 +18,11 @@ public interface Signatures {
         }
     };
 
-    /** This process's signature for its own announcement. */
+    /** Returns this process's signature over one of its own announcements. */
     byte[] sign(byte[] payload);
 
     /**
-     * Whether the signature proves that the announcement comes from its origin.
+     * Returns whether the signature proves that the announcement comes from its origin.
      *
      * @param origin global id of the origin
      */

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  * each result with the encoder's.
  */
 final class WireSize implements MessageHandler {
-    /** The length field of a frame. */
+    /** Size of a frame's length field, in bytes. */
     static final int FRAME_HEADER = 4;
     /** Nodes send pings, pongs and path echoes as datagrams of a fixed size, not as frames. */
     static final int PROBE_DATAGRAM = 64;
-    /** An Ed25519 signature as a field. Unsigned announcements count as signed, so it is added for them too. */
+    /** Size of an Ed25519 signature field. It is also added for unsigned announcements, which count as signed. */
     static final int SIGNATURE_FIELD = 1 + 1 + 64;
 
     private static final int ID_FIELD = 1 + 1 + 16;
@@ -37,7 +37,7 @@ final class WireSize implements MessageHandler {
         return size.bytes;
     }
 
-    /** The frame of one announcement. */
+    /** Returns the size of the frame that carries an announcement. */
     static int announcement(Announcement announcement) {
         return frame(1, signedAnnouncement(announcement));
     }
@@ -73,22 +73,22 @@ final class WireSize implements MessageHandler {
                 + number(coordinate.errorThousandths());
     }
 
-    /** A signed number with a one-byte tag. */
+    /** Returns the size of a zigzag-encoded field with a one-byte tag. */
     private static int zigzag(int value) {
         return number(Integer.toUnsignedLong(value << 1 ^ value >> 31));
     }
 
-    /** A frame around a body of that length, whose field tag takes {@code tag} bytes. */
+    /** Returns the size of a frame whose body has {@code body} bytes and whose field tag has {@code tag} bytes. */
     private static int frame(int tag, int body) {
         return FRAME_HEADER + block(tag, body);
     }
 
-    /** A length-delimited field: tag, length, contents. */
+    /** Returns the size of a length-delimited field: tag, length and contents. */
     private static int block(int tag, int contents) {
         return tag + varint(contents) + contents;
     }
 
-    /** A number with a one-byte tag; zero is left out. */
+    /** Returns the size of a varint field with a one-byte tag; 0 for the value zero, which protobuf omits. */
     private static int number(long value) {
         return value == 0 ? 0 : 1 + varint(value);
     }

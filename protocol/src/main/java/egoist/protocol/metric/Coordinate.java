@@ -1,13 +1,12 @@
 package egoist.protocol.metric;
 
 /**
- * A peer's announced position in the delay space: a point in a plane, and above it a height, which is the delay of the peer's
- * access line.
+ * A peer's announced network coordinate: a point in a plane, plus a height that models the delay of its access link.
  *
  * @param xMicros position in the plane
  * @param yMicros position in the plane
  * @param heightMicros 0 or more
- * @param errorThousandths the peer's own estimate of the relative error of its distances, 0 to 1000
+ * @param errorThousandths the peer's own estimate of the relative error of its predictions, 0 to 1000
  */
 public record Coordinate(int xMicros, int yMicros, int heightMicros, int errorThousandths) {
     private static final int MOST_ERROR = 1000;
@@ -19,7 +18,7 @@ public record Coordinate(int xMicros, int yMicros, int heightMicros, int errorTh
         }
     }
 
-    /** The predicted one-way delay between the two, 1 to {@link PathAlgebra#MAX_LINK_COST}. */
+    /** Returns the predicted one-way delay to {@code other}, from 1 to {@link PathAlgebra#MAX_LINK_COST}. */
     public int delayMicros(Coordinate other) {
         return VivaldiPoint.at(this).delayMicros(VivaldiPoint.at(other));
     }

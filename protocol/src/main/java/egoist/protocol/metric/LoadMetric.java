@@ -1,8 +1,8 @@
 package egoist.protocol.metric;
 
 /**
- * Node load in thousandths: every link out of a peer costs that peer's own load, so a path costs the load of all peers on it
- * but the last (EGOIST, CoNEXT 2008, section 4.1).
+ * Node load in thousandths. Every link out of a peer costs that peer's own load, so a path costs the total load of all
+ * its peers except the last (EGOIST, CoNEXT 2008, section 4.1).
  */
 public final class LoadMetric implements Metric {
     private static final int NOTICEABLE_THOUSANDTHS = 50;

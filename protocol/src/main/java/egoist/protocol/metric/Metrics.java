@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The metrics by name: write a {@link Metric} and add its line here. */
+/** The registry of metrics. To add one, implement {@link Metric} and register it here. */
 public final class Metrics {
     private Metrics() {}
 
@@ -24,19 +24,22 @@ public final class Metrics {
                         p -> new BandwidthMetric());
     }
 
-    /** The metric of that name with its defaults, or null: results may be of a metric that is not there any more. */
+    /**
+     * Returns the named metric with its defaults, or null if there is none. Stored results may name a metric that no
+     * longer exists.
+     */
     public static @Nullable Metric find(String name) {
         Registry<Metric> all = registry();
         return all.names().contains(name) ? all.get(name).create(Map.of()) : null;
     }
 
-    /** Whether more of the cost of that metric is better. */
+    /** Returns whether higher values are better under the named metric. */
     public static boolean widerIsBetter(String name) {
         Metric metric = find(name);
         return metric != null && metric.algebra() == PathAlgebra.BOTTLENECK;
     }
 
-    /** The {@link Metric#unit} of that metric; empty if it has none. */
+    /** Returns the {@link Metric#unit} of that metric; empty if it has none. */
     public static String unit(String name) {
         Metric metric = find(name);
         return metric == null ? "" : metric.unit();

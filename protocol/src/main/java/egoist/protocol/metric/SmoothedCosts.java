@@ -6,26 +6,26 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * The states of a {@link Smoothing} by peer id. They are most of a peer's memory, because it keeps one for each member. A state
- * below 2^22 takes 22 bits, which is enough for one-way delays up to a quarter of a second. The few larger ones are kept in a
- * list of their own, and if there are many, every state takes four bytes.
+ * A compact array of {@link Smoothing} states by peer id. A peer keeps one state per member, so these take most of its
+ * memory. A state below 2^22, enough for a one-way delay of a quarter of a second, is packed into 22 bits. Larger
+ * states go into an overflow list. If that list grows long, all states switch to four bytes.
  */
 public final class SmoothedCosts {
     private static final int BITS = 22;
     private static final int MASK = (1 << BITS) - 1;
     /** Stands for {@link Smoothing#NONE} in 22 bits. */
     private static final int NARROW_NONE = MASK;
-    /** Marks a state that is kept in the list of large ones. Greater states do not fit 22 bits either. */
+    /** Marks a state that is in the overflow list. States of this value or higher go there. */
     private static final int APART = MASK - 1;
-    /** Spare bytes at the end, because states are read four bytes at a time. */
+    /** Padding at the end of the array, in bytes, because states are read four bytes at a time. */
     private static final int SLACK = 3;
 
     private static final VarHandle FOUR_BYTES =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-    /** When the array grows by one id, it grows by one part in so many. */
+    /** The array grows by at least 1/{@code SPARE} of its size. */
     private static final int SPARE = 16;
     /**
-     * Large states are kept in a list while there are at most {@code FEW} of them, or at most one in {@code SHARE} of all.
+     * The overflow list is used while it has at most {@code FEW} entries, or at most 1/{@code SHARE} of all states.
      */
     private static final int FEW = 16;
 
@@ -38,13 +38,14 @@ public final class SmoothedCosts {
     /** Number of ids the arrays have room for. */
     private int room;
     /**
-     * With {@link #allWide}, the states by id. Otherwise the list of large ones: id and state in turn, ids ascending.
+     * With {@link #allWide}, the states by id. Otherwise the overflow list: (id, state) pairs in ascending order of
+     * id.
      */
     private int[] wide = NOTHING;
 
     private boolean allWide;
 
-    /** The state of an id, {@link Smoothing#NONE} where none was set. */
+    /** Returns the state of an id, {@link Smoothing#NONE} where none was set. */
     public int get(int id) {
         if (id < 0 || id >= room) {
             return Smoothing.NONE;
@@ -69,7 +70,7 @@ public final class SmoothedCosts {
         FOUR_BYTES.set(narrow, at, others | state << shift);
     }
 
-    /** Index of the id in the list of large states, or where it would be inserted. */
+    /** Returns the index of {@code id} in the overflow list, or the index at which to insert it. */
     private int placeApart(int id) {
         int at = 0;
         while (at < wide.length && wide[at] < id) {

@@ -1,9 +1,9 @@
 package egoist.protocol.metric;
 
 /**
- * An exponentially weighted moving average in integers, the same in the simulator and in a live node. The state of one series
- * is one int, so that a peer can keep one for each member: {@link #NONE}, or sixteenths of the unit. What is too large for that is kept in
- * whole units, marked by the sign.
+ * An exponentially weighted moving average in integer arithmetic, which gives the same results in the simulator and in
+ * a live node. The state of one series is a single int, so that a peer can keep one per member. It is {@link #NONE} or
+ * the average in sixteenths of the unit. An average too large for that is stored in whole units with the sign bit set.
  */
 public final class Smoothing {
     /** State of a series without samples. */
@@ -26,7 +26,7 @@ public final class Smoothing {
     }
 
     /**
-     * An average with a time constant, for samples {@code intervalMicros} apart.
+     * Returns a smoothing with the given time constant, for samples {@code intervalMicros} apart.
      *
      * @param constantMicros time after which the weight of a sample has fallen to 1/e
      */
@@ -34,7 +34,10 @@ public final class Smoothing {
         return new Smoothing(Math.max(1e-4, -StrictMath.expm1(-(double) intervalMicros / constantMicros)));
     }
 
-    /** The state after one more sample of 0 to {@link PathAlgebra#MAX_WIDTH}; the first one is taken as it is. */
+    /**
+     * Returns the state after adding a sample from 0 to {@link PathAlgebra#MAX_WIDTH}. The first sample becomes the
+     * average.
+     */
     public int next(int state, int sample) {
         long scaled = (long) sample << FRACTION_BITS;
         if (state == NONE) {
@@ -54,7 +57,7 @@ public final class Smoothing {
         return (average + (1 << (FRACTION_BITS - 1))) >> FRACTION_BITS;
     }
 
-    /** The average a state stands for, or {@link PathAlgebra#NO_LINK} for {@link #NONE}. */
+    /** Returns the average a state stands for, or {@link PathAlgebra#NO_LINK} for {@link #NONE}. */
     public static int value(int state) {
         if (state == NONE) {
             return PathAlgebra.NO_LINK;

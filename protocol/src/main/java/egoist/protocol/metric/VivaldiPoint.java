@@ -28,13 +28,14 @@ public final class VivaldiPoint {
     }
 
     /**
-     * A point without any samples. Peers must start at different positions, because two equal points could not move apart.
+     * Returns a point without any samples. Peers must start at different positions, because two equal points cannot
+     * move apart.
      */
     public static VivaldiPoint beginning(double xMicros, double yMicros) {
         return new VivaldiPoint(xMicros, yMicros, SMALLEST_HEIGHT, 1);
     }
 
-    /** The point of a coordinate. */
+    /** Returns the point of a coordinate. */
     public static VivaldiPoint at(Coordinate coordinate) {
         return new VivaldiPoint(
                 coordinate.xMicros(),
@@ -43,7 +44,7 @@ public final class VivaldiPoint {
                 coordinate.errorThousandths() / THOUSAND);
     }
 
-    /** Learns from a delay measured to another point. Delays of 0 or less are ignored. */
+    /** Moves this point according to a delay measured to {@code other}. Delays of 0 or less are ignored. */
     public void meet(VivaldiPoint other, int delayMicros) {
         if (delayMicros <= 0) {
             return;
@@ -73,12 +74,12 @@ public final class VivaldiPoint {
         return StrictMath.sqrt(dx * dx + dy * dy) + height + other.height;
     }
 
-    /** The predicted one-way delay between the two, 1 to {@link PathAlgebra#MAX_LINK_COST}. */
+    /** Returns the predicted one-way delay to {@code other}, from 1 to {@link PathAlgebra#MAX_LINK_COST}. */
     public int delayMicros(VivaldiPoint other) {
         return (int) Math.min(PathAlgebra.MAX_LINK_COST, Math.max(1, Math.round(distance(other))));
     }
 
-    /** The coordinate to announce. */
+    /** Returns the coordinate to announce. */
     public Coordinate coordinate() {
         return new Coordinate(
                 (int) Math.round(x), (int) Math.round(y), (int) Math.round(height), (int) Math.round(error * THOUSAND));

@@ -4,7 +4,7 @@ import egoist.protocol.message.Announcement;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The store of a single peer: a reference for each origin. */
+/** The announcement store of a single peer: an array with one reference per origin. */
 public final class AnnouncementArray implements AnnouncementStore {
     private @Nullable Announcement[] kept;
 

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One announcement of each origin, with its fields side by side for those who read them all. Thousands of announcements lie all
- * over the heap. The peers of a simulation have nearly the same ones, so they take turns with one instance, which reads only those
- * that differ.
+ * One announcement per origin, with the fields copied into parallel arrays for fast scans. The announcement objects
+ * themselves are scattered over the heap. The peers of a simulation hold nearly the same announcements, so they share
+ * one instance, which reloads only those that differ from the previous peer's.
  */
 public final class AnnouncementColumns {
     private static final int LIVE = 1;
@@ -20,7 +20,7 @@ public final class AnnouncementColumns {
     private final long[] epochs;
     private final long[] sequences;
     private final int[] degrees;
-    /** Neighbour and cost in turn, {@link #stride} links for each origin. */
+    /** (neighbour, cost) pairs, with room for {@link #stride} links per origin. */
     private int[] links = {};
 
     private int stride;
@@ -33,7 +33,7 @@ public final class AnnouncementColumns {
         degrees = new int[ids];
     }
 
-    /** Takes what a store of as many ids has, and returns itself. */
+    /** Loads the announcements of a store with the same number of ids, and returns this object. */
     public AnnouncementColumns read(AnnouncementStore store) {
         for (int origin = 0; origin < announcements.length; origin++) {
             put(origin, store.get(origin));
@@ -41,7 +41,7 @@ public final class AnnouncementColumns {
         return this;
     }
 
-    /** Takes that announcement of an origin, or none. */
+    /** Sets an origin's announcement; null for none. */
     public void put(int origin, @Nullable Announcement announcement) {
         if (announcement != announcements[origin]) {
             readFields(origin, announcement);
@@ -63,7 +63,7 @@ public final class AnnouncementColumns {
         marks[origin] = (byte) mark;
     }
 
-    /** One more than the greatest origin there may be. */
+    /** Returns one more than the highest possible origin id. */
     public int ids() {
         return marks.length;
     }
@@ -72,41 +72,41 @@ public final class AnnouncementColumns {
         return origin >= 0 && origin < marks.length && (marks[origin] & mark) != 0;
     }
 
-    /** Whether that origin has an announcement other than its departure. */
+    /** Returns whether that origin has an announcement other than its departure. */
     public boolean isLive(int origin) {
         return marked(origin, LIVE);
     }
 
-    /** That announcement if it has objections, or null. */
+    /** Returns the origin's announcement if it has objections; otherwise null. */
     public @Nullable Announcement objecting(int origin) {
         return marked(origin, OBJECTS) ? announcements[origin] : null;
     }
 
-    /** Whether that origin leaves soon. */
+    /** Returns whether the origin is draining. */
     public boolean draining(int origin) {
         return marked(origin, DRAINING);
     }
 
-    /** The epoch of an origin that has an announcement. */
+    /** Returns the epoch of an origin that has an announcement. */
     public long epoch(int origin) {
         return epochs[origin];
     }
 
-    /** The sequence number of an origin that has an announcement. */
+    /** Returns the sequence number of an origin that has an announcement. */
     public long sequence(int origin) {
         return sequences[origin];
     }
 
-    /** The number of links of an origin; 0 unless it is live. */
+    /** Returns the number of links of an origin; 0 unless it is live. */
     public int degree(int origin) {
         return isLive(origin) ? degrees[origin] : 0;
     }
 
     /**
-     * Gives an origin its links in an overlay that has room for them.
+     * Writes an origin's links into an overlay that has room for them.
      *
-     * @param there for each id of the overlay, whether links to it count
-     * @param most the greatest cost
+     * @param there for each id of the overlay, whether to include links to it
+     * @param most the cap on link costs
      */
     public void putLinks(int origin, boolean[] there, int most, Overlay overlay) {
         if (!isLive(origin)) {

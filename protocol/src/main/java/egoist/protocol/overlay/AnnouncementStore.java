@@ -4,48 +4,52 @@ import egoist.protocol.message.Announcement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a {@link LinkStateDatabase} keeps one announcement of each origin. Drivers of many peers may keep an announcement once for
- * all of them.
+ * The storage behind a {@link LinkStateDatabase}: one announcement per origin. A driver that runs many peers may share
+ * storage between them. Such a driver may also store an announcement directly, bypassing the database; this is called
+ * a <em>renewal</em>.
  */
 public interface AnnouncementStore {
-    /** Number of ids there is room for. */
+    /** Returns the capacity, as a number of ids. */
     int ids();
 
-    /** Makes room for that many ids, or gives back the room above them, of which none is in use. A store may have more room. */
+    /** Grows or shrinks the capacity to at least {@code ids}. No higher id may be in use. */
     void resize(int ids);
 
-    /** The announcement kept for an origin below {@link #ids}, or null. */
+    /** Returns the announcement of an origin below {@link #ids}, or null. */
     @Nullable
     Announcement get(int origin);
 
-    /** Keeps an announcement for an origin below {@link #ids}, or none. */
+    /** Sets the announcement of an origin below {@link #ids}; null for none. */
     void put(int origin, @Nullable Announcement announcement);
 
-    /** Whether the announcement of an origin below {@link #ids} has that epoch and sequence number. */
+    /** Returns whether the announcement of an origin below {@link #ids} has that epoch and sequence number. */
     default boolean has(int origin, long epoch, long sequence) {
         Announcement known = get(origin);
         return known != null && known.epoch() == epoch && known.sequence() == sequence;
     }
 
-    /** All announcements; valid until this store changes or another one of its driver is used. */
+    /**
+     * Returns all announcements as columns. The result is valid until this store changes or another store of the same
+     * driver is used.
+     */
     default AnnouncementColumns columns() {
         return new AnnouncementColumns(ids()).read(this);
     }
 
-    /** Whether a driver has put the newest announcement of that origin here itself in this generation. */
+    /** Returns whether the driver renewed the origin's announcement in the current aging generation. */
     default boolean renewed(int origin) {
         return false;
     }
 
-    /** A new generation begins. */
+    /** Starts a new aging generation, which resets {@link #renewed}. */
     default void endGeneration() {}
 
-    /** How often a driver has done so. */
+    /** Returns the total number of renewals. */
     default long renewals() {
         return 0;
     }
 
-    /** By how much the sum of all {@link Announcement#digest} has grown by that. */
+    /** Returns the total change that renewals made to the sum of all {@link Announcement#digest}s. */
     default long renewedDigest() {
         return 0;
     }

@@ -3,12 +3,14 @@ package egoist.protocol.overlay;
 import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 
-/** Best paths with a limited number of links, by the algorithm of Bellman and Ford with one round for each link. */
+/** Best paths with a limited number of links, by the Bellman-Ford algorithm with one round per link. */
 public final class BoundedPaths implements ShortestPaths {
     private final int mostLinks;
     private long[] shorter = new long[0];
 
-    /** @param mostLinks greatest number of links of a path, at least 1: one more than its relays */
+    /**
+     * @param mostLinks maximum number of links on a path, at least 1; one more than the number of relays
+     */
     public BoundedPaths(int mostLinks) {
         this.mostLinks = mostLinks;
     }

@@ -4,28 +4,33 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of peer ids for sets that are usually small, or whose ids are close together. Few ids are kept in a sorted array. More
- * are kept as bits, from the smallest id to the greatest. A peer has a dozen such sets, and in an overlay of thousands one bit
- * for every id in each of them would take a third of the peer's memory. Methods are named as in {@link java.util.BitSet}.
+ * A compact set of peer ids, for sets that are usually small or whose ids are close together. A small set is a sorted
+ * array. A larger one is a bitmap that spans only its smallest to its largest id. A peer has a dozen such sets; with
+ * thousands of members, full bitmaps would take a third of its memory. Methods are named as in
+ * {@link java.util.BitSet}.
  */
 public final class IdSet {
     private static final int[] NONE = {};
     private static final int FEWEST = 4;
     private static final int FEW = 64;
-    /** When the bits grow, they grow by one part in so many. */
+    /** The bitmap grows by 1/{@code SPARE} more than is needed. */
     private static final int SPARE = 8;
 
     private int[] few = NONE;
-    /** One bit for each id; null while the few fit the array. */
+    /** The bitmap; null while the ids fit the sorted array. */
     private long @Nullable [] many;
     /**
-     * Number of ids while they are in the array. Afterwards the number of words left out before the first one of {@link #many}.
+     * While the sorted array is in use, its number of ids. With a bitmap, the number of words omitted before
+     * {@link #many}.
      */
     private int count;
-    /** One bit for each id, at its value modulo 64, and perhaps for removed ones. A cleared bit spares the look at an array. */
+    /**
+     * A one-word filter with a bit for each id modulo 64; removed ids may leave their bits set. A clear bit proves
+     * that an id is absent.
+     */
     private long traces;
 
-    /** Whether the id is in the set; false for negative ids. */
+    /** Returns whether the id is in the set; false for negative ids. */
     public boolean get(int id) {
         if ((traces >>> id & 1) == 0) {
             return false;
@@ -57,7 +62,7 @@ public final class IdSet {
         }
     }
 
-    /** Adds an id to the array; false if it is full. */
+    /** Adds an id to the sorted array, or returns false if that is full. */
     private boolean setAmongFew(int id) {
         int at = Arrays.binarySearch(few, 0, count, id);
         if (at >= 0) {
@@ -87,7 +92,7 @@ public final class IdSet {
         count = first;
     }
 
-    /** Resizes the bits to cover all used words and the given one. */
+    /** Resizes the bitmap to cover all used words and word number {@code with}. */
     private long[] widen(long[] words, int with) {
         int first = firstWord(words);
         int end = endOfWords(words);
@@ -97,7 +102,7 @@ public final class IdSet {
         return move(words, from, to - from + (to - from) / SPARE);
     }
 
-    /** Copies the bits into an array that begins with that word. */
+    /** Copies the bitmap into a new array of {@code length} words that starts at word number {@code from}. */
     private long[] move(long[] words, int from, int length) {
         int first = firstWord(words);
         int used = endOfWords(words) - first;
@@ -118,7 +123,7 @@ public final class IdSet {
         return first;
     }
 
-    /** One more than the index of the last word in use, or the length if none is. */
+    /** Returns one more than the index of the last word in use, or the length if none is. */
     private static int endOfWords(long[] words) {
         int first = firstWord(words);
         int end = words.length;
@@ -167,7 +172,7 @@ public final class IdSet {
         return many == null ? count == 0 : firstWord(many) == many.length;
     }
 
-    /** Number of ids. */
+    /** Returns the number of ids. */
     public int cardinality() {
         if (many == null) {
             return count;
@@ -179,7 +184,7 @@ public final class IdSet {
         return sum;
     }
 
-    /** The smallest id of the set from {@code from} on, or -1. */
+    /** Returns the smallest id of the set from {@code from} on, or -1. */
     public int nextSetBit(int from) {
         if (many != null) {
             return nextOfMany(many, Math.max(from, count << 6));
@@ -204,7 +209,7 @@ public final class IdSet {
         return ((count + at) << 6) + Long.numberOfTrailingZeros(word);
     }
 
-    /** An independent copy. */
+    /** Returns an independent copy. */
     public IdSet copy() {
         IdSet copy = new IdSet();
         copy.few = few.clone();

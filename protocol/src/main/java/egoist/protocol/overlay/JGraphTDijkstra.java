@@ -10,8 +10,9 @@ import org.jgrapht.graph.MaskSubgraph;
 import org.jgrapht.traverse.BreadthFirstIterator;
 
 /**
- * The definition of a best path, by JGraphT: short to read, slow to run. Shortest paths come from Dijkstra's algorithm. The
- * widest path to a peer has the greatest width {@code w} for which links of at least {@code w} lead there.
+ * The reference implementation of best paths, using JGraphT. It is simple and slow. Shortest paths use Dijkstra's
+ * algorithm. The widest path to a peer has the largest width {@code w} for which links of width at least {@code w}
+ * reach it.
  */
 public final class JGraphTDijkstra implements ShortestPaths {
     @Override

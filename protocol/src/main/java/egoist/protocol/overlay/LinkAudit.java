@@ -3,36 +3,36 @@ package egoist.protocol.overlay;
 import egoist.protocol.metric.PathAlgebra;
 
 /**
- * The audits the paper sketches (EGOIST, CoNEXT 2008, section 3.4).
+ * The audits of announced costs that the paper outlines (EGOIST, CoNEXT 2008, section 3.4).
  *
- * <p>With far ends as witnesses: if the two ends of a link disagree about its cost, the end with fewer disputes per link is
- * believed. A liar disagrees with nearly all peers, an honest peer only with liars. If the far end were always believed, liars
- * could spoil the links of others.
+ * <p><b>By far ends.</b> If the two ends of a link disagree about its cost, the end with fewer disputes per link is
+ * believed. A liar disagrees with nearly all peers, and an honest peer only with liars. Always believing the far end
+ * would let liars discredit the links of others.
  *
- * <p>With network coordinates: they can be wrong about a single link, but hardly about most links of a peer in the same
- * direction. If more than half of a peer's announced costs are far above the predicted ones, or far below, none of these costs is
- * believed.
+ * <p><b>By network coordinates.</b> Coordinates can be wrong about a single link, but rarely about most of a peer's
+ * links in the same direction. If more than half of a peer's announced costs are far above the predictions, or more
+ * than half far below, those costs are replaced by the predictions.
  */
 public final class LinkAudit {
-    /** What far ends report. */
+    /** Supplies the reports of the far ends of links. */
     public interface FarEnds {
         /**
-         * The cost of an announced link according to its far end, or {@link PathAlgebra#NO_LINK} if it does not dispute the
-         * announced one.
+         * Returns the cost of an announced link according to its far end, or {@link PathAlgebra#NO_LINK} if it does
+         * not dispute the announced one.
          */
         int dispute(int from, int to, int announced);
     }
 
-    /** What network coordinates predict. */
+    /** Supplies the link costs predicted ("foretold") by network coordinates. */
     public interface Foretelling {
-        /** The predicted cost of a link, or {@link PathAlgebra#NO_LINK} if there is no prediction. */
+        /** Returns the predicted cost of a link, or {@link PathAlgebra#NO_LINK} if there is no prediction. */
         int cost(int from, int to);
     }
 
     private LinkAudit() {}
 
     /**
-     * The announced links at the costs believed after comparing them with coordinates.
+     * Returns the announced links at the costs believed after comparing them with coordinates.
      *
      * @param tolerance an announced cost is suspicious if it differs from the predicted one by more than this factor
      */
@@ -64,7 +64,7 @@ public final class LinkAudit {
         return one != PathAlgebra.NO_LINK && other != PathAlgebra.NO_LINK && one > tolerance * other;
     }
 
-    /** The announced links at the costs believed after comparing the reports of both ends. */
+    /** Returns the announced links at the costs believed after comparing the reports of both ends. */
     public static Overlay believed(Overlay announced, FarEnds farEnds) {
         int peers = announced.peers();
         int[] disputes = new int[peers];

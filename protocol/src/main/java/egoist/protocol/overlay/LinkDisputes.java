@@ -5,21 +5,20 @@ import java.util.BitSet;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Decides disputes between the two ends of a link: the owner announces the link at a cost, the far end reports another cost or
- * denies the link. If owners were always believed, they could invent links and understate costs. If far ends were always
- * believed, they could make the links of others to them look bad, or deny them, until all peers spend a link of their own on each
- * of them.
+ * Resolves disputes between the two ends of a link, where the owner announces one cost and the far end reports another
+ * or denies the link. If owners were always believed, they could invent links and understate costs. If far ends were
+ * always believed, they could discredit all links to themselves until every peer had to link to them directly.
  *
- * <p>The judging peer has measured its own cost to both ends. By the triangle inequality the cost between them lies between the
- * difference and the sum of these two, give or take a margin. A report outside that range is refuted. The end with fewer refuted
- * reports is believed in all its cost disputes with the other.
+ * <p>The evaluating peer has measured its own cost to both ends. By the triangle inequality, the cost between them
+ * lies between the difference and the sum of those two, within a margin. A claim outside that range is
+ * <em>refuted</em>. In a dispute about cost, the end with fewer refuted claims is believed.
  *
- * <p>If both have the same number, and for denied links, the end with the smaller share of disputed links is believed: of the
- * links it owns for the owner, of the links to it for the far end. A peer that lies about many links has many disputes. If the
- * shares are equal, the far end is believed.
+ * <p>On a tie, and for denied links, the end with the smaller fraction of disputed links is believed, counting the
+ * owner's out-links and the far end's in-links. A peer that lies about many links has many disputes. If the fractions
+ * are equal, the far end is believed.
  */
 public final class LinkDisputes {
-    /** The far end denies that there is a link. */
+    /** The reported cost by which a far end denies that a link exists. */
     public static final int DENIED = 0;
 
     /**
@@ -29,15 +28,17 @@ public final class LinkDisputes {
     private static final double MARGIN = 1.5;
 
     /**
-     * Undisputed links added to each end before the shares are compared. Otherwise a peer whose only in-links are invented ones
-     * would have a share of 100 %, more than the liar that invents links to every honest peer.
+     * Number of imaginary undisputed links added to each end before the fractions are compared. Otherwise a peer whose
+     * only in-links are invented would have a fraction of 100%, more than the liar that invents links to every honest
+     * peer.
      */
     private static final int UNDISPUTED = 2;
 
-    /** What far ends report, the same whenever they are asked. */
+    /** Supplies the objections of far ends. Repeated calls must give the same answer. */
     public interface FarEnds {
         /**
-         * The cost of a link according to its far end, {@link #DENIED}, or {@link PathAlgebra#NO_LINK} if it does not object.
+         * Returns the cost of a link according to its far end, {@link #DENIED}, or {@link PathAlgebra#NO_LINK} if it
+         * does not object.
          */
         int objection(int from, int to, int announced);
     }
@@ -60,9 +61,10 @@ public final class LinkDisputes {
     }
 
     /**
-     * The links at the costs believed, without those denied; the same overlay if no far end objects.
+     * Returns the links at their believed costs, without the links whose denial is believed. Returns {@code announced}
+     * itself if no far end objects.
      *
-     * @param measured the judging peer's own cost to a peer, or {@link PathAlgebra#NO_LINK} if it is not known
+     * @param measured the evaluating peer's own cost to a peer, or {@link PathAlgebra#NO_LINK} if it is unknown
      */
     public static Overlay counted(Overlay announced, FarEnds farEnds, IntUnaryOperator measured) {
         LinkDisputes disputes = new LinkDisputes(announced, farEnds);
@@ -72,7 +74,10 @@ public final class LinkDisputes {
         return disputes.anyObjection ? disputes.decided(announced.copy()) : announced;
     }
 
-    /** The same in the overlay itself, where far ends object to no links but those of these owners. */
+    /**
+     * Like {@link #counted}, but modifies {@code announced} in place. {@code owners} must contain the owner of every
+     * disputed link.
+     */
     public static Overlay settle(Overlay announced, BitSet owners, FarEnds farEnds, IntUnaryOperator measured) {
         if (owners.isEmpty()) {
             return announced;

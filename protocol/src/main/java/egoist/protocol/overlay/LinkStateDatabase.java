@@ -5,20 +5,20 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest announcement of every origin. An announcement is newer if its (epoch, sequence) is greater. An
- * older one is never accepted, not even after its origin was forgotten.
+ * The newest announcement of every origin. An announcement is newer if its (epoch, sequence) is greater, and an older
+ * one is never accepted while the origin has an entry.
  *
- * <p>The papers do not say how departed peers are removed. Here an origin without a new announcement for two full generations is
- * forgotten. A tombstone keeps its (epoch, sequence) for two more generations, so that a late copy cannot bring it back. An
- * origin that announces its departure is forgotten in the same way, so its tombstone outlives all copies of its earlier
- * announcements.
+ * <p>The papers do not specify how departed peers are removed. Here the database ages in <em>generations</em>, and an
+ * origin is <em>forgotten</em> after two full generations without a new announcement. A tombstone then keeps its
+ * (epoch, sequence) for a further time, so that a late copy cannot bring it back. A departure announcement ages in the
+ * same way, so its tombstone outlasts all copies of earlier announcements.
  */
 public final class LinkStateDatabase {
     /** The result of offering an announcement. */
     public enum Verdict {
-        /** It was accepted, as the first one of an unknown or departed origin. */
+        /** Accepted as the first announcement of an unknown or departed origin. */
         FIRST,
-        /** It was accepted, and replaces an older one. */
+        /** Accepted in place of an older announcement. */
         NEWER,
         /** The database has it already. */
         DUPLICATE,
@@ -26,15 +26,15 @@ public final class LinkStateDatabase {
         STALE
     }
 
-    /** When the array grows, it grows by one part in so many. The references are most of a peer's memory. */
+    /** The store grows by only 1/{@code SPARE} at a time, because its references take much of a peer's memory. */
     private static final int SPARE = 16;
 
     private final AnnouncementStore newest;
-    /** One bit per origin that announced itself in this generation; as long as {@link #newest}. */
+    /** One bit per origin in {@link #newest}, set if it announced in the current generation. */
     private long[] heard;
-    /** Origins without an announcement in the generation before, of those known when it ended. */
+    /** The known origins that did not announce in the previous generation. */
     private IdSet silentBefore = new IdSet();
-    /** Origins whose tombstone was made here, because they stopped announcing themselves. */
+    /** Origins that have expired locally and now have only a tombstone. */
     private final IdSet forgotten = new IdSet();
 
     private int live;
@@ -45,7 +45,7 @@ public final class LinkStateDatabase {
         this(new AnnouncementArray(ids));
     }
 
-    /** An empty database that keeps its announcements in that store, which is empty too. */
+    /** Creates an empty database on an empty store. */
     public LinkStateDatabase(AnnouncementStore store) {
         newest = store;
         heard = new long[words(store.ids())];
@@ -88,64 +88,64 @@ public final class LinkStateDatabase {
         return replaced != null ? Verdict.NEWER : Verdict.FIRST;
     }
 
-    /** The newest announcement of an origin, its tombstone, or null. */
+    /** Returns the newest announcement of an origin, its tombstone, or null. */
     public @Nullable Announcement newest(int origin) {
         return origin >= 0 && origin < newest.ids() ? newest.get(origin) : null;
     }
 
-    /** Whether that origin was forgotten. Its tombstone was made here and must not be sent to others. */
+    /** Returns whether the origin has expired locally. Its tombstone must then not be sent to other peers. */
     public boolean forgotten(int origin) {
         return forgotten.get(origin);
     }
 
-    /** The newest announcement of an origin that has neither departed nor been forgotten, or null. */
+    /** Returns the newest announcement of an origin that has neither departed nor been forgotten, or null. */
     public @Nullable Announcement live(int origin) {
         Announcement announcement = newest(origin);
         return announcement == null || announcement.departed() ? null : announcement;
     }
 
-    /** Whether the newest announcement of an origin has that epoch and sequence number. */
+    /** Returns whether the newest announcement of an origin has that epoch and sequence number. */
     public boolean has(int origin, long epoch, long sequence) {
         return origin >= 0 && origin < newest.ids() && newest.has(origin, epoch, sequence);
     }
 
-    /** The announcements for those who read them all at once; they must not be kept. */
+    /** Returns all announcements as columns, for fast scans. The caller must not retain the result. */
     public AnnouncementColumns columns() {
         return newest.columns();
     }
 
-    /** Whether that origin leaves soon. */
+    /** Returns whether the origin is draining. */
     public boolean draining(int origin) {
         Announcement announcement = newest(origin);
         return announcement != null && announcement.draining();
     }
 
-    /** One more than the greatest id this database has room for. */
+    /** Returns one more than the greatest id this database has room for. */
     public int ids() {
         return newest.ids();
     }
 
-    /** Announcements that a driver put into the store itself and sent on. */
+    /** Returns the number of announcements that the driver stored and forwarded itself. */
     public long renewals() {
         return newest.renewals();
     }
 
-    /** One of the {@link #renewals} was of an origin that the store had nothing of. */
+    /** Counts a new live origin whose first announcement the driver stored itself. */
     public void countIntroduced() {
         live++;
     }
 
-    /** Number of live origins. */
+    /** Returns the number of live origins. */
     public int size() {
         return live;
     }
 
-    /** Equal for equal sets of live announcements, and practically never for different ones. */
+    /** Returns a digest that is equal for equal sets of live announcements, and almost certainly differs otherwise. */
     public long digest() {
         return digest + newest.renewedDigest();
     }
 
-    /** Announcements of all live origins, in order of id. */
+    /** Returns the announcements of all live origins, in order of id. */
     public Announcement[] all() {
         Announcement[] all = new Announcement[live];
         int count = 0;
@@ -197,7 +197,7 @@ public final class LinkStateDatabase {
         return Arrays.copyOf(lost, count);
     }
 
-    /** Frees the memory behind the greatest id in use. */
+    /** Frees the memory for ids above the highest one in use. */
     public void trim() {
         int used = newest.ids();
         while (used > 0 && newest.get(used - 1) == null) {

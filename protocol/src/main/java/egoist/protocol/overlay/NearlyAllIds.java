@@ -1,19 +1,19 @@
 package egoist.protocol.overlay;
 
 /**
- * A set that holds nearly all peer ids up to its greatest. It keeps that id and the missing ones, which takes a few dozen bytes,
- * while one bit for each id would take a byte for eight of them. Methods are named as in {@link java.util.BitSet}.
+ * A set that contains nearly all peer ids up to its highest. It stores that id and the missing ones, which takes a few
+ * dozen bytes instead of one bit per id. Methods are named as in {@link java.util.BitSet}.
  */
 public final class NearlyAllIds {
     private final IdSet missing = new IdSet();
     private int length;
 
-    /** One more than the greatest id; 0 if the set is empty. */
+    /** Returns one more than the greatest id; 0 if the set is empty. */
     public int length() {
         return length;
     }
 
-    /** Whether the id is in the set; false for negative ids. */
+    /** Returns whether the id is in the set; false for negative ids. */
     public boolean get(int id) {
         return id >= 0 && id < length && !missing.get(id);
     }
@@ -48,12 +48,12 @@ public final class NearlyAllIds {
         }
     }
 
-    /** Number of ids. */
+    /** Returns the number of ids. */
     public int cardinality() {
         return length - missing.cardinality();
     }
 
-    /** The smallest id of the set from {@code from} on, or -1. */
+    /** Returns the smallest id of the set from {@code from} on, or -1. */
     public int nextSetBit(int from) {
         int id = Math.max(0, from);
         while (id < length && missing.get(id)) {

@@ -5,15 +5,15 @@ import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
 
 /**
- * The directed links of every peer and their announced costs, on two flat arrays: link {@code e} of peer {@code u} is at
+ * The directed links of every peer and their costs, in two flat arrays: link {@code e} of peer {@code u} is at index
  * {@code u * stride() + e}, for {@code e < degree(u)}.
  *
- * <p>Mutable, by one owner: the game installs one wiring a turn, a peer fills one from its link-state database. An owner that
- * hands an overlay to another thread hands over a {@link #copy()}, or does not touch it again.
+ * <p>An overlay is mutable and not thread-safe. To pass it to another thread, pass a {@link #copy()} or stop using it.
  */
 public final class Overlay {
     /**
-     * By how many links for each peer the arrays grow. A small step is enough, because peers have about the same number of links.
+     * Number of link slots added per peer when the arrays grow. A small step suffices, because peers have similar
+     * degrees.
      */
     private static final int MORE = 2;
 
@@ -23,7 +23,10 @@ public final class Overlay {
     private int[] targets;
     private int[] costs;
 
-    /** An overlay of {@code peers} peers without links, with room for {@code stride} links each; it grows when needed. */
+    /**
+     * Creates an overlay of {@code peers} peers without links and with room for {@code stride} links each. It grows
+     * when needed.
+     */
     public Overlay(int peers, int stride) {
         if (peers < 0 || stride < 1) {
             throw new IllegalArgumentException("peers " + peers + ", stride " + stride);
@@ -43,32 +46,32 @@ public final class Overlay {
         this.costs = other.costs.clone();
     }
 
-    /** Number of peer ids, present or not. */
+    /** Returns the number of peer ids, including those of non-members. */
     public int peers() {
         return peers;
     }
 
-    /** Slots per peer in {@link #targets()} and {@link #costs()}. */
+    /** Returns the number of slots per peer in {@link #targets()} and {@link #costs()}. */
     public int stride() {
         return stride;
     }
 
-    /** Number of links out of {@code peer}. */
+    /** Returns the number of links out of {@code peer}. */
     public int degree(int peer) {
         return degrees[peer];
     }
 
-    /** The live array of link targets, for hot loops. Other classes must not change it. */
+    /** Returns the internal array of link targets, for inner loops. Callers must not modify it. */
     public int[] targets() {
         return targets;
     }
 
-    /** The live array of link costs, for hot loops. Other classes must not change it. */
+    /** Returns the internal array of link costs, for inner loops. Callers must not modify it. */
     public int[] costs() {
         return costs;
     }
 
-    /** The live array of out-degrees, for hot loops. Other classes must not change it. */
+    /** Returns the internal array of out-degrees, for inner loops. Callers must not modify it. */
     public int[] degrees() {
         return degrees;
     }
@@ -101,7 +104,7 @@ public final class Overlay {
         degrees[peer] = slot + 1;
     }
 
-    /** Cost of the link from {@code peer} to {@code target}, or {@link PathAlgebra#NO_LINK}. */
+    /** Returns the cost of the link from {@code peer} to {@code target}, or {@link PathAlgebra#NO_LINK}. */
     public int cost(int peer, int target) {
         int first = peer * stride;
         for (int link = first; link < first + degrees[peer]; link++) {
@@ -112,12 +115,15 @@ public final class Overlay {
         return PathAlgebra.NO_LINK;
     }
 
-    /** An independent copy. */
+    /** Returns an independent copy. */
     public Overlay copy() {
         return new Overlay(this);
     }
 
-    /** The same links at other costs, in the arrays of an overlay that is not needed any more, if they fit. */
+    /**
+     * Returns a copy with every cost mapped by {@code cost}. Overwrites and returns {@code spare} if it has the same
+     * dimensions.
+     */
     public Overlay copy(IntUnaryOperator cost, Overlay spare) {
         Overlay copy = spare.peers == peers && spare.stride == stride ? spare : new Overlay(peers, stride);
         System.arraycopy(degrees, 0, copy.degrees, 0, peers);

@@ -15,9 +15,9 @@ import org.jgrapht.graph.DefaultGraphType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link Overlay} as JGraphT sees it: a read-only directed graph whose vertices are peer ids and whose edges are numbers of
- * links in the overlay's arrays, so that every JGraphT algorithm runs on an overlay unchanged. Only the lists of links into each
- * peer are copies. The overlay must not change while the view is in use.
+ * A read-only JGraphT view of an {@link Overlay}, so that any JGraphT algorithm can run on it. Vertices are peer ids,
+ * and edges are indexes into the overlay's link arrays. Only the lists of in-links are copied. The overlay must not
+ * change while the view is in use.
  */
 public final class OverlayGraphView extends AbstractGraph<Integer, Integer> {
     private static final String READ_ONLY = "the view of an overlay is read only";

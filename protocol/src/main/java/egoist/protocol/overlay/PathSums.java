@@ -4,9 +4,9 @@ import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 
 /**
- * For each peer of a growing overlay, the number of peers it reaches and the sum of the path costs to them. Newcomers link only to
- * peers that came before them. So each sum is computed once, and stays true until a peer changes its links again. For additive
- * metrics.
+ * For each peer of a growing overlay, the number of peers it reaches and the sum of the path costs to them. A joining
+ * peer links only to earlier peers, so each sum is computed once and stays valid until some peer rewires. For additive
+ * metrics only.
  */
 public final class PathSums {
     private final PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
@@ -15,7 +15,7 @@ public final class PathSums {
     private final long[] paths;
     private long longest;
 
-    /** An overlay without links. */
+    /** Creates the sums for an overlay without links. */
     public PathSums(int peers) {
         this.reached = new int[peers];
         this.sums = new long[peers];
@@ -23,7 +23,7 @@ public final class PathSums {
         Arrays.fill(reached, 1);
     }
 
-    /** Adds a peer that has its links in the overlay, and that nobody links to. */
+    /** Adds a peer whose out-links are in the overlay and that has no in-links. */
     public void add(Overlay overlay, int newcomer) {
         dijkstra.from(overlay, PathAlgebra.ADDITIVE, newcomer, ShortestPaths.NOBODY, paths);
         reached[newcomer] = 0;
@@ -37,17 +37,17 @@ public final class PathSums {
         }
     }
 
-    /** Number of peers that a peer reaches, itself included. */
+    /** Returns the number of peers that a peer reaches, itself included. */
     public int reached(int peer) {
         return reached[peer];
     }
 
-    /** Sum of the costs of its paths to them. */
+    /** Returns the sum of the path costs from a peer to all peers that it reaches. */
     public long sum(int peer) {
         return sums[peer];
     }
 
-    /** The greatest path cost of all. */
+    /** Returns the highest path cost from any added peer. */
     public long longest() {
         return longest;
     }

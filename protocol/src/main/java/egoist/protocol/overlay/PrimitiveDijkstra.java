@@ -4,12 +4,12 @@ import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 
 /**
- * Dijkstra's algorithm on the overlay's own arrays with a bucket queue and a reused workspace, about ten times as fast as
- * {@link JGraphTDijkstra}.
+ * Dijkstra's algorithm on the overlay's own arrays, with a bucket queue and a reused workspace. It is about ten times
+ * as fast as {@link JGraphTDijkstra}. This class is not thread-safe.
  *
- * <p>Peers wait in buckets of similar path cost, first in, first out. A peer whose cost improves after it left its bucket is
- * visited again, so the result is exact for any width of the buckets. The width adapts to the costs seen so far, for speed only.
- * One instance serves one thread at a time.
+ * <p>Each bucket holds peers of similar path cost in FIFO order. A peer whose cost improves after it left its bucket
+ * is visited again, so the result is exact for any bucket width. The width adapts to the costs of the previous search,
+ * which affects only speed.
  */
 public final class PrimitiveDijkstra implements ShortestPaths {
     private static final int NONE = -1;

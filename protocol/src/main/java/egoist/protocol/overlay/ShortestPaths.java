@@ -3,20 +3,20 @@ package egoist.protocol.overlay;
 import egoist.protocol.metric.PathAlgebra;
 
 /**
- * Best paths from one peer to all others over an overlay: shortest for {@link PathAlgebra#ADDITIVE}, widest for
- * {@link PathAlgebra#BOTTLENECK}. {@link JGraphTDijkstra} is the definition, {@link PrimitiveDijkstra} the fast one; a
- * property test keeps them equal.
+ * Computes the best paths from one peer to all others in an overlay: shortest for {@link PathAlgebra#ADDITIVE}, widest
+ * for {@link PathAlgebra#BOTTLENECK}. {@link JGraphTDijkstra} is the reference implementation and
+ * {@link PrimitiveDijkstra} the fast one; a property test checks that they agree.
  *
- * <p>Implementations may reuse a workspace: use one instance per thread.
+ * <p>Implementations may reuse a workspace, so use one instance per thread.
  */
 public interface ShortestPaths {
-    /** No peer: the links of all peers count. */
+    /** The value of {@code residualOf} that ignores no peer's links. */
     int NOBODY = -1;
 
     /**
-     * A search for paths with at most so many relays.
+     * Returns a search for paths with at most {@code mostRelays} relays.
      *
-     * @param mostRelays 0 for direct links alone; {@link Integer#MAX_VALUE} for any number
+     * @param mostRelays 0 for direct links only; {@link Integer#MAX_VALUE} for no limit
      */
     static ShortestPaths over(int mostRelays) {
         return mostRelays == Integer.MAX_VALUE ? new PrimitiveDijkstra() : new BoundedPaths(mostRelays + 1);
@@ -31,7 +31,7 @@ public interface ShortestPaths {
      */
     void from(Overlay overlay, PathAlgebra algebra, int source, int residualOf, long[] costs);
 
-    /** The costs of the best paths from {@code source} to every peer id, in a new array. */
+    /** Returns the costs of the best paths from {@code source} to every peer id, in a new array. */
     default long[] from(Overlay overlay, PathAlgebra algebra, int source) {
         long[] costs = new long[overlay.peers()];
         from(overlay, algebra, source, NOBODY, costs);

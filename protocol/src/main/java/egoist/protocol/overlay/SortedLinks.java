@@ -6,7 +6,7 @@ import java.util.Arrays;
 public final class SortedLinks {
     private SortedLinks() {}
 
-    /** The links and a new one. */
+    /** Returns {@code links} with {@code entering} added. */
     public static int[] with(int[] links, int entering) {
         int[] more = Arrays.copyOf(links, links.length + 1);
         more[links.length] = entering;
@@ -14,7 +14,7 @@ public final class SortedLinks {
         return more;
     }
 
-    /** The links without that one. */
+    /** Returns {@code links} without {@code leaving}. */
     public static int[] without(int[] links, int leaving) {
         return Arrays.stream(links).filter(link -> link != leaving).toArray();
     }

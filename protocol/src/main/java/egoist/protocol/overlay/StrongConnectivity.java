@@ -3,8 +3,8 @@ package egoist.protocol.overlay;
 import java.util.Arrays;
 
 /**
- * Whether every member of an overlay reaches every other over links between members. It searches twice from one member, along the
- * links and against them. One instance serves one thread at a time.
+ * Tests whether every member of an overlay reaches every other through links between members. It searches from one
+ * member twice, along the links and against them. This class is not thread-safe.
  */
 public final class StrongConnectivity {
     private int[] queue = new int[0];
@@ -14,7 +14,7 @@ public final class StrongConnectivity {
     private boolean[] seen = new boolean[0];
 
     /**
-     * Whether the overlay restricted to {@code members} is strongly connected; true for none or one.
+     * Returns whether the overlay restricted to {@code members} is strongly connected; true for none or one.
      *
      * @param members peer ids, each once
      */

@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * The out-neighbours a peer chose, as an immutable set of peer ids in ascending order, some of them marked as donated
- * (given to the system for connectivity, not chosen selfishly: EGOIST, CoNEXT 2008, section 3.3).
+ * A peer's out-neighbours, as an immutable set of peer ids in ascending order. Some links may be marked as
+ * <em>donated</em>: they keep the overlay connected and were not chosen selfishly (EGOIST, CoNEXT 2008, section 3.3).
  */
 public final class Wiring {
-    /** No neighbours at all: the wiring of a newcomer. */
+    /** The wiring without neighbours. */
     public static final Wiring EMPTY = new Wiring(new int[0], new boolean[0]);
 
     private final int[] neighbours;
@@ -19,15 +19,15 @@ public final class Wiring {
         this.donated = donated;
     }
 
-    /** A wiring without donated links; the ids may come in any order, each at most once. */
+    /** Returns a wiring without donated links; the ids may come in any order, each at most once. */
     public static Wiring of(int... neighbours) {
         return of(neighbours, new int[0]);
     }
 
     /**
-     * A wiring of all of {@code chosen} and {@code donated}. An id in both counts as donated.
+     * Returns a wiring of all of {@code chosen} and {@code donated}. An id in both counts as donated.
      *
-     * @throws IllegalArgumentException if an id is negative or stands twice in one of the two
+     * @throws IllegalArgumentException if an id is negative or occurs twice in one array
      */
     public static Wiring of(int[] chosen, int[] donated) {
         int[] given = donated.clone();
@@ -52,17 +52,17 @@ public final class Wiring {
         return new Wiring(all, marks);
     }
 
-    /** Number of neighbours. */
+    /** Returns the number of neighbours. */
     public int size() {
         return neighbours.length;
     }
 
-    /** The {@code index}-th neighbour in ascending order of id. */
+    /** Returns the {@code index}-th neighbour in ascending order of id. */
     public int neighbour(int index) {
         return neighbours[index];
     }
 
-    /** Whether the {@code index}-th neighbour is a donated link. */
+    /** Returns whether the {@code index}-th neighbour is a donated link. */
     public boolean donated(int index) {
         return donated[index];
     }
@@ -71,12 +71,12 @@ public final class Wiring {
         return Arrays.binarySearch(neighbours, peer) >= 0;
     }
 
-    /** A fresh array of the neighbours, ascending. */
+    /** Returns a fresh array of the neighbours, ascending. */
     public int[] toArray() {
         return neighbours.clone();
     }
 
-    /** Number of neighbours of this wiring that {@code other} does not have: links changed by going from other to this. */
+    /** Returns the number of neighbours that this wiring has and {@code other} does not. */
     public int linksNotIn(Wiring other) {
         int count = 0;
         for (int peer : neighbours) {
@@ -87,19 +87,19 @@ public final class Wiring {
         return count;
     }
 
-    /** Whether any link is donated. */
+    /** Returns whether any link is donated. */
     public boolean hasDonated() {
         return donatedBut(-1).length > 0;
     }
 
-    /** This wiring with a chosen link to another peer. */
+    /** Returns this wiring with an additional link to {@code peer} that is not donated. */
     public Wiring with(int peer) {
         int[] all = Arrays.copyOf(neighbours, size() + 1);
         all[size()] = peer;
         return of(all, donatedBut(peer));
     }
 
-    /** This wiring without a link to that peer. */
+    /** Returns this wiring without any link to {@code peer}. */
     public Wiring without(int peer) {
         int[] rest = Arrays.stream(neighbours).filter(other -> other != peer).toArray();
         return of(rest, donatedBut(peer));
@@ -112,7 +112,7 @@ public final class Wiring {
                 .toArray();
     }
 
-    /** Equal neighbours and equal marks. */
+    /** Compares the neighbours and their donated marks. */
     @Override
     public boolean equals(Object o) {
         return o instanceof Wiring other
@@ -125,7 +125,7 @@ public final class Wiring {
         return 31 * Arrays.hashCode(neighbours) + Arrays.hashCode(donated);
     }
 
-    /** For example {@code [3, 17*, 40]}, donated links starred. */
+    /** Returns text such as {@code [3, 17*, 40]}, where a star marks a donated link. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder("[");

@@ -4,9 +4,9 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Lengths of time as people write them, {@code 35s} or {@code 1.5m}, and as the core counts them, in microseconds. */
+/** Converts between durations as text, such as {@code 35s} or {@code 1.5m}, and microseconds. */
 public final class Durations {
-    /** What a duration looks like; the JSON Schema uses the same pattern. */
+    /** The regular expression for a duration. The JSON Schema uses it too. */
     public static final String PATTERN = "^[0-9]{1,12}(\\.[0-9]{1,6})?(us|ms|s|m|h|d)$";
 
     private static final Pattern COMPILED = Pattern.compile(PATTERN);
@@ -14,9 +14,9 @@ public final class Durations {
     private Durations() {}
 
     /**
-     * Microseconds of a duration like {@code 20ms}.
+     * Parses a duration such as {@code 20ms} into microseconds.
      *
-     * @throws IllegalArgumentException if the text is no duration
+     * @throws IllegalArgumentException if the text is not a duration
      */
     public static long micros(String text) {
         Matcher matcher = COMPILED.matcher(text);
@@ -40,7 +40,7 @@ public final class Durations {
         };
     }
 
-    /** The shortest way to write that many microseconds: {@code 35s}, not {@code 35000ms}. */
+    /** Formats microseconds in the largest unit that gives a whole number: {@code 35s}, not {@code 35000ms}. */
     public static String text(long micros) {
         String[] units = {"d", "h", "m", "s", "ms", "us"};
         for (String unit : units) {

@@ -4,12 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One setting: its name, what values it takes, its default and a sentence of explanation.
+ * The declaration of one setting: its name, allowed values, default and description.
  *
- * @param defaultValue the value when it is not given, in the form a file would give it; null if it must be given
- * @param min smallest number allowed (in microseconds for durations)
- * @param max largest number allowed (in microseconds for durations); 0 for text that must not be a bare number
- * @param allowed the words allowed, for {@link Kind#CHOICE}; {@link #FOLDER} for a file that may be a folder; empty otherwise
+ * @param defaultValue the value used if none is given, as a file would specify it; null if the setting is required
+ * @param min smallest allowed number, in microseconds for durations
+ * @param max largest allowed number, in microseconds for durations; 0 for text that must not be a bare number
+ * @param allowed the allowed words for {@link Kind#CHOICE}; {@link #FOLDER} for a file that may be a folder; otherwise
+ *     empty
  */
 public record Parameter(
         String name,
@@ -20,12 +21,12 @@ public record Parameter(
         List<String> allowed,
         String description) {
 
-    /** Among the words of a {@link Kind#FILE}: a folder will do. */
+    /** In the {@code allowed} list of a {@link Kind#FILE}, permits a folder. */
     public static final String FOLDER = "folder";
 
     private static final int LAST_PORT = 65_535;
 
-    /** What a value looks like. */
+    /** The type of a value. */
     public enum Kind {
         /** A whole number. */
         INTEGER,
@@ -64,7 +65,7 @@ public record Parameter(
         return new Parameter(name, Kind.TEXT, value, 0, 0, List.of(), description);
     }
 
-    /** Text that may be just a port, which a file gives as a number. */
+    /** Declares a text setting that also accepts a bare port number. */
     public static Parameter textOrPort(String name, @Nullable String value, String description) {
         return new Parameter(name, Kind.TEXT, value, 1, LAST_PORT, List.of(), description);
     }
@@ -73,12 +74,12 @@ public record Parameter(
         return new Parameter(name, Kind.FILE, value, 0, 0, List.of(), description);
     }
 
-    /** The path of a file, or of a folder of files that belong together. */
+    /** Declares a setting that names a file, or a folder of related files. */
     public static Parameter fileOrFolder(String name, @Nullable String value, String description) {
         return new Parameter(name, Kind.FILE, value, 0, 0, List.of(FOLDER), description);
     }
 
-    /** The same with another value where none is given. */
+    /** Returns a copy with a different default. */
     public Parameter withDefault(Object value) {
         return new Parameter(name, kind, value, min, max, allowed, description);
     }

@@ -8,18 +8,19 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values for a list of {@link Parameter}s: typed, checked, with defaults filled in. Asking for a name without a description
- * throws, because that is a bug of the caller.
+ * The typed and validated values for a list of {@link Parameter}s, with defaults filled in. Requesting an undeclared
+ * name is a programming error and throws {@link IllegalStateException}.
  */
 public final class Parameters {
     private final Map<String, Parameter> described = new LinkedHashMap<>();
     private final Map<String, Object> values = new LinkedHashMap<>();
 
     /**
-     * Checks {@code given} against the descriptions.
+     * Validates {@code given} against the declarations.
      *
-     * @param given values as a configuration file gives them: String, Boolean, Integer, Long or Double
-     * @throws IllegalArgumentException naming the parameter, what was wrong with it and what is allowed
+     * @param given values as read from a configuration file: String, Boolean, Integer, Long or Double
+     * @throws IllegalArgumentException if a value is invalid; the message names the parameter, the error and the
+     *     allowed values
      */
     public Parameters(List<Parameter> parameters, Map<String, ?> given) {
         for (Parameter parameter : parameters) {
@@ -42,7 +43,7 @@ public final class Parameters {
         }
     }
 
-    /** All defaults. */
+    /** Returns the default values. */
     public static Parameters defaults(List<Parameter> parameters) {
         return new Parameters(parameters, Map.of());
     }
@@ -109,7 +110,7 @@ public final class Parameters {
         return (Double) required(name, Parameter.Kind.NUMBER);
     }
 
-    /** A duration in microseconds. */
+    /** Returns a duration in microseconds. */
     public long micros(String name) {
         return (Long) required(name, Parameter.Kind.DURATION);
     }
@@ -126,7 +127,7 @@ public final class Parameters {
         return (Boolean) required(name, Parameter.Kind.FLAG);
     }
 
-    /** A file's path as it was given, or null where none was. */
+    /** Returns a file's path as given, or null if none was given. */
     public @Nullable String file(String name) {
         kind(name, Parameter.Kind.FILE);
         return (String) values.get(name);

@@ -8,24 +8,26 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * A named set of interchangeable things (policies, metrics, models), filled by explicit lines: no annotations, no class path
- * scanning. Order of entry is order of listing.
+ * A set of named, interchangeable implementations, such as policies, metrics or models. Entries are added explicitly,
+ * without annotations or class path scanning, and are listed in the order added.
  */
 public final class Registry<T> {
     private final String kind;
     private final Map<String, Entry<T>> entries = new LinkedHashMap<>();
 
-    /** @param kind what the entries are, as error messages call it: {@code policy}, {@code latency model} */
+    /**
+     * @param kind the term for an entry in error messages, such as {@code policy} or {@code latency model}
+     */
     public Registry(String kind) {
         this.kind = kind;
     }
 
     /**
-     * One line of a registry.
+     * One registered implementation.
      *
      * @param description one sentence for {@code egoist sim list}
-     * @param parameters the settings it takes
-     * @param factory creates one; throws IllegalArgumentException if the values contradict each other
+     * @param parameters the settings it accepts
+     * @param factory creates an instance; throws IllegalArgumentException if the values conflict
      */
     public record Entry<T>(
             String name, String description, List<Parameter> parameters, Function<Parameters, ? extends T> factory) {
@@ -34,7 +36,7 @@ public final class Registry<T> {
         }
     }
 
-    /** Adds an entry; returns this, so that a registry is one expression. */
+    /** Adds an entry and returns this registry, for chaining. */
     public Registry<T> add(
             String name, String description, List<Parameter> parameters, Function<Parameters, ? extends T> factory) {
         if (entries.put(name, new Entry<>(name, description, List.copyOf(parameters), factory)) != null) {
@@ -55,7 +57,11 @@ public final class Registry<T> {
         return entries.values();
     }
 
-    /** @throws IllegalArgumentException if there is no entry of that name */
+    /**
+     * Returns the entry with this name.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
     public Entry<T> get(String name) {
         Entry<T> entry = entries.get(name);
         if (entry == null) {

@@ -3,20 +3,20 @@ package egoist.protocol.random;
 import java.util.random.RandomGenerator;
 
 /**
- * SplitMix64 (Steele, Lea and Flood, Fast splittable pseudorandom number generators, OOPSLA 2014). All that is drawn from it is
- * defined here, so that a seed gives the same results on every Java version. They are those of Java 17's {@code
- * SplittableRandom}:
+ * SplitMix64 (Steele, Lea and Flood, Fast splittable pseudorandom number generators, OOPSLA 2014). Every method that
+ * Egoist uses is implemented here, so that a seed gives the same results on every Java version. The results equal
+ * those of Java 17's {@code SplittableRandom}:
  *
  * <ul>
- * <li>For each number the state, first the seed, grows by 0x9E3779B97F4A7C15, and its bits are mixed. {@link #nextInt()} mixes
- * them in another way than {@link #nextLong()}, and takes the upper half.
- * <li>In a range whose size is a power of two, the lower bits of the number count. In other ranges it is the remainder of the number
- * without its lowest bit, and numbers of the last, incomplete round are drawn again.
- * <li>A fraction is the upper 53 bits of {@link #nextLong()} divided by 2<sup>53</sup>.
+ *   <li>The state starts as the seed. Each draw adds 0x9E3779B97F4A7C15 to it and mixes the bits. {@link #nextInt()}
+ *       uses a different mixing function from {@link #nextLong()}, and takes the upper half.
+ *   <li>A range whose size is a power of two uses the low bits of a draw. Other ranges discard the lowest bit and take
+ *       the remainder, rejecting draws that would bias the result.
+ *   <li>A double is the upper 53 bits of {@link #nextLong()} divided by 2<sup>53</sup>.
  * </ul>
  *
- * {@link #nextGaussian()}, {@link #nextExponential()}, {@link #nextFloat()} and {@link #nextBytes} are inherited from Java, and not
- * used by the product. One instance serves one thread at a time.
+ * <p>{@link #nextGaussian()}, {@link #nextExponential()}, {@link #nextFloat()} and {@link #nextBytes} are inherited
+ * from the JDK, and Egoist does not use them. This class is not thread-safe.
  */
 public final class SplitMix64 implements RandomGenerator {
     private static final long STEP = 0x9E3779B97F4A7C15L;
@@ -62,7 +62,7 @@ public final class SplitMix64 implements RandomGenerator {
         if ((size & (size - 1)) == 0) {
             return origin + (number & (size - 1));
         }
-        if (size < 0) { // more than half of all numbers
+        if (size < 0) { // The size overflowed, so the range covers more than half of all ints.
             while (number < origin || number >= bound) {
                 number = nextInt();
             }

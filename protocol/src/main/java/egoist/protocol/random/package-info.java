@@ -1,4 +1,7 @@
-/** Random numbers that follow from a seed alone, on every machine and Java version. */
+/**
+ * {@link egoist.protocol.random.SplitMix64}, a random generator whose results depend only on its seed, on every
+ * machine and Java version. An instance must be used by one thread at a time.
+ */
 @NullMarked
 package egoist.protocol.random;
 
