@@ -31,7 +31,7 @@ final class FarEndReports {
     private final LinkStateDatabase database;
     private final LinkProber prober;
     private final Metric metric;
-    private final boolean speaks;
+    private final boolean enabled;
     /** The factor by which a link may be better or worse than announced; 0 to object only to links that are worse. */
     private final double tolerance;
 
@@ -47,7 +47,7 @@ final class FarEndReports {
         this.prober = prober;
         PeerConfig config = context.config();
         this.metric = config.metric();
-        this.speaks = config.hearsFarEnds();
+        this.enabled = config.hearsFarEnds();
         PeerConfig.Auditing auditing = config.auditing();
         this.tolerance = auditing.audit() == PeerConfig.Audit.FAR_END ? auditing.tolerance() : 0;
         this.usedBothWays = config.policy().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
@@ -55,22 +55,22 @@ final class FarEndReports {
 
     /** Marks the announcement's link to this peer for the next {@link #review} if that link looks wrong. */
     void check(Announcement announcement) {
-        int claimed = speaks ? announcement.costTo(self) : PathAlgebra.NO_LINK;
-        if (claimed != PathAlgebra.NO_LINK && wrong(announcement.origin(), claimed) != PathAlgebra.NO_LINK) {
+        int claimed = enabled ? announcement.costTo(self) : PathAlgebra.NO_LINK;
+        if (claimed != PathAlgebra.NO_LINK && objection(announcement.origin(), claimed) != PathAlgebra.NO_LINK) {
             doubtful.set(announcement.origin());
         }
     }
 
     /** Marks an in-link that this peer has dropped. Its owner may still be announcing it. */
     void gaveUp(int owner) {
-        if (speaks) {
+        if (enabled) {
             doubtful.set(owner);
         }
     }
 
     /** Rechecks all marked links, and returns whether the objections changed. */
     boolean review() {
-        if (!speaks) {
+        if (!enabled) {
             return false;
         }
         for (Link link : links.all()) {
@@ -86,7 +86,7 @@ final class FarEndReports {
         }
         int[] before = owners;
         int[] costsBefore = costs;
-        judgeDoubtful();
+        collectObjections();
         boolean news = !Arrays.equals(before, owners);
         for (int i = 0; i < owners.length && !news; i++) {
             news = (costs[i] == 0) != (costsBefore[i] == 0) || farApart(costs[i], costsBefore[i]);
@@ -97,30 +97,30 @@ final class FarEndReports {
         return news;
     }
 
-    private void judgeDoubtful() {
+    private void collectObjections() {
         int[] found = new int[doubtful.cardinality()];
-        int[] worth = new int[found.length];
+        int[] reportedCosts = new int[found.length];
         int count = 0;
         for (int owner = doubtful.nextSetBit(0); owner >= 0; owner = doubtful.nextSetBit(owner + 1)) {
             Announcement claim = database.live(owner);
             int claimed = claim == null ? PathAlgebra.NO_LINK : claim.costTo(self);
-            int objection = claimed == PathAlgebra.NO_LINK ? PathAlgebra.NO_LINK : wrong(owner, claimed);
+            int objection = claimed == PathAlgebra.NO_LINK ? PathAlgebra.NO_LINK : objection(owner, claimed);
             if (objection == PathAlgebra.NO_LINK) {
                 doubtful.clear(owner);
             } else if (count < Limits.OBJECTIONS) {
                 found[count] = owner;
-                worth[count++] = objection;
+                reportedCosts[count++] = objection;
             }
         }
         owners = Arrays.copyOf(found, count);
-        costs = Arrays.copyOf(worth, count);
+        costs = Arrays.copyOf(reportedCosts, count);
     }
 
     /**
      * Returns the objection to an in-link: 0 if the link does not exist, the measured cost if that conflicts with the
      * claimed one, or {@code NO_LINK} for no objection.
      */
-    private int wrong(int owner, int claimed) {
+    private int objection(int owner, int claimed) {
         Link link = links.find(owner);
         boolean agreed = link != null && (link.incoming || (usedBothWays && link.own != Own.NONE));
         if (!agreed) {
@@ -141,7 +141,7 @@ final class FarEndReports {
     }
 
     private boolean noticeable(int one, int other) {
-        return Math.abs((long) one - other) > 2L * prober.noise().worthAnnouncing();
+        return Math.abs((long) one - other) > 2L * prober.noise().announceThreshold();
     }
 
     /** Returns the owners of the links that this peer objects to as of the last review, in ascending order. */

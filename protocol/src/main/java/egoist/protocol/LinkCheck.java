@@ -18,12 +18,12 @@ import java.util.function.IntUnaryOperator;
  * announcement is trusted, as in the papers. With an audit, the far end may also report a lower cost.
  */
 final class LinkCheck {
-    private final boolean heard;
+    private final boolean appliesObjections;
     private final PeerConfig.Auditing auditing;
     private final PathAlgebra algebra;
 
     LinkCheck(PeerConfig config) {
-        this.heard = config.hearsFarEnds();
+        this.appliesObjections = config.hearsFarEnds();
         this.auditing = config.auditing();
         this.algebra = config.metric().algebra();
     }
@@ -37,15 +37,15 @@ final class LinkCheck {
      */
     Overlay counted(
             Overlay announced, AnnouncementColumns announcements, IntUnaryOperator measured, OwnCoordinate coordinate) {
-        Overlay there = heard ? heard(announced, announcements, measured) : announced;
+        Overlay accepted = appliesObjections ? applyObjections(announced, announcements, measured) : announced;
         return switch (auditing.audit()) {
-            case NONE -> there;
-            case FAR_END -> LinkAudit.believed(there, (from, to, cost) -> reported(from, to, announcements));
-            case COORDINATES -> LinkAudit.plausible(there, coordinate::foretold, auditing.tolerance());
+            case NONE -> accepted;
+            case FAR_END -> LinkAudit.believed(accepted, (from, to, cost) -> reported(from, to, announcements));
+            case COORDINATES -> LinkAudit.plausible(accepted, coordinate::predicted, auditing.tolerance());
         };
     }
 
-    private Overlay heard(Overlay announced, AnnouncementColumns announcements, IntUnaryOperator measured) {
+    private Overlay applyObjections(Overlay announced, AnnouncementColumns announcements, IntUnaryOperator measured) {
         // Objections are rare, so examine only the links of owners that some objection names.
         BitSet owners = new BitSet();
         for (int id = 0; id < announced.peers(); id++) {

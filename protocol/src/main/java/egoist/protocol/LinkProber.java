@@ -36,23 +36,23 @@ final class LinkProber {
     private final Smoothing smoothing;
     private final OwnLoad load;
     private final long tickMicros;
-    private final PingTurns turns;
+    private final PingSchedule schedule;
 
     private final SmoothedCosts costs = new SmoothedCosts();
     private final IdSet unanswered = new IdSet();
     private final IdSet unansweredAgain = new IdSet();
     private final IdSet lostOnce = new IdSet();
-    private final IdSet soon = new IdSet();
-    private final TimedIds outOfTurn = new TimedIds(false);
-    private final boolean foresees;
+    private final IdSet extraDue = new IdSet();
+    private final TimedIds extraPings = new TimedIds(false);
+    private final boolean predictsPings;
     private final ForeseenPings foreseen;
 
     private final LocalHealth health;
-    private final LossWatch losses;
+    private final LossMonitor losses;
     private final PingNoise noise;
 
-    private int soonCursor;
-    private long judged;
+    private int extraCursor;
+    private long checkedTicks;
     private long ticks;
     private long tickDueMicros;
 
@@ -67,15 +67,15 @@ final class LinkProber {
         this.news = news;
         this.metric = context.config().metric();
         this.smoothing = new Smoothing(config.smoothing());
-        this.turns = new PingTurns(config, random);
-        this.tickMicros = turns.tickMicros();
+        this.schedule = new PingSchedule(config, random);
+        this.tickMicros = schedule.tickMicros();
         this.load = new OwnLoad(environment, tickMicros);
-        this.health = new LocalHealth(turns.mostPatience(), config.timeoutMicros());
-        this.losses = new LossWatch(context, links, restarts, membership, health);
+        this.health = new LocalHealth(schedule.maxPatience(), config.timeoutMicros());
+        this.losses = new LossMonitor(context, links, restarts, membership, health);
         this.noise = new PingNoise(context.config());
-        this.soonCursor = random.nextInt(1 << 16);
+        this.extraCursor = random.nextInt(1 << 16);
         this.foreseen = new ForeseenPings(Math.min(tickMicros, config.timeoutMicros()));
-        this.foresees = ForeseenPings.possible(context.config());
+        this.predictsPings = ForeseenPings.possible(context.config());
     }
 
     /** Returns the detector of this peer's own slowness. */
@@ -89,7 +89,7 @@ final class LinkProber {
     }
 
     /** Returns the current ping timeout, which is longer while this peer itself is slow. */
-    long patienceMicros() {
+    long currentTimeoutMicros() {
         return health.patience() * config.timeoutMicros();
     }
 
@@ -105,7 +105,7 @@ final class LinkProber {
      * unresponsive.
      */
     int cost(int to) {
-        learn(to);
+        applyPrediction(to);
         int state = costs.get(to);
         if (state == Smoothing.NONE) {
             return PathAlgebra.NO_LINK;
@@ -125,7 +125,7 @@ final class LinkProber {
 
     /** Schedules an extra ping, to be sent as soon as the burst limit allows. */
     void pingSoon(int id) {
-        soon.set(id);
+        extraDue.set(id);
     }
 
     /** Schedules an extra ping to an unresponsive partner. Losing this one ping is enough to suspect the partner. */
@@ -133,7 +133,7 @@ final class LinkProber {
         if (membership.alive(id) && !restarts.awaited(id)) {
             environment.irregular(id);
             lostOnce.set(id);
-            soon.set(id);
+            extraDue.set(id);
         }
     }
 
@@ -142,8 +142,8 @@ final class LinkProber {
      * more than a period away.
      */
     void checkOrphan(int id) {
-        if (turns.takesLonger(membership.ids())) {
-            soon.set(id);
+        if (schedule.takesLonger(membership.ids())) {
+            extraDue.set(id);
         }
     }
 
@@ -152,27 +152,27 @@ final class LinkProber {
      */
     void pingNow() {
         if (config.periodMicros() > 0) {
-            sendOutOfTurn(config.burst());
+            sendExtraPings(config.burst());
         }
     }
 
     /** Forgets the measurements of a member that died or left. */
     void forget(int id) {
-        learn(id);
+        applyPrediction(id);
         environment.irregular(id);
         costs.clear(id);
         unanswered.clear(id);
         unansweredAgain.clear(id);
         lostOnce.clear(id);
         noise.forget(id);
-        soon.clear(id);
+        extraDue.clear(id);
     }
 
     /** Called when the PROBE timer fires. */
     void tick() {
         long now = environment.nowMicros();
         for (int id = foreseen.first(); foreseen.measures() && id < foreseen.end(); id++) {
-            learn(id);
+            applyPrediction(id);
         }
         foreseen.countAnswers(health);
         health.woke(now - tickDueMicros, now);
@@ -183,11 +183,11 @@ final class LinkProber {
             unansweredAgain.clear();
         }
         load.sense();
-        judge(now);
+        detectTimeouts(now);
         ticks++;
         if (config.periodMicros() > 0) {
             sendSlice(now);
-            sendOutOfTurn(turns.inTick(config.burst()));
+            sendExtraPings(schedule.inTick(config.burst()));
         }
         losses.tick();
         tickDueMicros = now + tickMicros;
@@ -200,30 +200,30 @@ final class LinkProber {
         unansweredAgain.trim();
         lostOnce.trim();
         noise.trim();
-        soon.trim();
-        outOfTurn.trim();
+        extraDue.trim();
+        extraPings.trim();
         costs.trim(membership.ids());
     }
 
     /** Treats the pings that have timed out as lost. */
-    private void judge(long now) {
-        int wait = turns.waitTicks(health.patience());
-        for (; judged + wait <= ticks + 1; judged++) {
-            int to = turns.end(judged);
-            for (int id = unanswered.nextSetBit(turns.first(judged));
+    private void detectTimeouts(long now) {
+        int wait = schedule.waitTicks(health.patience());
+        for (; checkedTicks + wait <= ticks + 1; checkedTicks++) {
+            int to = schedule.end(checkedTicks);
+            for (int id = unanswered.nextSetBit(schedule.first(checkedTicks));
                     id >= 0 && id < to;
                     id = unanswered.nextSetBit(id + 1)) {
                 unanswered.clear(id);
                 lost(id);
             }
-            if (to == turns.ids(judged)) {
+            if (to == schedule.ids(checkedTicks)) {
                 // The next slice wraps around to the smallest ids. Trim now, so that the set does not span the whole
                 // id range.
                 unanswered.trim();
             }
         }
-        while (outOfTurn.isDue(now - patienceMicros())) {
-            int id = outOfTurn.poll();
+        while (extraPings.isDue(now - currentTimeoutMicros())) {
+            int id = extraPings.poll();
             if (unansweredAgain.get(id)) {
                 unansweredAgain.clear(id);
                 lost(id);
@@ -238,7 +238,7 @@ final class LinkProber {
         counters.pingsLost++;
         if (!lostOnce.get(id)) {
             lostOnce.set(id);
-            soon.set(id);
+            extraDue.set(id);
             return;
         }
         costs.clear(id);
@@ -247,29 +247,29 @@ final class LinkProber {
 
     /** Pings the slice of this tick. */
     private void sendSlice(long now) {
-        turns.begin(ticks, membership.ids());
-        int first = turns.first(ticks);
-        int to = turns.end(ticks);
+        schedule.begin(ticks, membership.ids());
+        int first = schedule.first(ticks);
+        int to = schedule.end(ticks);
         foreseen.begin(first, to, now);
-        if (foresees) {
+        if (predictsPings) {
             counters.pingsSent += environment.foresee(foreseen);
         }
         Message probe = probe(now);
-        long rotation = turns.rotation(ticks);
+        long rotation = schedule.rotation(ticks);
         for (int id = foreseen.nextOther(first); id < to; id = foreseen.nextOther(id + 1)) {
-            boolean turn = !membership.dead(id) || deadsTurn(id, rotation);
+            boolean turn = !membership.dead(id) || shouldPingDead(id, rotation);
             if (turn && membership.known(id) && !restarts.awaited(id)) {
                 send(id, probe);
                 unanswered.set(id);
             }
         }
-        if (turns.takesLonger(membership.ids())) {
+        if (schedule.takesLonger(membership.ids())) {
             probePartners();
         }
     }
 
     /** Applies a predicted round-trip time to the member's cost if the pong would have arrived by now. */
-    private void learn(int id) {
+    private void applyPrediction(int id) {
         int roundTrip = foreseen.roundTrip(id);
         if (roundTrip > 0 && environment.nowMicros() - foreseen.sentMicros() >= roundTrip) {
             foreseen.forget(id);
@@ -294,10 +294,10 @@ final class LinkProber {
      * Predicted pongs that are still in flight and have no stored round-trip time become real messages.
      */
     private void countForeseenAnswers() {
-        if (foresees) {
+        if (predictsPings) {
             int arrived = metric.cost(new LinkSample(environment.nowMicros() - foreseen.sentMicros(), 0, 0, 0));
             for (int id = foreseen.first(); id < foreseen.end(); id++) {
-                learn(id);
+                applyPrediction(id);
                 if (foreseen.has(id) && !foreseen.measures() && Smoothing.value(costs.get(id)) >= arrived) {
                     environment.irregular(id);
                 }
@@ -306,7 +306,7 @@ final class LinkProber {
         }
     }
 
-    private boolean deadsTurn(int id, long rotation) {
+    private boolean shouldPingDead(int id, long rotation) {
         return (rotation + id) % Math.min(DEAD_SHARE, membership.deadCount()) == 0;
     }
 
@@ -317,38 +317,38 @@ final class LinkProber {
     private void probePartners() {
         int index = 0;
         for (Links.Link link : links.all()) {
-            if (link.own != Links.Own.NONE && turns.isInPeriod(ticks, index++)) {
-                soon.set(link.partner);
+            if (link.own != Links.Own.NONE && schedule.isInPeriod(ticks, index++)) {
+                extraDue.set(link.partner);
             }
         }
     }
 
     /**
-     * Sends up to {@code most} extra pings, continuing after the last id pinged. The initial id is random, so that
+     * Sends up to {@code limit} extra pings, continuing after the last id pinged. The initial id is random, so that
      * joining peers do not all start with the same member.
      */
-    private void sendOutOfTurn(int most) {
-        if (soon.isEmpty()) {
+    private void sendExtraPings(int limit) {
+        if (extraDue.isEmpty()) {
             return;
         }
         long now = environment.nowMicros();
         Message probe = probe(now);
-        int start = soonCursor % membership.ids();
-        int sent = sendOutOfTurn(start, membership.ids(), most, probe, now);
-        if (sent < most) {
-            sendOutOfTurn(0, start, most - sent, probe, now);
+        int start = extraCursor % membership.ids();
+        int sent = sendExtraPings(start, membership.ids(), limit, probe, now);
+        if (sent < limit) {
+            sendExtraPings(0, start, limit - sent, probe, now);
         }
     }
 
-    private int sendOutOfTurn(int from, int to, int most, Message probe, long now) {
+    private int sendExtraPings(int from, int to, int limit, Message probe, long now) {
         int sent = 0;
-        for (int id = soon.nextSetBit(from); id >= 0 && id < to && sent < most; id = soon.nextSetBit(id + 1)) {
-            soon.clear(id);
-            soonCursor = id + 1;
+        for (int id = extraDue.nextSetBit(from); id >= 0 && id < to && sent < limit; id = extraDue.nextSetBit(id + 1)) {
+            extraDue.clear(id);
+            extraCursor = id + 1;
             if (membership.known(id) && !restarts.awaited(id)) {
                 send(id, probe);
                 unansweredAgain.set(id);
-                outOfTurn.add(id, now);
+                extraPings.add(id, now);
                 sent++;
             }
         }
@@ -372,7 +372,7 @@ final class LinkProber {
      * @param anew whether to restart the moving average with this sample
      */
     void onAnswer(int from, long sentMicros, int remoteLoad, int kbps, boolean anew) {
-        learn(from);
+        applyPrediction(from);
         if (foreseen.has(from)) {
             // This is a late answer to an earlier ping, and counts as the answer to the foreseen one.
             environment.irregular(from);
@@ -387,23 +387,23 @@ final class LinkProber {
             }
             health.answered(from, roundTrip, now);
         }
-        if (asked && roundTrip >= 0 && roundTrip <= patienceMicros()) {
+        if (asked && roundTrip >= 0 && roundTrip <= currentTimeoutMicros()) {
             unanswered.clear(from);
             unansweredAgain.clear(from);
             lostOnce.clear(from);
             int sample = metric.cost(new LinkSample(roundTrip, loadThousandths(), remoteLoad, kbps));
             int state = anew ? Smoothing.NONE : costs.get(from);
             boolean known = sample != PathAlgebra.NO_LINK && state != Smoothing.NONE;
-            if (known && noise.isLateOnce(from, sample, Smoothing.value(state))) {
-                soon.set(from);
+            if (known && noise.isOutlier(from, sample, Smoothing.value(state))) {
+                extraDue.set(from);
             } else if (sample != PathAlgebra.NO_LINK) {
                 news.measured(from, sample, store(from, sample, anew));
             }
         }
         membership.heardFrom(from);
         boolean open = restarts.noted(from) || unanswered.get(from) || unansweredAgain.get(from) || lostOnce.get(from);
-        boolean foreseeable = foresees && !open && foreseen.allows(roundTrip);
-        if (foreseeable && costs.get(from) != Smoothing.NONE && membership.regular(from)) {
+        boolean predictable = predictsPings && !open && foreseen.allows(roundTrip);
+        if (predictable && costs.get(from) != Smoothing.NONE && membership.regular(from)) {
             environment.regular(from);
         }
     }

@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
  */
 final class LinkState {
     private static final Announcement[] NOTHING = {};
-    private static final int NOBODY = Integer.MIN_VALUE;
+    private static final int NO_PEER = Integer.MIN_VALUE;
     /** The expiry time is divided into this many aging generations. */
     private static final int GENERATIONS = 3;
 
@@ -29,7 +29,7 @@ final class LinkState {
     private static final long SUMMARY_PAUSE_MICROS = 10_000;
 
     /** Minimum time between two replies to outdated announcements. */
-    private static final long PUT_RIGHT_MICROS = 5_000_000;
+    private static final long CORRECTION_INTERVAL_MICROS = 5_000_000;
 
     private final int self;
     private final PeerConfig.Announcing config;
@@ -45,7 +45,7 @@ final class LinkState {
 
     private Announcement[] heldBack = NOTHING;
     private int heldBackCount;
-    private int catchingUpWith = NOBODY;
+    private int catchingUpWith = NO_PEER;
     /** Whether the regular summary of this period is still to be sent. */
     private boolean summaryDue = true;
 
@@ -53,7 +53,7 @@ final class LinkState {
     private long summaryAgainMicros;
     private int agingTicks;
     private long expiredMicros;
-    private long putRightMicros;
+    private long nextCorrectionMicros;
 
     LinkState(
             PeerContext context,
@@ -84,9 +84,9 @@ final class LinkState {
     /** Handles an announcement from any peer. This is a peer's most frequent operation. */
     void receive(int from, Announcement announcement) {
         if (take(announcement)) {
-            pass(from, announcement);
+            forward(from, announcement);
         } else if (config.sync()) {
-            putRight(from, announcement);
+            correctStaleSender(from, announcement);
         }
     }
 
@@ -102,14 +102,14 @@ final class LinkState {
     }
 
     /** Replies with the newest announcement if the sender is at least two versions behind. Rate-limited. */
-    private void putRight(int from, Announcement announcement) {
+    private void correctStaleSender(int from, Announcement announcement) {
         Announcement known = database.newest(announcement.origin());
         if (known == null || known == announcement || database.forgotten(announcement.origin())) {
             return;
         }
         boolean behind = known.isNewerThan(announcement.epoch(), announcement.sequence() + 1);
-        if (behind && environment.nowMicros() >= putRightMicros) {
-            putRightMicros = environment.nowMicros() + PUT_RIGHT_MICROS;
+        if (behind && environment.nowMicros() >= nextCorrectionMicros) {
+            nextCorrectionMicros = environment.nowMicros() + CORRECTION_INTERVAL_MICROS;
             environment.send(from, known);
         }
     }
@@ -170,7 +170,7 @@ final class LinkState {
     }
 
     /** Forwards an announcement, immediately or in the next paced batch. */
-    private void pass(int from, Announcement announcement) {
+    private void forward(int from, Announcement announcement) {
         counters.forwarded++;
         if (config.pacingMicros() > 0) {
             holdBack(announcement);
@@ -241,17 +241,17 @@ final class LinkState {
     /**
      * Starts a synchronization if a partner's database digest differs from this peer's.
      *
-     * @param sightings number of consecutive differing digests from that partner
+     * @param mismatches number of consecutive differing digests from that partner
      */
-    void compare(int partner, boolean differs, int sightings) {
-        if (!config.sync() || !differs || catchingUpWith != NOBODY) {
+    void compare(int partner, boolean differs, int mismatches) {
+        if (!config.sync() || !differs || catchingUpWith != NO_PEER) {
             return;
         }
         long now = environment.nowMicros();
         if (database.size() <= 1) {
             catchingUpWith = partner;
             environment.send(partner, new SyncRequest(new int[0]));
-        } else if (sightings >= 2 && (summaryDue || (summaryWanted && now >= summaryAgainMicros))) {
+        } else if (mismatches >= 2 && (summaryDue || (summaryWanted && now >= summaryAgainMicros))) {
             summaryDue = false;
             summaryWanted = false;
             summaryAgainMicros = now + SUMMARY_PAUSE_MICROS * database.size();
@@ -281,7 +281,7 @@ final class LinkState {
     /** Abandons a refused sync request, so that the next partner with a different database is asked. */
     void refused(int from) {
         if (catchingUpWith == from) {
-            catchingUpWith = NOBODY;
+            catchingUpWith = NO_PEER;
         }
     }
 
@@ -329,7 +329,7 @@ final class LinkState {
             }
         }
         if (catchingUpWith == from) {
-            catchingUpWith = sync.last() ? NOBODY : from;
+            catchingUpWith = sync.last() ? NO_PEER : from;
         } else if (count > 0) {
             counters.forwarded += count;
             if (config.pacingMicros() > 0) {
@@ -353,7 +353,7 @@ final class LinkState {
      */
     void expire() {
         summaryDue = true;
-        catchingUpWith = NOBODY;
+        catchingUpWith = NO_PEER;
         long now = environment.nowMicros();
         long passed = (now - expiredMicros + config.checkMicros() / 2) / config.checkMicros();
         expiredMicros = now;

@@ -10,14 +10,14 @@ package egoist.protocol;
  */
 final class LocalHealth {
     /** Number of recent responders that are remembered. */
-    private static final int HEARD = 16;
+    private static final int WINDOW = 16;
     /** Minimum number of late responders needed to raise the multiplier. */
-    private static final int FEWEST = 3;
+    private static final int MIN_LATE = 3;
 
-    private final int most;
+    private final int maxPatience;
     private final long timeoutMicros;
     private int patience = 1;
-    private final int[] heard = new int[HEARD];
+    private final int[] heard = new int[WINDOW];
     /** One bit for each remembered member: whether its last answer was late. */
     private int late;
 
@@ -28,10 +28,10 @@ final class LocalHealth {
     private long changedMicros;
 
     /**
-     * @param most maximum timeout multiplier, at least 1; 1 disables this mechanism
+     * @param maxPatience maximum timeout multiplier, at least 1; 1 disables this mechanism
      */
-    LocalHealth(int most, long timeoutMicros) {
-        this.most = most;
+    LocalHealth(int maxPatience, long timeoutMicros) {
+        this.maxPatience = maxPatience;
         this.timeoutMicros = timeoutMicros;
     }
 
@@ -44,13 +44,13 @@ final class LocalHealth {
      * Returns whether the buffer is full of punctual responders. Further punctual replies then need not be recorded.
      */
     boolean allPunctual() {
-        return late == 0 && heardCount == HEARD;
+        return late == 0 && heardCount == WINDOW;
     }
 
     /** Records that the PROBE timer fired {@code lateMicros} late. */
     void woke(long lateMicros, long nowMicros) {
         if (3 * lateMicros >= timeoutMicros) {
-            need(2 + lateMicros / timeoutMicros, nowMicros);
+            raiseTo(2 + lateMicros / timeoutMicros, nowMicros);
         }
         if (patience > 1 && nowMicros - changedMicros >= 2 * timeoutMicros) {
             patience--;
@@ -62,7 +62,7 @@ final class LocalHealth {
     void answered(int from, long roundTripMicros, long nowMicros) {
         if (roundTripMicros > timeoutMicros) {
             count(from, true);
-            blameMyself(1 + roundTripMicros / timeoutMicros, nowMicros);
+            raiseIfMostAreLate(1 + roundTripMicros / timeoutMicros, nowMicros);
         } else {
             punctual(from);
         }
@@ -78,7 +78,7 @@ final class LocalHealth {
     /** Records a false suspicion: a partner reached a member that this peer could not. */
     void wasWrong(int target, long nowMicros) {
         count(target, true);
-        blameMyself(patience + 1, nowMicros);
+        raiseIfMostAreLate(patience + 1, nowMicros);
     }
 
     /** Records a member as the newest responder, replacing its earlier entry or the oldest one. */
@@ -87,36 +87,36 @@ final class LocalHealth {
         while (at < heardCount && heard[at] != id) {
             at++;
         }
-        int place = last;
+        int index = last;
         if (at < heardCount) {
             // Shift the newer entries back by one to close the gap.
-            for (place = at; place != last; place = at) {
-                at = (place + 1) % heardCount;
-                put(place, heard[at], (late >>> at & 1) != 0);
+            for (index = at; index != last; index = at) {
+                at = (index + 1) % heardCount;
+                put(index, heard[at], (late >>> at & 1) != 0);
             }
-        } else if (heardCount < HEARD) {
-            place = heardCount++;
+        } else if (heardCount < WINDOW) {
+            index = heardCount++;
         } else {
-            place = (last + 1) % HEARD;
+            index = (last + 1) % WINDOW;
         }
-        put(place, id, isLate);
-        last = place;
+        put(index, id, isLate);
+        last = index;
     }
 
-    private void put(int place, int id, boolean isLate) {
-        heard[place] = id;
-        int bit = 1 << place;
+    private void put(int index, int id, boolean isLate) {
+        heard[index] = id;
+        int bit = 1 << index;
         late = isLate ? (late | bit) : (late & ~bit);
     }
 
-    private void blameMyself(long needed, long nowMicros) {
-        if (Integer.bitCount(late) >= FEWEST && 2 * Integer.bitCount(late) > heardCount) {
-            need(needed, nowMicros);
+    private void raiseIfMostAreLate(long needed, long nowMicros) {
+        if (Integer.bitCount(late) >= MIN_LATE && 2 * Integer.bitCount(late) > heardCount) {
+            raiseTo(needed, nowMicros);
         }
     }
 
-    private void need(long needed, long nowMicros) {
-        patience = (int) Math.min(most, Math.max(patience, needed));
+    private void raiseTo(long needed, long nowMicros) {
+        patience = (int) Math.min(maxPatience, Math.max(patience, needed));
         changedMicros = nowMicros;
     }
 }

@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 final class Membership {
     private static final int MAX_REQUESTS = 256;
     /** Number of other dead peers to ping when one returns. */
-    private static final int LOOKED_FOR = 8;
+    private static final int DEAD_PEERS_TO_PING = 8;
 
     private static final long FORGET_MICROS = 24L * 3600 * 1_000_000;
 
@@ -135,16 +135,16 @@ final class Membership {
         }
         if (id != self && !known.get(id)) {
             known.set(id);
-            news.worthAPing(id);
+            news.pingNeeded(id);
         } else if (dead(id)) {
-            news.worthAPing(id);
+            news.pingNeeded(id);
         }
     }
 
     /** Handles a new announcement of a known peer. Schedules a ping if it is dead, because it may have returned. */
     void announced(int origin) {
         if (dead(origin)) {
-            news.worthAPing(origin);
+            news.pingNeeded(origin);
         }
     }
 
@@ -161,7 +161,7 @@ final class Membership {
             dead.clear(id);
             deadLongAgo.clear(id);
             deadCount--;
-            lookForOthers(id);
+            pingOtherDead(id);
             news.returned(id);
         }
         if (askedAbout.get(id)) {
@@ -174,12 +174,12 @@ final class Membership {
      * Pings a few more dead peers after one has returned, because a network partition may have ended. Each one that
      * answers triggers further pings.
      */
-    private void lookForOthers(int id) {
+    private void pingOtherDead(int id) {
         int other = id;
-        for (int i = Math.min(deadCount, LOOKED_FOR); i > 0; i--) {
+        for (int i = Math.min(deadCount, DEAD_PEERS_TO_PING); i > 0; i--) {
             other = dead.nextSetBit(other + 1);
             other = other < 0 ? dead.nextSetBit(0) : other;
-            news.worthAPing(other);
+            news.pingNeeded(other);
         }
     }
 
@@ -238,11 +238,11 @@ final class Membership {
     /**
      * Declares suspected peers dead after twice the timeout. Called when the PROBE timer fires.
      *
-     * @param patienceMicros the current ping timeout
+     * @param currentTimeoutMicros the current ping timeout
      */
-    void tick(long patienceMicros) {
+    void tick(long currentTimeoutMicros) {
         long now = environment.nowMicros();
-        while (verdicts.isDue(now - 2 * patienceMicros)) {
+        while (verdicts.isDue(now - 2 * currentTimeoutMicros)) {
             int id = verdicts.poll();
             if (id != TimedIds.CANCELLED) {
                 suspected.clear(id);

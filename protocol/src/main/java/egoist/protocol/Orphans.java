@@ -44,7 +44,7 @@ final class Orphans {
 
     /** Records the orphans in a view, and has new ones pinged because they may be dead. */
     void note(Overlay view, int[] members, Wiring chosen) {
-        BitSet orphans = among(view, members, chosen);
+        BitSet orphans = unlinkedOrphans(view, members, chosen);
         for (int id = orphans.nextSetBit(0); id >= 0; id = orphans.nextSetBit(id + 1)) {
             if (!seen.get(id)) {
                 seen.set(id);
@@ -62,25 +62,25 @@ final class Orphans {
         if (config.rewiring().orphansForAll()) {
             return weights;
         }
-        BitSet orphans = among(view, members, chosen);
+        BitSet orphans = unlinkedOrphans(view, members, chosen);
         for (int id = seenBefore.nextSetBit(0); id >= 0; id = seenBefore.nextSetBit(id + 1)) {
             orphans.clear(id);
         }
         if (orphans.isEmpty()) {
             return weights;
         }
-        int[] cares = weights == null ? new int[view.peers()] : weights.clone();
+        int[] adjusted = weights == null ? new int[view.peers()] : weights.clone();
         if (weights == null) {
-            Arrays.fill(cares, 1);
+            Arrays.fill(adjusted, 1);
         }
         for (int id = orphans.nextSetBit(0); id >= 0; id = orphans.nextSetBit(id + 1)) {
-            cares[id] = 0;
+            adjusted[id] = 0;
         }
-        return cares;
+        return adjusted;
     }
 
     /** Returns the members that have no in-links and do not link to this peer. */
-    private BitSet among(Overlay view, int[] members, Wiring chosen) {
+    private BitSet unlinkedOrphans(Overlay view, int[] members, Wiring chosen) {
         boolean[] linked = new boolean[view.peers()];
         int[] targets = view.targets();
         for (int member : members) {
@@ -106,9 +106,9 @@ final class Orphans {
      * Returns whether a change from {@code before} to {@code next} orphans a peer that now {@link #waits} for this
      * one. {@code next} is null if the origin died.
      */
-    boolean leftWaiting(Announcement before, @Nullable Announcement next, Wiring chosen) {
+    boolean leavesOrphanWaiting(Announcement before, @Nullable Announcement next, Wiring chosen) {
         Announcement after = next == null || next.draining() ? null : next;
-        if (!takesTurns() || (after != null && after.hasLinksOf(before))) {
+        if (!canBeResponsible() || (after != null && after.hasLinksOf(before))) {
             return false;
         }
         for (int i = 0; i < before.degree(); i++) {
@@ -123,10 +123,10 @@ final class Orphans {
     /** Returns whether the peer is an orphan for which this peer is responsible and to which it can link. */
     boolean waits(int id, Wiring chosen) {
         Announcement announcement = database.live(id);
-        if (!takesTurns() || announcement == null || announcement.draining() || !announcement.linksTo(self)) {
+        if (!canBeResponsible() || announcement == null || announcement.draining() || !announcement.linksTo(self)) {
             return false;
         }
-        if (turn(announcement) != self || prober.cost(id) < 0 || chosen.contains(id)) {
+        if (responsibleNeighbour(announcement) != self || prober.cost(id) < 0 || chosen.contains(id)) {
             return false;
         }
         for (int origin = 0; origin < database.ids(); origin++) {
@@ -142,7 +142,7 @@ final class Orphans {
      * Returns whether this peer can be responsible for orphans: {@code orphans} is {@code one}, and rewiring is
      * enabled.
      */
-    private boolean takesTurns() {
+    private boolean canBeResponsible() {
         return !config.rewiring().orphansForAll() && config.rewiring().epochMicros() > 0;
     }
 
@@ -150,7 +150,7 @@ final class Orphans {
      * Returns the neighbour that is responsible for the orphan with this announcement, skipping neighbours that are
      * draining. The choice uses ring positions, because local ids differ between live nodes.
      */
-    private int turn(Announcement announcement) {
+    private int responsibleNeighbour(Announcement announcement) {
         RingOrder ring = config.ring().ordersOrphanTurns() ? config.ring() : RingOrder.BY_ID;
         int[] neighbours = neighbours(announcement, ring);
         int first = Math.floorMod(ring.place(announcement.origin()), neighbours.length);

@@ -69,15 +69,15 @@ final class OwnCoordinate {
      * Returns the predicted delay between this peer and another, or {@link PathAlgebra#NO_LINK} if that one announced
      * no coordinate.
      */
-    int foretold(int to) {
+    int predicted(int to) {
         Coordinate other = point == null ? null : announced(to);
         return point == null || other == null ? PathAlgebra.NO_LINK : point.delayMicros(VivaldiPoint.at(other));
     }
 
     /** Returns the predicted delay between any two peers. */
-    int foretold(int from, int to) {
+    int predicted(int from, int to) {
         if (from == self) {
-            return foretold(to);
+            return predicted(to);
         }
         Coordinate one = announced(from);
         Coordinate other = announced(to);

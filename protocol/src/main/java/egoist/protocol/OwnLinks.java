@@ -108,7 +108,7 @@ final class OwnLinks {
         for (int i = 0; i < now.degree(); i++) {
             long moved = Math.abs((long) now.cost(i) - last.cost(i));
             boolean costMoved = moved > config.change() * last.cost(i)
-                    && moved >= prober.noise().worthAnnouncing();
+                    && moved >= prober.noise().announceThreshold();
             if (now.neighbour(i) != last.neighbour(i) || costMoved) {
                 return true;
             }
@@ -124,7 +124,7 @@ final class OwnLinks {
         dirty = false;
         budget = Math.max(0, budget - 1);
         announcedMicros = environment.nowMicros();
-        count();
+        advanceSequence();
         last = describe(sequence);
         linkState.originate(last);
     }
@@ -145,7 +145,7 @@ final class OwnLinks {
 
     /** Announces the departure. */
     void depart() {
-        count();
+        advanceSequence();
         Announcement departure = Announcement.departure(self, epoch(), sequence);
         linkState.originate(departure);
     }
@@ -186,7 +186,7 @@ final class OwnLinks {
      * Advances the sequence number. Starts a new announcement epoch at the limit, because receivers reject larger
      * numbers.
      */
-    private void count() {
+    private void advanceSequence() {
         sequence++;
         if (sequence >= Limits.SEQUENCES) {
             epoch = epoch() + 1;
@@ -196,8 +196,8 @@ final class OwnLinks {
 
     private long epoch() {
         if (epoch < 0) {
-            long lot = random.nextLong(1L << EPOCH_RANDOM_BITS);
-            epoch = (environment.nowMicros() << EPOCH_RANDOM_BITS) + lot;
+            long randomBits = random.nextLong(1L << EPOCH_RANDOM_BITS);
+            epoch = (environment.nowMicros() << EPOCH_RANDOM_BITS) + randomBits;
         }
         return epoch;
     }

@@ -164,7 +164,7 @@ final class Partners {
         if (links.count(Own.OPENING) == 0) {
             return;
         }
-        long overdue = environment.nowMicros() - prober.patienceMicros();
+        long overdue = environment.nowMicros() - prober.currentTimeoutMicros();
         for (Link link : links.copy()) {
             if (link.own == Own.OPENING && link.askedMicros <= overdue) {
                 if (link.asked < MAX_ASKED) {

@@ -22,13 +22,13 @@ final class PathProber {
     private static final int FORWARDS_PER_SECOND = 64;
 
     private static final long SECOND_MICROS = 1_000_000;
-    private static final int NOBODY = -1;
+    private static final int NO_PEER = -1;
     private static final int DRAWS = 8;
     /**
      * After this many consecutive probes without any reply, the links are not blamed. The likely cause is this peer's
      * connection, or peers too old to support path probes.
      */
-    private static final int DEAF = 5;
+    private static final int MAX_UNANSWERED = 5;
 
     private final int self;
     private final int noticeable;
@@ -42,10 +42,10 @@ final class PathProber {
     private final SuspectLinks suspects;
     private @Nullable PathTrial trial;
     private long dueMicros;
-    /** Target of a path to retest because one of its links was worse than announced, or {@link #NOBODY}. */
-    private int again = NOBODY;
+    /** Target of a path to retest because one of its links was worse than announced, or {@link #NO_PEER}. */
+    private int again = NO_PEER;
 
-    private int unanswered = DEAF;
+    private int unanswered = MAX_UNANSWERED;
     private int forwarded;
     private long secondMicros;
 
@@ -79,7 +79,7 @@ final class PathProber {
     void tick() {
         long now = environment.nowMicros();
         PathTrial ended = trial;
-        if (ended != null && (ended.complete() || ended.ageMicros(now) > prober.patienceMicros())) {
+        if (ended != null && (ended.complete() || ended.ageMicros(now) > prober.currentTimeoutMicros())) {
             trial = null;
             judge(ended, now);
         }
@@ -91,17 +91,17 @@ final class PathProber {
     }
 
     private void judge(PathTrial ended, long now) {
-        unanswered = ended.answers() == 0 ? Math.min(DEAF, unanswered + 1) : 0;
-        if (unanswered >= DEAF) {
+        unanswered = ended.answers() == 0 ? Math.min(MAX_UNANSWERED, unanswered + 1) : 0;
+        if (unanswered >= MAX_UNANSWERED) {
             return;
         }
         ended.judge(noticeable, prober.health().patience());
-        again = NOBODY;
-        for (int leg = 1; leg < ended.length(); leg++) {
-            switch (ended.verdict(leg)) {
-                case RIGHT -> suspects.confirmed(ended.from(leg), ended.to(leg));
+        again = NO_PEER;
+        for (int hop = 1; hop < ended.length(); hop++) {
+            switch (ended.verdict(hop)) {
+                case RIGHT -> suspects.confirmed(ended.from(hop), ended.to(hop));
                 case LATE, SILENT -> {
-                    suspects.foundWorse(ended.from(leg), ended.to(leg), ended.worth(leg), now);
+                    suspects.foundWorse(ended.from(hop), ended.to(hop), ended.worth(hop), now);
                     again = ended.target();
                 }
                 case UNKNOWN -> {}
@@ -121,11 +121,11 @@ final class PathProber {
         long[] costs = new long[overlay.peers()];
         new PrimitiveDijkstra().from(overlay, PathAlgebra.ADDITIVE, self, PrimitiveDijkstra.NOBODY, costs);
         for (int draw = 0; draw < DRAWS && found == null; draw++) {
-            boolean same = draw == 0 && again != NOBODY;
+            boolean same = draw == 0 && again != NO_PEER;
             int target = same ? again : members[random.nextInt(members.length)];
             found = target < costs.length ? trial(target, overlay, costs, now) : null;
         }
-        again = NOBODY;
+        again = NO_PEER;
         if (found != null) {
             trial = found;
             environment.send(found.probe.route()[0], found.probe);
@@ -138,10 +138,10 @@ final class PathProber {
      */
     private @Nullable PathTrial trial(int target, Overlay overlay, long[] costs, long now) {
         int[] path = new int[Limits.ROUTE];
-        int[] legs = new int[Limits.ROUTE];
+        int[] hopCosts = new int[Limits.ROUTE];
         int length = 0;
         for (int at = target; at != self; at = before(at, overlay, costs)) {
-            if (at == NOBODY || length == Limits.ROUTE || prober.cost(at) == NO_LINK) {
+            if (at == NO_PEER || length == Limits.ROUTE || prober.cost(at) == NO_LINK) {
                 return null;
             }
             path[length++] = at;
@@ -154,14 +154,14 @@ final class PathProber {
         for (int i = 0; i < length; i++) {
             route[i] = path[length - 1 - i];
             direct[i] = prober.cost(route[i]);
-            legs[i] = overlay.cost(i == 0 ? self : route[i - 1], route[i]);
+            hopCosts[i] = overlay.cost(i == 0 ? self : route[i - 1], route[i]);
         }
         // Send only half of each random number, so that receivers cannot predict the following ones.
         PathProbe probe = new PathProbe(self, random.nextLong() >>> Integer.SIZE, route, 0);
-        return new PathTrial(probe, Arrays.copyOf(legs, length), direct, now);
+        return new PathTrial(probe, Arrays.copyOf(hopCosts, length), direct, now);
     }
 
-    /** Returns the peer before {@code to} on the best path, or {@link #NOBODY}. */
+    /** Returns the peer before {@code to} on the best path, or {@link #NO_PEER}. */
     private static int before(int to, Overlay overlay, long[] costs) {
         for (int from = 0; from < overlay.peers(); from++) {
             int cost =
@@ -170,7 +170,7 @@ final class PathProber {
                 return from;
             }
         }
-        return NOBODY;
+        return NO_PEER;
     }
 
     /** Answers another peer's probe, and forwards it if this peer has a link to the next peer on the path. */

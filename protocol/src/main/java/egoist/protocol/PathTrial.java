@@ -24,15 +24,15 @@ final class PathTrial {
         SILENT
     }
 
-    /** The delays of a link's two directions are assumed to differ by less than 1/{@code PART}. */
-    private static final int PART = 5;
+    /** The delays of a link's two directions are assumed to differ by less than 1/{@code ASYMMETRY_DIVISOR}. */
+    private static final int ASYMMETRY_DIVISOR = 5;
 
     private static final long NOT_YET = -1;
 
     final PathProbe probe;
     private final long sentMicros;
     /** Announced cost of the path up to each peer. */
-    private final long[] foretold;
+    private final long[] predicted;
     /** Measured cost of a direct link to each peer. */
     private final int[] direct;
 
@@ -41,24 +41,24 @@ final class PathTrial {
     private final long[] excess;
 
     /**
-     * @param legs announced costs of the links of the path, beginning with this peer's own link
+     * @param hopCosts announced costs of the links of the path, beginning with this peer's own link
      * @param direct measured cost of a direct link from this peer to each peer on the path
      */
-    PathTrial(PathProbe probe, int[] legs, int[] direct, long sentMicros) {
+    PathTrial(PathProbe probe, int[] hopCosts, int[] direct, long sentMicros) {
         this.probe = probe;
         this.sentMicros = sentMicros;
         this.direct = direct;
-        this.foretold = new long[legs.length];
+        this.predicted = new long[hopCosts.length];
         long sum = 0;
-        for (int i = 0; i < legs.length; i++) {
-            sum += legs[i];
-            foretold[i] = sum;
+        for (int i = 0; i < hopCosts.length; i++) {
+            sum += hopCosts[i];
+            predicted[i] = sum;
         }
-        this.answeredMicros = new long[legs.length];
+        this.answeredMicros = new long[hopCosts.length];
         Arrays.fill(answeredMicros, NOT_YET);
-        this.verdicts = new Verdict[legs.length];
+        this.verdicts = new Verdict[hopCosts.length];
         Arrays.fill(verdicts, Verdict.UNKNOWN);
-        this.excess = new long[legs.length];
+        this.excess = new long[hopCosts.length];
     }
 
     int target() {
@@ -66,7 +66,7 @@ final class PathTrial {
     }
 
     int length() {
-        return foretold.length;
+        return predicted.length;
     }
 
     long ageMicros(long now) {
@@ -102,37 +102,37 @@ final class PathTrial {
      */
     void judge(int noticeable, int patience) {
         int known = 0;
-        long there = foretold[0];
+        long knownArrival = predicted[0];
         for (int i = 1; i < length(); i++) {
             if (answeredMicros[i] == NOT_YET) {
                 continue;
             }
-            long came = answeredMicros[i] - direct[i];
-            long leg = foretold[i] - foretold[known];
-            long late = came - there - leg;
-            long tolerated = Math.max(2L * noticeable, (leg + direct[i] + direct[known]) / PART);
+            long arrival = answeredMicros[i] - direct[i];
+            long hop = predicted[i] - predicted[known];
+            long late = arrival - knownArrival - hop;
+            long tolerated = Math.max(2L * noticeable, (hop + direct[i] + direct[known]) / ASYMMETRY_DIVISOR);
             Verdict verdict = late > tolerated * patience ? Verdict.LATE : Verdict.RIGHT;
             // If intermediate peers did not reply, any link in this section may be the cause.
             Arrays.fill(verdicts, known + 1, i + 1, verdict);
             Arrays.fill(excess, known + 1, i + 1, Math.max(0, late));
             known = i;
-            there = came;
+            knownArrival = arrival;
         }
         if (known < length() - 1) {
             verdicts[known + 1] = Verdict.SILENT;
         }
     }
 
-    Verdict verdict(int leg) {
-        return verdicts[leg];
+    Verdict verdict(int hop) {
+        return verdicts[hop];
     }
 
-    int from(int leg) {
-        return leg == 0 ? probe.origin() : probe.route()[leg - 1];
+    int from(int hop) {
+        return hop == 0 ? probe.origin() : probe.route()[hop - 1];
     }
 
-    int to(int leg) {
-        return probe.route()[leg];
+    int to(int hop) {
+        return probe.route()[hop];
     }
 
     /**
@@ -140,11 +140,11 @@ final class PathTrial {
      * excess delay. For a silent link it is 1.5 times the announced cost, and at least enough to make the path no
      * better than the direct link.
      */
-    int worth(int leg) {
-        long announced = foretold[leg] - (leg == 0 ? 0 : foretold[leg - 1]);
-        long worth = verdicts[leg] == Verdict.SILENT
-                ? Math.max(announced * 3 / 2, direct[leg] - foretold[leg - 1])
-                : announced + excess[leg];
+    int worth(int hop) {
+        long announced = predicted[hop] - (hop == 0 ? 0 : predicted[hop - 1]);
+        long worth = verdicts[hop] == Verdict.SILENT
+                ? Math.max(announced * 3 / 2, direct[hop] - predicted[hop - 1])
+                : announced + excess[hop];
         return (int) Math.min(worth, PathAlgebra.MAX_LINK_COST);
     }
 }

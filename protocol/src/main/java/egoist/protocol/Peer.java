@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("deprecation") // Code written against released versions assigns it to a Machine.
 public final class Peer extends PeerNews implements Machine {
     private static final int INITIAL_IDS = 64;
-    private static final int[] NOBODY = {};
+    private static final int[] NO_PEERS = {};
 
     private final int id;
     private final Environment environment;
@@ -157,7 +157,7 @@ public final class Peer extends PeerNews implements Machine {
             case JOIN -> joining.tick();
             case PROBE -> {
                 prober.tick();
-                membership.tick(prober.patienceMicros());
+                membership.tick(prober.currentTimeoutMicros());
                 partners.tick();
                 pathProber.tick();
                 rewirer.decideIfDue();
@@ -197,7 +197,7 @@ public final class Peer extends PeerNews implements Machine {
     // The protocol's reactions to the events that components report. PeerNews documents each event.
 
     @Override
-    void worthAPing(int member) {
+    void pingNeeded(int member) {
         prober.pingSoon(member);
     }
 
@@ -271,7 +271,7 @@ public final class Peer extends PeerNews implements Machine {
 
     @Override
     void linksChanged(Announcement before, @Nullable Announcement after) {
-        if (orphans.leftWaiting(before, after, rewirer.chosen())) {
+        if (orphans.leavesOrphanWaiting(before, after, rewirer.chosen())) {
             rewirer.decideSoon();
         }
     }
@@ -342,7 +342,7 @@ public final class Peer extends PeerNews implements Machine {
      * targets change. The caller must not modify it.
      */
     public int[] floodTargets() {
-        return gone() ? NOBODY : links.floodTargets();
+        return gone() ? NO_PEERS : links.floodTargets();
     }
 
     /** Returns the smoothed cost of a direct link to {@code to}, or -1 if it is unknown. */
@@ -355,7 +355,7 @@ public final class Peer extends PeerNews implements Machine {
      * unavailable.
      */
     public int foretoldCost(int to) {
-        return coordinate.foretold(to);
+        return coordinate.predicted(to);
     }
 
     /** Returns the newest known announcement of an origin, which may be its departure, or null. */

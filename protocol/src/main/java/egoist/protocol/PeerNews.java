@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 abstract sealed class PeerNews permits Peer {
     /** A peer should be pinged soon: it is new, or it is dead and may have returned. */
-    abstract void worthAPing(int id);
+    abstract void pingNeeded(int id);
 
     /** A member did not answer two pings in a row. */
     abstract void suspected(int id);

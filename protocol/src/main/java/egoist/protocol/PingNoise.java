@@ -11,15 +11,15 @@ import java.util.Arrays;
  */
 final class PingNoise {
     private static final int PINGS = 32;
-    private static final int TIMES = 3;
+    private static final int NOISE_FACTOR = 3;
 
-    /** The remembered timer delay decays by 1/{@code FADING} each time a timer fires. */
-    private static final int FADING = 16;
+    /** The remembered timer delay decays by 1/{@code DECAY_DIVISOR} each time a timer fires. */
+    private static final int DECAY_DIVISOR = 16;
 
     private final boolean ignored;
     private final boolean measuresTime;
     private final int leastNoticeable;
-    private final int[] misses = new int[PINGS];
+    private final int[] deviations = new int[PINGS];
     private int next;
     private int count;
     /** Members whose last sample was ignored. */
@@ -39,7 +39,7 @@ final class PingNoise {
      * sample was already ignored. The likely cause is a delayed thread, and the sample would distort the cost until
      * the next ping. The caller must ignore it and send another ping soon, whose sample always counts.
      */
-    boolean isLateOnce(int id, int sample, int cost) {
+    boolean isOutlier(int id, int sample, int cost) {
         if (!ignored) {
             return false;
         }
@@ -56,7 +56,7 @@ final class PingNoise {
     /** Adds the difference between a sample and the smoothed cost of its link. */
     void missed(int sample, int cost) {
         if (ignored) {
-            misses[next] = Math.abs(sample - cost);
+            deviations[next] = Math.abs(sample - cost);
             next = (next + 1) % PINGS;
             count = Math.min(count + 1, PINGS);
         }
@@ -77,9 +77,9 @@ final class PingNoise {
         if (count == 0) {
             return 0;
         }
-        int[] sorted = Arrays.copyOf(misses, count);
+        int[] sorted = Arrays.copyOf(deviations, count);
         Arrays.sort(sorted);
-        return TIMES * sorted[count / 2];
+        return NOISE_FACTOR * sorted[count / 2];
     }
 
     /** Returns the smallest cost change that is not noise. */
@@ -89,14 +89,14 @@ final class PingNoise {
 
     /** Records that one of this peer's timers fired {@code late} microseconds late. */
     void woke(long late) {
-        lateMicros = Math.max(late, lateMicros - lateMicros / FADING);
+        lateMicros = Math.max(late, lateMicros - lateMicros / DECAY_DIVISOR);
     }
 
     /**
      * Returns the smallest cost change worth announcing. It is larger on an overloaded peer, whose measurements are
      * inflated and whose announcements would add to the load of others.
      */
-    int worthAnnouncing() {
+    int announceThreshold() {
         boolean late = ignored && measuresTime;
         return Math.max(noticeable(), late ? (int) Math.min(lateMicros, Integer.MAX_VALUE) : 0);
     }

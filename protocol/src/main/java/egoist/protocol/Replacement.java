@@ -35,8 +35,8 @@ final class Replacement {
         int[] kept = Arrays.stream(chosen.toArray())
                 .filter(neighbour -> !database.draining(neighbour))
                 .toArray();
-        int most = Math.min(answer.size(), problem.degree());
-        while (kept.length < most) {
+        int limit = Math.min(answer.size(), problem.degree());
+        while (kept.length < limit) {
             kept = withBest(problem, kept, answer);
         }
         return Wiring.of(kept);

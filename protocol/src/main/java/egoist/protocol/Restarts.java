@@ -11,7 +11,7 @@ import java.util.List;
  */
 final class Restarts {
     private static final long WAIT_MICROS = 60_000_000;
-    private static final int MOST = 1024;
+    private static final int MAX_ENTRIES = 1024;
 
     private final Environment environment;
     private final List<Restart> restarts = new ArrayList<>(0);
@@ -27,7 +27,7 @@ final class Restarts {
         int id = announcement.origin();
         if (announcement.leaving() != Leaving.RESTARTS) {
             forget(id);
-        } else if (restarts.size() < MOST && !noted(id)) {
+        } else if (restarts.size() < MAX_ENTRIES && !noted(id)) {
             environment.irregular(id);
             restarts.add(new Restart(id, environment.nowMicros() + WAIT_MICROS));
         }

@@ -46,7 +46,7 @@ final class Rewirer {
     private final View view;
 
     private final IdSet refused = new IdSet();
-    private final DecisionPace pace;
+    private final DecisionThrottle pace;
 
     private Wiring chosen = Wiring.EMPTY;
     private Memory memory = Memory.NONE;
@@ -86,7 +86,7 @@ final class Rewirer {
         this.partners = partners;
         this.orphans = orphans;
         this.view = view;
-        this.pace = new DecisionPace(config.rewiring().decisionPauseMicros());
+        this.pace = new DecisionThrottle(config.rewiring().decisionPauseMicros());
     }
 
     void start() {
@@ -108,7 +108,7 @@ final class Rewirer {
         }
         orphans.nextEpoch();
         closeKept();
-        pace.decidedInTurn();
+        pace.epochDecisionMade();
         decide();
     }
 

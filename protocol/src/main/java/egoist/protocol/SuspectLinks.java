@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class SuspectLinks {
     private static final int TRIALS = 3;
-    private static final int MOST = 1024;
+    private static final int MAX_ENTRIES = 1024;
 
     private final long memoryMicros;
     private final List<Suspicion> suspicions = new ArrayList<>();
@@ -59,7 +59,7 @@ final class SuspectLinks {
         if (at >= 0) {
             Suspicion before = suspicions.get(at);
             suspicions.set(at, before.times(Math.min(TRIALS, before.times + 1), Math.min(before.worth, worth), until));
-        } else if (suspicions.size() < MOST) {
+        } else if (suspicions.size() < MAX_ENTRIES) {
             suspicions.add(new Suspicion(from, to, 1, worth, until));
         }
     }

@@ -13,10 +13,10 @@ final class TimedIds {
 
     private static final int INITIAL = 4;
     /**
-     * The array shrinks when less than 1/{@code SPARE} of it is used. A joining peer queues pings to all members, but
+     * The array shrinks when less than 1/{@code SHRINK_DIVISOR} of it is used. A joining peer queues pings to all members, but
      * few later.
      */
-    private static final int SPARE = 4;
+    private static final int SHRINK_DIVISOR = 4;
 
     private static final int[] NOTHING = {};
 
@@ -60,7 +60,7 @@ final class TimedIds {
         if (count * stride == entries.length) {
             resize(Math.max(INITIAL, count + count / 2));
         }
-        int at = place(count++);
+        int at = indexOf(count++);
         entries[at] = id;
         entries[at + 1] = micros;
         if (stride > 2) {
@@ -70,12 +70,12 @@ final class TimedIds {
     }
 
     /** Returns the array index of the entry at the given queue position. */
-    private int place(int behind) {
-        return (first + behind) * stride % entries.length;
+    private int indexOf(int position) {
+        return (first + position) * stride % entries.length;
     }
 
-    private void resize(int room) {
-        int[] moved = new int[room * stride];
+    private void resize(int capacity) {
+        int[] moved = new int[capacity * stride];
         int untilEnd = Math.min(count * stride, entries.length - first * stride);
         System.arraycopy(entries, first * stride, moved, 0, untilEnd);
         System.arraycopy(entries, 0, moved, untilEnd, count * stride - untilEnd);
@@ -91,8 +91,8 @@ final class TimedIds {
     /** Cancels the entries of an id; {@link #poll} returns {@link #CANCELLED} in their place. */
     void cancel(int id) {
         for (int i = 0; i < count; i++) {
-            if (entries[place(i)] == id) {
-                entries[place(i)] = CANCELLED;
+            if (entries[indexOf(i)] == id) {
+                entries[indexOf(i)] = CANCELLED;
             }
         }
     }
@@ -104,9 +104,9 @@ final class TimedIds {
         if (--count > 0) {
             firstMicros += entries[first * stride + 1];
         }
-        int room = entries.length / stride;
-        if (room > INITIAL && count < room / SPARE) {
-            resize(Math.max(INITIAL, room / 2));
+        int capacity = entries.length / stride;
+        if (capacity > INITIAL && count < capacity / SHRINK_DIVISOR) {
+            resize(Math.max(INITIAL, capacity / 2));
         }
         return id;
     }
@@ -128,7 +128,7 @@ final class TimedIds {
     /** Passes the requester of each entry for {@code id} to {@code asker}, and cancels those entries. */
     void answer(int id, IntConsumer asker) {
         for (int i = 0; i < count; i++) {
-            int at = place(i);
+            int at = indexOf(i);
             if (entries[at] == id) {
                 entries[at] = CANCELLED;
                 asker.accept(entries[at + 2]);

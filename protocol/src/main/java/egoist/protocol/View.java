@@ -124,12 +124,12 @@ final class View {
     private int linkCost(int member) {
         PeerConfig.Coordinates coordinates = config.coordinates();
         int measured = prober.cost(member);
-        boolean foretells = coordinates.decides() || coordinates.filter() > 0;
-        if (!foretells || (measured != NO_LINK && !coordinates.decides())) {
+        boolean predicts = coordinates.decides() || coordinates.filter() > 0;
+        if (!predicts || (measured != NO_LINK && !coordinates.decides())) {
             return measured;
         }
-        int foretold = coordinate.foretold(member);
-        return foretold == NO_LINK ? measured : foretold;
+        int predicted = coordinate.predicted(member);
+        return predicted == NO_LINK ? measured : predicted;
     }
 
     private int @Nullable [] candidates(int[] members, Wiring chosen, int ids, long seed) {
@@ -137,11 +137,11 @@ final class View {
         if (filter == 0) {
             return null;
         }
-        int[] foretold = new int[ids];
+        int[] predicted = new int[ids];
         for (int member : members) {
-            foretold[member] = member == self ? NO_LINK : coordinate.foretold(member);
+            predicted[member] = member == self ? NO_LINK : coordinate.predicted(member);
         }
-        return CandidateFilter.candidates(self, foretold, filter, members, chosen.toArray(), seed);
+        return CandidateFilter.candidates(self, predicted, filter, members, chosen.toArray(), seed);
     }
 
     /** Returns the announced links between members at their effective costs; see {@link LinkCheck}. */
@@ -151,17 +151,17 @@ final class View {
     }
 
     private Overlay overlay(int[] members, AnnouncementColumns announcements, int ids) {
-        boolean[] there = new boolean[ids];
+        boolean[] included = new boolean[ids];
         int stride = config.degree();
         for (int member : members) {
-            there[member] = true;
+            included[member] = true;
             stride = Math.max(stride, announcements.degree(member));
         }
         Overlay overlay = new Overlay(ids, Math.min(stride, ids));
         int most = config.metric().algebra().mostOfLink();
         for (int member : members) {
             if (member == self || !config.bias().to(member).excluded()) {
-                announcements.putLinks(member, there, most, overlay);
+                announcements.putLinks(member, included, most, overlay);
             }
         }
         Overlay counted = check.counted(overlay, announcements, prober::cost, coordinate);
@@ -173,14 +173,14 @@ final class View {
      * must not trigger the ring rule.
      */
     Overlay selfish(int[] members, int ids) {
-        BitSet there = new BitSet(ids);
-        Arrays.stream(members).forEach(there::set);
+        BitSet included = new BitSet(ids);
+        Arrays.stream(members).forEach(included::set);
         Overlay overlay = new Overlay(ids, config.degree());
         int most = config.metric().algebra().mostOfLink();
         for (int member : members) {
             Announcement announcement = database.live(member);
             for (int i = 0; announcement != null && i < announcement.degree(); i++) {
-                if (there.get(announcement.neighbour(i)) && !announcement.donated(i)) {
+                if (included.get(announcement.neighbour(i)) && !announcement.donated(i)) {
                     overlay.add(member, announcement.neighbour(i), Math.min(announcement.cost(i), most));
                 }
             }

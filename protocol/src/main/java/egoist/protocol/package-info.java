@@ -34,11 +34,11 @@
  *   <li>Shared by the components: {@code PeerContext}, {@code PeerNews}, {@code Inbox}, {@code Counters},
  *       {@code TimedIds}.
  *   <li>Membership: {@code Joining}, {@code Membership}, {@code Restarts}, {@code Departure}, {@code LocalHealth}.
- *   <li>Measurement: {@code LinkProber}, {@code PingTurns}, {@code PingNoise}, {@code LossWatch}, {@code OwnLoad},
+ *   <li>Measurement: {@code LinkProber}, {@code PingSchedule}, {@code PingNoise}, {@code LossMonitor}, {@code OwnLoad},
  *       {@code OwnCoordinate}.
  *   <li>Link state: {@code LinkState}, {@code OwnLinks}, {@code Summaries}.
  *   <li>Links and rewiring: {@code Links}, {@code Partners}, {@code Rewirer}, {@code View}, {@code Orphans},
- *       {@code Replacement}, {@code DecisionPace}.
+ *       {@code Replacement}, {@code DecisionThrottle}.
  *   <li>Checking other peers' claims: {@code FarEndReports}, {@code LinkCheck}, {@code PathProber}, {@code PathTrial},
  *       {@code SuspectLinks}.
  * </ul>

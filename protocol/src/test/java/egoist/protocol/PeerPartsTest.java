@@ -21,7 +21,7 @@ class PeerPartsTest {
             Links.class,
             Restarts.class,
             Membership.class,
-            LossWatch.class,
+            LossMonitor.class,
             LinkProber.class,
             OwnCoordinate.class,
             FarEndReports.class,

@@ -38,12 +38,12 @@ class PingNoiseTest {
     void whoIsLateItselfAnnouncesOnlyGreatChanges() {
         PingNoise noise = noise(true);
         noise.woke(80_000);
-        assertEquals(80_000, noise.worthAnnouncing());
+        assertEquals(80_000, noise.announceThreshold());
         assertEquals(NOTICEABLE, noise.noticeable());
         noise.woke(0);
-        assertEquals(75_000, noise.worthAnnouncing(), "it fades");
+        assertEquals(75_000, noise.announceThreshold(), "it fades");
         PingNoise believing = noise(false);
         believing.woke(80_000);
-        assertEquals(NOTICEABLE, believing.worthAnnouncing());
+        assertEquals(NOTICEABLE, believing.announceThreshold());
     }
 }

@@ -171,7 +171,7 @@ public final class Announcement implements Message {
         checkLinks(origin, neighbours, costs, " -> ");
     }
 
-    private static void checkLinks(int origin, int[] neighbours, int[] costs, String way) {
+    private static void checkLinks(int origin, int[] neighbours, int[] costs, String separator) {
         if (neighbours.length != costs.length) {
             throw new IllegalArgumentException(neighbours.length + " neighbours, " + costs.length + " costs");
         }
@@ -180,7 +180,7 @@ public final class Announcement implements Message {
             boolean sane = neighbours[i] > previous && neighbours[i] != origin;
             if (!sane || costs[i] < 0 || costs[i] > PathAlgebra.MAX_WIDTH) {
                 throw new IllegalArgumentException(
-                        "link " + origin + way + neighbours[i] + " of cost " + costs[i] + " after " + previous);
+                        "link " + origin + separator + neighbours[i] + " of cost " + costs[i] + " after " + previous);
             }
         }
     }
@@ -191,8 +191,8 @@ public final class Announcement implements Message {
     }
 
     /** Returns this announcement with the origin's network coordinate; null for none. */
-    public Announcement at(@Nullable Coordinate place) {
-        return place == null && coordinate == null ? this : with(leaving, place, null);
+    public Announcement at(@Nullable Coordinate newCoordinate) {
+        return newCoordinate == null && coordinate == null ? this : with(leaving, newCoordinate, null);
     }
 
     /** Returns this announcement with the given leaving status. */
@@ -210,7 +210,7 @@ public final class Announcement implements Message {
         return with(Leaving.values()[intent.ordinal()]);
     }
 
-    private Announcement with(Leaving intent, @Nullable Coordinate place, @Nullable Signed bytes) {
+    private Announcement with(Leaving intent, @Nullable Coordinate newCoordinate, @Nullable Signed bytes) {
         return new Announcement(
                 origin,
                 epoch,
@@ -222,7 +222,7 @@ public final class Announcement implements Message {
                 donated,
                 objectedOwners,
                 objectedCosts,
-                place,
+                newCoordinate,
                 bytes);
     }
 
@@ -285,7 +285,7 @@ public final class Announcement implements Message {
      * Returns the announced cost of the link to {@code neighbour}, or {@link PathAlgebra#NO_LINK} if there is none.
      */
     public int costTo(int neighbour) {
-        if (surelyNotTo(neighbour)) {
+        if (filteredOut(neighbour)) {
             return PathAlgebra.NO_LINK;
         }
         int at = Arrays.binarySearch(neighbours, neighbour);
@@ -321,7 +321,7 @@ public final class Announcement implements Message {
 
     /** Returns whether a link to that peer is announced. */
     public boolean linksTo(int peer) {
-        if (surelyNotTo(peer)) {
+        if (filteredOut(peer)) {
             return false;
         }
         for (int neighbour : neighbours) {
@@ -332,7 +332,7 @@ public final class Announcement implements Message {
         return false;
     }
 
-    private boolean surelyNotTo(int peer) {
+    private boolean filteredOut(int peer) {
         return (neighbourBits >>> peer & 1) == 0;
     }
 

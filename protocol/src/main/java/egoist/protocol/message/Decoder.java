@@ -215,8 +215,8 @@ final class Decoder {
         }
     }
 
-    private int[] ids(String what, List<ByteString> wire, int most) throws MalformedMessageException {
-        int[] local = new int[count(what, wire.size(), most)];
+    private int[] ids(String what, List<ByteString> wire, int limit) throws MalformedMessageException {
+        int[] local = new int[count(what, wire.size(), limit)];
         for (int i = 0; i < local.length; i++) {
             local[i] = id(what, wire.get(i));
         }
@@ -238,9 +238,9 @@ final class Decoder {
         return wire.toByteArray();
     }
 
-    private static int count(String what, int count, int most) throws MalformedMessageException {
-        if (count > most) {
-            throw new MalformedMessageException(count + " " + what + ", allowed are " + most);
+    private static int count(String what, int count, int limit) throws MalformedMessageException {
+        if (count > limit) {
+            throw new MalformedMessageException(count + " " + what + ", allowed are " + limit);
         }
         return count;
     }

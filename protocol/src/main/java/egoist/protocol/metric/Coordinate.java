@@ -9,11 +9,11 @@ package egoist.protocol.metric;
  * @param errorThousandths the peer's own estimate of the relative error of its predictions, 0 to 1000
  */
 public record Coordinate(int xMicros, int yMicros, int heightMicros, int errorThousandths) {
-    private static final int MOST_ERROR = 1000;
+    private static final int MAX_ERROR = 1000;
 
     /** @throws IllegalArgumentException if a value is out of range */
     public Coordinate {
-        if (heightMicros < 0 || errorThousandths < 0 || errorThousandths > MOST_ERROR) {
+        if (heightMicros < 0 || errorThousandths < 0 || errorThousandths > MAX_ERROR) {
             throw new IllegalArgumentException("coordinate of height " + heightMicros + ", error " + errorThousandths);
         }
     }

@@ -16,14 +16,14 @@ public final class SmoothedCosts {
     /** Stands for {@link Smoothing#NONE} in 22 bits. */
     private static final int NARROW_NONE = MASK;
     /** Marks a state that is in the overflow list. States of this value or higher go there. */
-    private static final int APART = MASK - 1;
+    private static final int OVERFLOW = MASK - 1;
     /** Padding at the end of the array, in bytes, because states are read four bytes at a time. */
-    private static final int SLACK = 3;
+    private static final int PADDING = 3;
 
     private static final VarHandle FOUR_BYTES =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
-    /** The array grows by at least 1/{@code SPARE} of its size. */
-    private static final int SPARE = 16;
+    /** The array grows by at least 1/{@code GROWTH_DIVISOR} of its size. */
+    private static final int GROWTH_DIVISOR = 16;
     /**
      * The overflow list is used while it has at most {@code FEW} entries, or at most 1/{@code SHARE} of all states.
      */
@@ -36,7 +36,7 @@ public final class SmoothedCosts {
 
     private byte[] narrow = NOT_NARROW;
     /** Number of ids the arrays have room for. */
-    private int room;
+    private int capacity;
     /**
      * With {@link #allWide}, the states by id. Otherwise the overflow list: (id, state) pairs in ascending order of
      * id.
@@ -47,14 +47,14 @@ public final class SmoothedCosts {
 
     /** Returns the state of an id, {@link Smoothing#NONE} where none was set. */
     public int get(int id) {
-        if (id < 0 || id >= room) {
+        if (id < 0 || id >= capacity) {
             return Smoothing.NONE;
         }
         if (allWide) {
             return wide[id];
         }
         int state = narrow(id);
-        return state < APART ? state : state == NARROW_NONE ? Smoothing.NONE : wide[placeApart(id) + 1];
+        return state < OVERFLOW ? state : state == NARROW_NONE ? Smoothing.NONE : wide[overflowIndex(id) + 1];
     }
 
     private int narrow(int id) {
@@ -71,7 +71,7 @@ public final class SmoothedCosts {
     }
 
     /** Returns the index of {@code id} in the overflow list, or the index at which to insert it. */
-    private int placeApart(int id) {
+    private int overflowIndex(int id) {
         int at = 0;
         while (at < wide.length && wide[at] < id) {
             at += 2;
@@ -85,23 +85,23 @@ public final class SmoothedCosts {
      * @param ids number of ids known so far, so that the arrays grow once for all of them
      */
     public void set(int id, int state, int ids) {
-        if (id >= room) {
-            grow(Math.max(ids, id + 1 + id / SPARE));
+        if (id >= capacity) {
+            grow(Math.max(ids, id + 1 + id / GROWTH_DIVISOR));
         }
         if (allWide) {
             wide[id] = state;
             return;
         }
-        boolean apart = state >= APART || state < Smoothing.NONE;
-        boolean wasApart = narrow(id) == APART;
-        putNarrow(id, apart ? APART : state == Smoothing.NONE ? NARROW_NONE : state);
-        if (apart || wasApart) {
-            setApart(id, state, wasApart, apart);
+        boolean overflow = state >= OVERFLOW || state < Smoothing.NONE;
+        boolean wasOverflow = narrow(id) == OVERFLOW;
+        putNarrow(id, overflow ? OVERFLOW : state == Smoothing.NONE ? NARROW_NONE : state);
+        if (overflow || wasOverflow) {
+            setOverflow(id, state, wasOverflow, overflow);
         }
     }
 
-    private void setApart(int id, int state, boolean before, boolean now) {
-        int at = placeApart(id);
+    private void setOverflow(int id, int state, boolean before, boolean now) {
+        int at = overflowIndex(id);
         if (before && !now) {
             int[] fewer = Arrays.copyOf(wide, wide.length - 2);
             System.arraycopy(wide, at + 2, fewer, at, fewer.length - at);
@@ -115,7 +115,7 @@ public final class SmoothedCosts {
             wide = more;
         }
         wide[at + 1] = state;
-        if (wide.length / 2 > Math.max(FEW, room / SHARE)) {
+        if (wide.length / 2 > Math.max(FEW, capacity / SHARE)) {
             widen();
         }
     }
@@ -129,13 +129,13 @@ public final class SmoothedCosts {
 
     /** Frees the memory for ids from {@code ids} on. None of them may have a state. */
     public void trim(int ids) {
-        if (ids < room) {
+        if (ids < capacity) {
             resize(ids);
         }
     }
 
     private void grow(int ids) {
-        int before = room;
+        int before = capacity;
         resize(ids);
         for (int id = before; id < ids; id++) {
             if (allWide) {
@@ -147,17 +147,17 @@ public final class SmoothedCosts {
     }
 
     private void resize(int ids) {
-        room = ids;
+        capacity = ids;
         if (allWide) {
             wide = Arrays.copyOf(wide, ids);
         } else {
-            narrow = Arrays.copyOf(narrow, (int) (((long) ids * BITS + 7) / 8) + SLACK);
+            narrow = Arrays.copyOf(narrow, (int) (((long) ids * BITS + 7) / 8) + PADDING);
         }
     }
 
     private void widen() {
-        int[] states = new int[room];
-        for (int id = 0; id < room; id++) {
+        int[] states = new int[capacity];
+        for (int id = 0; id < capacity; id++) {
             states[id] = get(id);
         }
         wide = states;

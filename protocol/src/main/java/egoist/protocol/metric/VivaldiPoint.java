@@ -49,23 +49,23 @@ public final class VivaldiPoint {
         if (delayMicros <= 0) {
             return;
         }
-        double doubt = error + other.error;
-        double weight = doubt > 0 ? error / doubt : 0.5;
-        double foretold = distance(other);
-        double wrong = Math.abs(foretold - delayMicros) / delayMicros;
-        error = Math.min(1, wrong * STEP * weight + error * (1 - STEP * weight));
+        double totalError = error + other.error;
+        double weight = totalError > 0 ? error / totalError : 0.5;
+        double predicted = distance(other);
+        double relativeError = Math.abs(predicted - delayMicros) / delayMicros;
+        error = Math.min(1, relativeError * STEP * weight + error * (1 - STEP * weight));
         double dx = x - other.x;
         double dy = y - other.y;
         double heights = height + other.height;
         double length = Math.max(1, StrictMath.sqrt(dx * dx + dy * dy) + heights);
-        double move = STEP * weight * (delayMicros - foretold);
-        x = within(x + move * dx / length);
-        y = within(y + move * dy / length);
-        height = Math.max(SMALLEST_HEIGHT, within(height + move * heights / length));
+        double move = STEP * weight * (delayMicros - predicted);
+        x = clamp(x + move * dx / length);
+        y = clamp(y + move * dy / length);
+        height = Math.max(SMALLEST_HEIGHT, clamp(height + move * heights / length));
     }
 
-    private static double within(double place) {
-        return Math.max(-FARTHEST, Math.min(FARTHEST, place));
+    private static double clamp(double value) {
+        return Math.max(-FARTHEST, Math.min(FARTHEST, value));
     }
 
     private double distance(VivaldiPoint other) {

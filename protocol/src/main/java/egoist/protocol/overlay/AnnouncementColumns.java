@@ -105,10 +105,10 @@ public final class AnnouncementColumns {
     /**
      * Writes an origin's links into an overlay that has room for them.
      *
-     * @param there for each id of the overlay, whether to include links to it
-     * @param most the cap on link costs
+     * @param included for each id of the overlay, whether to include links to it
+     * @param maxCost the cap on link costs
      */
-    public void putLinks(int origin, boolean[] there, int most, Overlay overlay) {
+    public void putLinks(int origin, boolean[] included, int maxCost, Overlay overlay) {
         if (!isLive(origin)) {
             return;
         }
@@ -119,9 +119,9 @@ public final class AnnouncementColumns {
         int[] costs = overlay.costs();
         int link = origin * overlay.stride();
         for (int at = 2 * origin * stride, end = at + 2 * degrees[origin]; at < end; at += 2) {
-            if (links[at] < there.length && there[links[at]]) {
+            if (links[at] < included.length && included[links[at]]) {
                 targets[link] = links[at];
-                costs[link++] = Math.min(links[at + 1], most);
+                costs[link++] = Math.min(links[at + 1], maxCost);
             }
         }
         overlay.degrees()[origin] = link - origin * overlay.stride();

@@ -5,14 +5,14 @@ import java.util.Arrays;
 
 /** Best paths with a limited number of links, by the Bellman-Ford algorithm with one round per link. */
 public final class BoundedPaths implements ShortestPaths {
-    private final int mostLinks;
+    private final int maxLinks;
     private long[] shorter = new long[0];
 
     /**
-     * @param mostLinks maximum number of links on a path, at least 1; one more than the number of relays
+     * @param maxLinks maximum number of links on a path, at least 1; one more than the number of relays
      */
-    public BoundedPaths(int mostLinks) {
-        this.mostLinks = mostLinks;
+    public BoundedPaths(int maxLinks) {
+        this.maxLinks = maxLinks;
     }
 
     @Override
@@ -24,7 +24,7 @@ public final class BoundedPaths implements ShortestPaths {
         Arrays.fill(costs, 0, peers, algebra.unreachable());
         costs[source] = algebra.empty();
         boolean better = true;
-        for (int round = 0; round < mostLinks && better; round++) {
+        for (int round = 0; round < maxLinks && better; round++) {
             System.arraycopy(costs, 0, shorter, 0, peers);
             better = false;
             for (int peer = 0; peer < peers; peer++) {

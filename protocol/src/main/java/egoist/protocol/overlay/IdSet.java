@@ -11,35 +11,35 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IdSet {
     private static final int[] NONE = {};
-    private static final int FEWEST = 4;
-    private static final int FEW = 64;
-    /** The bitmap grows by 1/{@code SPARE} more than is needed. */
-    private static final int SPARE = 8;
+    private static final int MIN_CAPACITY = 4;
+    private static final int MAX_SORTED = 64;
+    /** The bitmap grows by 1/{@code GROWTH_DIVISOR} more than is needed. */
+    private static final int GROWTH_DIVISOR = 8;
 
-    private int[] few = NONE;
+    private int[] sorted = NONE;
     /** The bitmap; null while the ids fit the sorted array. */
-    private long @Nullable [] many;
+    private long @Nullable [] bitmap;
     /**
      * While the sorted array is in use, its number of ids. With a bitmap, the number of words omitted before
-     * {@link #many}.
+     * {@link #bitmap}.
      */
     private int count;
     /**
      * A one-word filter with a bit for each id modulo 64; removed ids may leave their bits set. A clear bit proves
      * that an id is absent.
      */
-    private long traces;
+    private long filter;
 
     /** Returns whether the id is in the set; false for negative ids. */
     public boolean get(int id) {
-        if ((traces >>> id & 1) == 0) {
+        if ((filter >>> id & 1) == 0) {
             return false;
         }
-        if (many != null) {
+        if (bitmap != null) {
             int at = (id >> 6) - count;
-            return at >= 0 && at < many.length && (many[at] >>> id & 1) != 0;
+            return at >= 0 && at < bitmap.length && (bitmap[at] >>> id & 1) != 0;
         }
-        return count > 0 && Arrays.binarySearch(few, 0, count, id) >= 0;
+        return count > 0 && Arrays.binarySearch(sorted, 0, count, id) >= 0;
     }
 
     /**
@@ -51,44 +51,44 @@ public final class IdSet {
         if (id < 0) {
             throw new IndexOutOfBoundsException("id " + id);
         }
-        traces |= 1L << id;
-        if (many == null && !setAmongFew(id)) {
-            spread();
+        filter |= 1L << id;
+        if (bitmap == null && !addSorted(id)) {
+            convertToBitmap();
         }
-        if (many != null) {
+        if (bitmap != null) {
             int at = (id >> 6) - count;
-            long[] words = at >= 0 && at < many.length ? many : widen(many, id >> 6);
+            long[] words = at >= 0 && at < bitmap.length ? bitmap : widen(bitmap, id >> 6);
             words[(id >> 6) - count] |= 1L << id;
         }
     }
 
     /** Adds an id to the sorted array, or returns false if that is full. */
-    private boolean setAmongFew(int id) {
-        int at = Arrays.binarySearch(few, 0, count, id);
+    private boolean addSorted(int id) {
+        int at = Arrays.binarySearch(sorted, 0, count, id);
         if (at >= 0) {
             return true;
         }
-        if (count == FEW) {
+        if (count == MAX_SORTED) {
             return false;
         }
-        if (count == few.length) {
-            few = Arrays.copyOf(few, Math.min(FEW, Math.max(FEWEST, count + count / 2)));
+        if (count == sorted.length) {
+            sorted = Arrays.copyOf(sorted, Math.min(MAX_SORTED, Math.max(MIN_CAPACITY, count + count / 2)));
         }
-        int place = -at - 1;
-        System.arraycopy(few, place, few, place + 1, count - place);
-        few[place] = id;
+        int index = -at - 1;
+        System.arraycopy(sorted, index, sorted, index + 1, count - index);
+        sorted[index] = id;
         count++;
         return true;
     }
 
-    private void spread() {
-        int first = few[0] >> 6;
-        long[] words = new long[(few[count - 1] >> 6) - first + 1];
+    private void convertToBitmap() {
+        int first = sorted[0] >> 6;
+        long[] words = new long[(sorted[count - 1] >> 6) - first + 1];
         for (int i = 0; i < count; i++) {
-            words[(few[i] >> 6) - first] |= 1L << few[i];
+            words[(sorted[i] >> 6) - first] |= 1L << sorted[i];
         }
-        many = words;
-        few = NONE;
+        bitmap = words;
+        sorted = NONE;
         count = first;
     }
 
@@ -99,7 +99,7 @@ public final class IdSet {
         boolean none = first == end;
         int from = none ? with : Math.min(with, count + first);
         int to = none ? with + 1 : Math.max(with + 1, count + end);
-        return move(words, from, to - from + (to - from) / SPARE);
+        return move(words, from, to - from + (to - from) / GROWTH_DIVISOR);
     }
 
     /** Copies the bitmap into a new array of {@code length} words that starts at word number {@code from}. */
@@ -110,7 +110,7 @@ public final class IdSet {
         if (used > 0) {
             System.arraycopy(words, first, moved, count + first - from, used);
         }
-        many = moved;
+        bitmap = moved;
         count = from;
         return moved;
     }
@@ -135,50 +135,50 @@ public final class IdSet {
 
     /** Removes an id. */
     public void clear(int id) {
-        if ((traces >>> id & 1) == 0) {
+        if ((filter >>> id & 1) == 0) {
             return;
         }
-        if (many != null) {
+        if (bitmap != null) {
             int at = (id >> 6) - count;
-            if (at >= 0 && at < many.length) {
-                many[at] &= ~(1L << id);
+            if (at >= 0 && at < bitmap.length) {
+                bitmap[at] &= ~(1L << id);
             }
             return;
         }
-        int at = count == 0 ? -1 : Arrays.binarySearch(few, 0, count, id);
+        int at = count == 0 ? -1 : Arrays.binarySearch(sorted, 0, count, id);
         if (at >= 0) {
             count--;
-            System.arraycopy(few, at + 1, few, at, count - at);
-            retrace();
+            System.arraycopy(sorted, at + 1, sorted, at, count - at);
+            rebuildFilter();
         }
     }
 
-    private void retrace() {
-        traces = 0;
+    private void rebuildFilter() {
+        filter = 0;
         for (int i = 0; i < count; i++) {
-            traces |= 1L << few[i];
+            filter |= 1L << sorted[i];
         }
     }
 
     /** Removes all ids. */
     public void clear() {
-        many = null;
-        few = NONE;
+        bitmap = null;
+        sorted = NONE;
         count = 0;
-        traces = 0;
+        filter = 0;
     }
 
     public boolean isEmpty() {
-        return many == null ? count == 0 : firstWord(many) == many.length;
+        return bitmap == null ? count == 0 : firstWord(bitmap) == bitmap.length;
     }
 
     /** Returns the number of ids. */
     public int cardinality() {
-        if (many == null) {
+        if (bitmap == null) {
             return count;
         }
         int sum = 0;
-        for (long word : many) {
+        for (long word : bitmap) {
             sum += Long.bitCount(word);
         }
         return sum;
@@ -186,15 +186,15 @@ public final class IdSet {
 
     /** Returns the smallest id of the set from {@code from} on, or -1. */
     public int nextSetBit(int from) {
-        if (many != null) {
-            return nextOfMany(many, Math.max(from, count << 6));
+        if (bitmap != null) {
+            return nextInBitmap(bitmap, Math.max(from, count << 6));
         }
-        int at = count == 0 ? -1 : Arrays.binarySearch(few, 0, count, from);
-        int place = at < 0 ? -at - 1 : at;
-        return place < count ? few[place] : -1;
+        int at = count == 0 ? -1 : Arrays.binarySearch(sorted, 0, count, from);
+        int index = at < 0 ? -at - 1 : at;
+        return index < count ? sorted[index] : -1;
     }
 
-    private int nextOfMany(long[] words, int from) {
+    private int nextInBitmap(long[] words, int from) {
         int at = (from >> 6) - count;
         if (at >= words.length) {
             return -1;
@@ -212,25 +212,25 @@ public final class IdSet {
     /** Returns an independent copy. */
     public IdSet copy() {
         IdSet copy = new IdSet();
-        copy.few = few.clone();
+        copy.sorted = sorted.clone();
         copy.count = count;
-        copy.traces = traces;
-        copy.many = many == null ? null : many.clone();
+        copy.filter = filter;
+        copy.bitmap = bitmap == null ? null : bitmap.clone();
         return copy;
     }
 
     /** Frees unused memory. */
     public void trim() {
-        if (many == null) {
-            few = count == 0 ? NONE : count == few.length ? few : Arrays.copyOf(few, count);
+        if (bitmap == null) {
+            sorted = count == 0 ? NONE : count == sorted.length ? sorted : Arrays.copyOf(sorted, count);
             return;
         }
         int all = cardinality();
-        if (all > FEW / 2) {
-            int first = firstWord(many);
-            int used = endOfWords(many) - first;
-            if (used < many.length) {
-                move(many, count + first, used);
+        if (all > MAX_SORTED / 2) {
+            int first = firstWord(bitmap);
+            int used = endOfWords(bitmap) - first;
+            if (used < bitmap.length) {
+                move(bitmap, count + first, used);
             }
             return;
         }
@@ -240,9 +240,9 @@ public final class IdSet {
             id = nextSetBit(id + 1);
             left[i] = id;
         }
-        many = null;
-        few = left;
+        bitmap = null;
+        sorted = left;
         count = all;
-        retrace();
+        rebuildFilter();
     }
 }

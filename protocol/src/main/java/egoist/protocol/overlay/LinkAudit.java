@@ -38,7 +38,7 @@ public final class LinkAudit {
      */
     public static Overlay plausible(Overlay announced, Foretelling coordinates, double tolerance) {
         Overlay believed = new Overlay(announced.peers(), announced.stride());
-        int[] foretold = new int[announced.stride()];
+        int[] predicted = new int[announced.stride()];
         for (int from = 0; from < announced.peers(); from++) {
             int first = from * announced.stride();
             int links = announced.degree(from);
@@ -46,15 +46,15 @@ public final class LinkAudit {
             int below = 0;
             for (int i = 0; i < links; i++) {
                 int cost = announced.costs()[first + i];
-                foretold[i] = coordinates.cost(from, announced.targets()[first + i]);
-                above += isFarAbove(cost, foretold[i], tolerance) ? 1 : 0;
-                below += isFarAbove(foretold[i], cost, tolerance) ? 1 : 0;
+                predicted[i] = coordinates.cost(from, announced.targets()[first + i]);
+                above += isFarAbove(cost, predicted[i], tolerance) ? 1 : 0;
+                below += isFarAbove(predicted[i], cost, tolerance) ? 1 : 0;
             }
             for (int i = 0; i < links; i++) {
                 int cost = announced.costs()[first + i];
-                boolean incredible = (2 * above > links && isFarAbove(cost, foretold[i], tolerance))
-                        || (2 * below > links && isFarAbove(foretold[i], cost, tolerance));
-                believed.add(from, announced.targets()[first + i], incredible ? foretold[i] : cost);
+                boolean implausible = (2 * above > links && isFarAbove(cost, predicted[i], tolerance))
+                        || (2 * below > links && isFarAbove(predicted[i], cost, tolerance));
+                believed.add(from, announced.targets()[first + i], implausible ? predicted[i] : cost);
             }
         }
         return believed;
@@ -96,8 +96,8 @@ public final class LinkAudit {
             int first = from * announced.stride();
             for (int link = first; link < first + announced.degree(from); link++) {
                 int to = announced.targets()[link];
-                boolean farEndIsWorthMore = (long) disputes[to] * links[from] < (long) disputes[from] * links[to];
-                believed.add(from, to, (farEndIsWorthMore ? disputed : announced).costs()[link]);
+                boolean farEndIsMoreCredible = (long) disputes[to] * links[from] < (long) disputes[from] * links[to];
+                believed.add(from, to, (farEndIsMoreCredible ? disputed : announced).costs()[link]);
             }
         }
         return believed;

@@ -26,8 +26,8 @@ public final class LinkStateDatabase {
         STALE
     }
 
-    /** The store grows by only 1/{@code SPARE} at a time, because its references take much of a peer's memory. */
-    private static final int SPARE = 16;
+    /** The store grows by only 1/{@code GROWTH_DIVISOR} at a time, because its references take much of a peer's memory. */
+    private static final int GROWTH_DIVISOR = 16;
 
     private final AnnouncementStore newest;
     /** One bit per origin in {@link #newest}, set if it announced in the current generation. */
@@ -64,7 +64,7 @@ public final class LinkStateDatabase {
     public Verdict offer(Announcement announcement) {
         int origin = announcement.origin();
         if (origin >= newest.ids()) {
-            resize(origin + 1 + origin / SPARE);
+            resize(origin + 1 + origin / GROWTH_DIVISOR);
         }
         Announcement known = newest.get(origin);
         if (known == announcement) {

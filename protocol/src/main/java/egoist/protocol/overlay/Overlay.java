@@ -15,7 +15,7 @@ public final class Overlay {
      * Number of link slots added per peer when the arrays grow. A small step suffices, because peers have similar
      * degrees.
      */
-    private static final int MORE = 2;
+    private static final int STRIDE_INCREMENT = 2;
 
     private final int peers;
     private final int[] degrees;
@@ -137,7 +137,7 @@ public final class Overlay {
     }
 
     private void grow() {
-        int wider = stride + MORE;
+        int wider = stride + STRIDE_INCREMENT;
         int[] newTargets = new int[peers * wider];
         int[] newCosts = new int[peers * wider];
         for (int peer = 0; peer < peers; peer++) {

@@ -10,7 +10,7 @@ import egoist.protocol.policy.WiringProblem;
 import org.junit.jupiter.api.Test;
 
 /** No partner can make a peer decide all the time. */
-class DecisionPaceTest {
+class DecisionThrottleTest {
     private static final long SECOND = 1_000_000;
     private static final int PEERS = 8;
 
@@ -77,7 +77,7 @@ class DecisionPaceTest {
 
     @Test
     void threeAtOnceThenPausesThatDouble() {
-        DecisionPace pace = new DecisionPace(SECOND / 5);
+        DecisionThrottle pace = new DecisionThrottle(SECOND / 5);
         long now = 60 * SECOND;
         for (int i = 0; i < 3; i++) {
             assertTrue(pace.take(now));
@@ -97,6 +97,6 @@ class DecisionPaceTest {
             assertTrue(pace.take(now), "after a rest, decision " + i);
         }
         assertFalse(pace.take(now));
-        assertFalse(new DecisionPace(0).isDue(now));
+        assertFalse(new DecisionThrottle(0).isDue(now));
     }
 }

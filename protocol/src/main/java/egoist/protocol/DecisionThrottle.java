@@ -6,7 +6,7 @@ package egoist.protocol;
  * such a decision reset the count. Without this limit, a partner that keeps accepting and closing a link could keep
  * this peer deciding continuously.
  */
-final class DecisionPace {
+final class DecisionThrottle {
     private static final int AT_ONCE = 3;
     private static final long LONGEST_MICROS = 5_000_000;
     private static final long QUIET_MICROS = 2 * LONGEST_MICROS;
@@ -19,7 +19,7 @@ final class DecisionPace {
     private boolean waiting;
 
     /** @param pauseMicros the first pause; 0 for no limit */
-    DecisionPace(long pauseMicros) {
+    DecisionThrottle(long pauseMicros) {
         this.pauseMicros = pauseMicros;
     }
 
@@ -52,7 +52,7 @@ final class DecisionPace {
     }
 
     /** Cancels any postponed decision, because the epoch's regular decision replaces it. */
-    void decidedInTurn() {
+    void epochDecisionMade() {
         waiting = false;
     }
 }

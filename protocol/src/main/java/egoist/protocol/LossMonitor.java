@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  * lossy link's cost. A link is lossy if at least two of its last eight pings were lost. A lossy link is monitored even
  * after it is closed, and keeps a penalty until its recent pings are answered again.
  */
-final class LossWatch {
+final class LossMonitor {
     private static final int WINDOW = 8;
     private static final int ALL = (1 << WINDOW) - 1;
     /**
      * Closed links are monitored only while at most this many links are. If more are lossy, the cause is not a single
      * link.
      */
-    private static final int MOST = 32;
+    private static final int MAX_MONITORED = 32;
     /** Minimum TCP retransmission timeout on common systems (see also RFC 6298). */
     private static final long RESEND_MICROS = 200_000;
     /**
@@ -56,7 +56,7 @@ final class LossWatch {
         }
     }
 
-    LossWatch(PeerContext context, Links links, Restarts restarts, Membership membership, LocalHealth health) {
+    LossMonitor(PeerContext context, Links links, Restarts restarts, Membership membership, LocalHealth health) {
         this.environment = context.environment();
         this.counters = context.counters();
         this.links = links;
@@ -74,7 +74,7 @@ final class LossWatch {
             return;
         }
         // Unanswered pings do not count as lost while this peer itself is late or was suspended.
-        boolean fair = health.patience() == 1 && now - dueMicros < intervalMicros;
+        boolean countsLosses = health.patience() == 1 && now - dueMicros < intervalMicros;
         dueMicros = now + intervalMicros;
         for (Links.Link link : links.all()) {
             if (link.own == Own.OPEN && find(link.partner) == null) {
@@ -82,7 +82,7 @@ final class LossWatch {
             }
         }
         for (Watched link : watched) {
-            judge(link, fair);
+            recordOutcome(link, countsLosses);
         }
         watched.removeIf(link -> !isWatched(link));
         lossy = false;
@@ -104,8 +104,8 @@ final class LossWatch {
         return null;
     }
 
-    private static void judge(Watched link, boolean fair) {
-        if (link.sentMicros != NEVER && (fair || link.answered)) {
+    private static void recordOutcome(Watched link, boolean countsLosses) {
+        if (link.sentMicros != NEVER && (countsLosses || link.answered)) {
             link.lost = (link.lost << 1 | (link.answered ? 0 : 1)) & ALL;
         }
     }
@@ -116,7 +116,7 @@ final class LossWatch {
             return false;
         }
         Links.Link own = links.find(id);
-        return (own != null && own.own == Own.OPEN) || (link.lost != 0 && watched.size() <= MOST);
+        return (own != null && own.own == Own.OPEN) || (link.lost != 0 && watched.size() <= MAX_MONITORED);
     }
 
     /**

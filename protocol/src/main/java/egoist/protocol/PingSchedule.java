@@ -3,7 +3,7 @@ package egoist.protocol;
 import java.util.random.RandomGenerator;
 
 /** The schedule of regular pings. Each tick covers one slice of the id space, so no send times need to be stored. */
-final class PingTurns {
+final class PingSchedule {
     private static final long MAX_TICK_MICROS = 1_000_000;
     private static final long MIN_TICK_MICROS = 10_000;
     private static final int MARGIN_TICKS = 2;
@@ -13,23 +13,23 @@ final class PingTurns {
 
     private final long tickMicros;
     private final int timeoutTicks;
-    private final int mostPatience;
+    private final int maxPatience;
     private final int ticksPerPeriod;
     /** The slice of tick 0. */
     private final int phase;
     /** The number of ids at each recent tick, needed to recompute that tick's slice. */
-    private final int[] idsThen;
+    private final int[] idsAtTick;
 
-    PingTurns(PeerConfig.Probing config, RandomGenerator random) {
+    PingSchedule(PeerConfig.Probing config, RandomGenerator random) {
         this.limit = config.limit();
         this.tickMicros = Math.max(MIN_TICK_MICROS, Math.min(MAX_TICK_MICROS, config.timeoutMicros() / 3));
         this.ticksPerPeriod = (int) Math.max(1, config.periodMicros() / tickMicros);
         this.timeoutTicks = (int) (config.timeoutMicros() / tickMicros);
         int room = (ticksPerPeriod - MARGIN_TICKS) / timeoutTicks;
-        this.mostPatience =
+        this.maxPatience =
                 config.periodMicros() == 0 ? config.patience() : Math.max(1, Math.min(config.patience(), room));
         this.phase = random.nextInt(ticksPerPeriod);
-        this.idsThen = new int[waitTicks(mostPatience)];
+        this.idsAtTick = new int[waitTicks(maxPatience)];
     }
 
     long tickMicros() {
@@ -37,8 +37,8 @@ final class PingTurns {
     }
 
     /** Returns the largest timeout multiplier for which pings time out before the same members are pinged again. */
-    int mostPatience() {
-        return mostPatience;
+    int maxPatience() {
+        return maxPatience;
     }
 
     /** Returns the number of ticks after which a slice is checked for timeouts. */
@@ -51,9 +51,9 @@ final class PingTurns {
         return (int) Math.max(1, perSecond * tickMicros / MAX_TICK_MICROS);
     }
 
-    /** Returns whether {@code tick} is at offset {@code place} within its period. The offset wraps around. */
-    boolean isInPeriod(long tick, int place) {
-        return tick % ticksPerPeriod == place % ticksPerPeriod;
+    /** Returns whether {@code tick} is at offset {@code offset} within its period. The offset wraps around. */
+    boolean isInPeriod(long tick, int offset) {
+        return tick % ticksPerPeriod == offset % ticksPerPeriod;
     }
 
     /** Returns whether pinging {@code ids} members takes more than one period. */
@@ -68,12 +68,12 @@ final class PingTurns {
 
     /** Records the number of ids at the start of a tick. */
     void begin(long tick, int ids) {
-        idsThen[(int) (tick % idsThen.length)] = ids;
+        idsAtTick[(int) (tick % idsAtTick.length)] = ids;
     }
 
     /** Returns the number of ids at a recent tick. */
     int ids(long tick) {
-        return idsThen[(int) (tick % idsThen.length)];
+        return idsAtTick[(int) (tick % idsAtTick.length)];
     }
 
     /** Returns the first id of a tick's slice. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class LossWatchTest {
+class LossMonitorTest {
     private static final int PEERS = 12;
 
     /** The loss of datagrams between two peers, in each direction. */
