@@ -3,9 +3,7 @@ package egoist.node.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.node.Endpoint;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -13,6 +11,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -22,7 +22,6 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /** Sends requests to the pages of a node. */
 final class ApiClient {
     private static final int VERSION = 1;
-    private static final String DATA = "data:";
 
     private final Endpoint endpoint;
     private final Duration timeout;
@@ -107,21 +106,14 @@ final class ApiClient {
                 "no node answers at " + endpoint + " (" + why + "); check that it runs and that --api is right");
     }
 
-    /** Passes on each event as it happens, until the stream ends or the reader stops. */
-    void follow(String path, Predicate<JsonNode> reader) {
-        HttpRequest request =
-                request(path).header("Accept", "text/event-stream").GET().build();
+    /**
+     * Delivers each event as it happens, until the reader returns false or the node stays away.
+     *
+     * @param notes receives remarks on the connection
+     */
+    void follow(Predicate<JsonNode> reader, Consumer<String> notes) {
         try {
-            var response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
-            try (BufferedReader lines =
-                    new BufferedReader(new InputStreamReader(response.body(), StandardCharsets.UTF_8))) {
-                for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                    if (line.startsWith(DATA)
-                            && !reader.test(JsonMapper.shared().readTree(line.substring(DATA.length())))) {
-                        return;
-                    }
-                }
-            }
+            new EventFollower(endpoint, timeout, () -> TimeUnit.SECONDS.sleep(1), notes).follow(reader);
         } catch (IOException e) {
             throw unreachable(e);
         } catch (InterruptedException e) {

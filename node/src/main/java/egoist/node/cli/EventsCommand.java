@@ -34,7 +34,7 @@ public final class EventsCommand implements Callable<Integer> {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Continue until interrupted.")
+            description = "Continue until interrupted, or until the node has been away for a minute.")
     private boolean follow;
 
     @Override
@@ -42,10 +42,13 @@ public final class EventsCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         if (follow) {
             // A reader such as head closes the pipe when it has read enough.
-            node.client().follow("/v1/events", event -> {
-                print(event, out);
-                return !out.checkError();
-            });
+            node.client()
+                    .follow(
+                            event -> {
+                                print(event, out);
+                                return !out.checkError();
+                            },
+                            this::note);
         } else if (format == Reading.Layout.JSON) {
             out.println(node.client().get("/v1/events"));
         } else {
@@ -53,6 +56,12 @@ public final class EventsCommand implements Callable<Integer> {
         }
         out.flush();
         return ExitCodes.OK;
+    }
+
+    private void note(String text) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("egoist node: " + text);
+        err.flush();
     }
 
     private void print(JsonNode event, PrintWriter out) {

@@ -374,6 +374,12 @@ final class Documents {
                 .put("subject", entry.subject())
                 .put("name", entry.name())
                 .put("text", entry.text());
+        if (!entry.reason().isEmpty()) {
+            event.put("reason", entry.reason());
+        }
+        if (!entry.detail().isEmpty()) {
+            event.put("detail", entry.detail());
+        }
         if (!entry.gained().isEmpty() || !entry.lost().isEmpty()) {
             ArrayNode gained = event.putArray("gained");
             entry.gained().forEach(gained::add);

@@ -1,14 +1,16 @@
 package egoist.node.http;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import egoist.node.view.Feed;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,9 +21,18 @@ import org.slf4j.LoggerFactory;
 final class EventStreams implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventStreams.class);
     private static final int READERS = 16;
-    private static final int BATCH = 500;
+    /** Number of past events that a new reader receives. */
+    private static final int HISTORY = 500;
+
+    /** Time in which readers receive the last events of a node that stops. */
+    private static final long CLOSING_MILLIS = 500;
+
+    /** The header that identifies this run of the node. Numbers of events start again with each run. */
+    private static final String RUN = "Egoist-Run";
+
     private static final long BEAT_MILLIS = 10_000;
 
+    private final String run = UUID.randomUUID().toString();
     private final Feed feed;
     private final Semaphore room = new Semaphore(READERS);
     private final Set<Thread> readers = ConcurrentHashMap.newKeySet();
@@ -60,18 +71,22 @@ final class EventStreams implements AutoCloseable {
         try (exchange) {
             exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
             exchange.getResponseHeaders().set("Cache-Control", "no-store");
+            exchange.getResponseHeaders().set(RUN, run);
+            // The position is fixed before the reader learns that it is connected.
+            long seen = start(exchange.getRequestHeaders());
             exchange.sendResponseHeaders(200, 0);
             OutputStream out = exchange.getResponseBody();
             write(out, "retry: 1000\n\n");
-            long seen = start(exchange.getRequestHeaders().getFirst("Last-Event-ID"));
-            while (!Thread.currentThread().isInterrupted()) {
-                for (Feed.Entry entry : feed.after(seen, BATCH)) {
+            boolean lastRound = false;
+            while (!lastRound) {
+                lastRound = feed.isClosed();
+                for (Feed.Entry entry : feed.after(seen, Integer.MAX_VALUE)) {
                     write(
                             out,
                             "id: " + entry.sequence() + "\nevent: happened\ndata: " + Documents.event(entry) + "\n\n");
                     seen = entry.sequence();
                 }
-                if (!feed.await(seen, BEAT_MILLIS)) {
+                if (!feed.await(seen, BEAT_MILLIS) && !feed.isClosed()) {
                     write(out, ": still here\n\n");
                 }
             }
@@ -85,9 +100,16 @@ final class EventStreams implements AutoCloseable {
         }
     }
 
-    private long start(@Nullable String last) {
-        boolean known = last != null && last.matches("[0-9]{1,18}");
-        return known ? Math.min(Long.parseLong(last), feed.newest()) : Math.max(0, feed.newest() - BATCH);
+    /** Returns the number of the last event that a reader does not need. */
+    private long start(Headers request) {
+        String last = request.getFirst("Last-Event-ID");
+        if (last == null || !last.matches("[0-9]{1,18}")) {
+            return Math.max(0, feed.newest() - HISTORY);
+        }
+        // Browsers send no run, but a number from the future shows a restart as well.
+        String theirs = request.getFirst(RUN);
+        boolean restarted = (theirs != null && !theirs.equals(run)) || Long.parseLong(last) > feed.newest();
+        return restarted ? 0 : Long.parseLong(last);
     }
 
     private static void write(OutputStream out, String text) throws IOException {
@@ -97,6 +119,14 @@ final class EventStreams implements AutoCloseable {
 
     @Override
     public void close() {
+        feed.close();
+        try {
+            if (room.tryAcquire(READERS, CLOSING_MILLIS, TimeUnit.MILLISECONDS)) {
+                return;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         readers.forEach(Thread::interrupt);
     }
 }

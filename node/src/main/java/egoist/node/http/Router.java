@@ -70,6 +70,7 @@ final class Router {
         pages.put("/", query -> MapPage.reply("map.html"));
         pages.put("/map.js", query -> MapPage.reply("map.js"));
         pages.put("/map-layout.js", query -> MapPage.reply("map-layout.js"));
+        pages.put("/map-traffic.js", query -> MapPage.reply("map-traffic.js"));
         pages.put("/map.css", query -> MapPage.reply("map.css"));
         pages.put("/healthz", query -> healthz());
         pages.put("/readyz", query -> readyz());

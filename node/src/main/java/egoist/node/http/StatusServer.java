@@ -97,7 +97,14 @@ public final class StatusServer implements AutoCloseable {
         } catch (IOException e) {
             throw new IOException("api.listen " + listen + ": " + e.getMessage(), e);
         }
-        StatusServer pages = new StatusServer(server, view, about, token, new HostNames(names));
+        StatusServer pages;
+        try {
+            pages = new StatusServer(server, view, about, token, new HostNames(names));
+        } catch (RuntimeException e) {
+            server.start(); // the JDK releases the port on the server's own thread
+            server.stop(0);
+            throw e;
+        }
         server.start();
         return pages;
     }

@@ -1,9 +1,13 @@
 package egoist.node.http;
 
+import egoist.node.stream.rule.Exposure;
+import egoist.node.stream.rule.Forward;
+import egoist.node.stream.rule.StreamRules;
 import egoist.node.view.Carried;
 import egoist.node.view.NodeView;
 import egoist.node.view.OverlayPicture;
 import java.time.Instant;
+import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -48,7 +52,34 @@ final class StreamDocuments {
                     .put("reason", one.reason())
                     .put("text", one.text());
         }
+        rules(document, view.streamRules());
         return document;
+    }
+
+    private static void rules(ObjectNode document, StreamRules rules) {
+        ArrayNode services = document.putArray("services");
+        for (Exposure one : rules.expose()) {
+            ArrayNode to = services.addObject()
+                    .put("service", one.service())
+                    .put("at", one.at().toString())
+                    .put("proxyProtocol", one.proxyProtocol())
+                    .putArray("to");
+            (one.to().members().isEmpty()
+                            ? List.of(one.to().toString())
+                            : one.to().members())
+                    .forEach(to::add);
+        }
+        ArrayNode forwards = document.putArray("forwards");
+        for (Forward one : rules.forward()) {
+            forwards.addObject()
+                    .put("listen", one.listen().toString())
+                    .put("member", one.to().member())
+                    .put("service", one.to().service())
+                    .put("direct", one.direct());
+        }
+        if (rules.socks() != null) {
+            document.put("socks", rules.socks().toString());
+        }
     }
 
     private static void roundTrips(ObjectNode stream, Carried.Way way, String relay) {

@@ -10,6 +10,7 @@ public final class Feed {
     private final int capacity;
     private final ArrayDeque<Entry> entries = new ArrayDeque<>();
     private long next = 1;
+    private boolean closed;
 
     /**
      * One event.
@@ -21,6 +22,8 @@ public final class Feed {
      * @param gained global ids of new neighbours after a rewiring
      * @param lost global ids of removed neighbours
      * @param text one line for people
+     * @param reason the event's {@link NodeEvent#reason}, or empty
+     * @param detail the event's {@link NodeEvent#detail}, or empty
      */
     public record Entry(
             long sequence,
@@ -30,7 +33,22 @@ public final class Feed {
             String name,
             List<String> gained,
             List<String> lost,
-            String text) {}
+            String text,
+            String reason,
+            String detail) {
+        /** An entry without reason and detail. */
+        public Entry(
+                long sequence,
+                Instant at,
+                String kind,
+                String subject,
+                String name,
+                List<String> gained,
+                List<String> lost,
+                String text) {
+            this(sequence, at, kind, subject, name, gained, lost, text, "", "");
+        }
+    }
 
     /** @param capacity number of entries to keep */
     public Feed(int capacity) {
@@ -40,7 +58,26 @@ public final class Feed {
     /** Adds an entry and wakes waiting readers. */
     public synchronized void add(
             Instant at, String kind, String subject, String name, List<String> gained, List<String> lost, String text) {
-        entries.addLast(new Entry(next++, at, kind, subject, name, List.copyOf(gained), List.copyOf(lost), text));
+        append(new Entry(next++, at, kind, subject, name, List.copyOf(gained), List.copyOf(lost), text));
+    }
+
+    /** Adds an event of the node. */
+    synchronized void add(Instant at, NodeEvent event, String name, String text) {
+        append(new Entry(
+                next++,
+                at,
+                event.kind().label(),
+                event.peer(),
+                name,
+                List.of(),
+                List.of(),
+                text,
+                event.reason(),
+                event.detail()));
+    }
+
+    private void append(Entry entry) {
+        entries.addLast(entry);
         if (entries.size() > capacity) {
             entries.removeFirst();
         }
@@ -62,17 +99,28 @@ public final class Feed {
         return found.size() <= limit ? found : List.copyOf(found.subList(found.size() - limit, found.size()));
     }
 
-    /** Waits until there is an entry after that number. Returns false on a timeout. */
+    /** Waits until there is an entry after that number. Returns false on a timeout, or if the feed is closed. */
     public synchronized boolean await(long sequence, long timeoutMillis) throws InterruptedException {
         long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
         while (newest() <= sequence) {
             long millis = (deadline - System.nanoTime()) / 1_000_000;
-            if (millis <= 0) {
+            if (millis <= 0 || closed) {
                 return false;
             }
             wait(millis);
         }
         return true;
+    }
+
+    /** Ends all waiting, because the node stops. The entries stay readable. */
+    public synchronized void close() {
+        closed = true;
+        notifyAll();
+    }
+
+    /** Returns whether {@link #close} was called. */
+    public synchronized boolean isClosed() {
+        return closed;
     }
 
     /** Number of the newest entry; 0 if there is none. */

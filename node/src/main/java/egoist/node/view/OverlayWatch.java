@@ -32,7 +32,7 @@ public final class OverlayWatch implements NodeListener {
         String why = event.reason().isEmpty() ? "" : " (" + event.reason() + ")";
         String detail = event.detail().isEmpty() ? "" : ": " + event.detail();
         String text = event.kind().label() + about + why + detail;
-        feed.add(Instant.now(), event.kind().label(), event.peer(), name(event.peer()), text);
+        feed.add(Instant.now(), event, name(event.peer()), text);
     }
 
     private String name(String peer) {

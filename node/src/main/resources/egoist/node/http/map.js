@@ -11,8 +11,10 @@
   let streams = { streams: [], ways: [] };
   let places = new Map();
   let picked = null;
-  let lastSeen = 0;
+  let started = null;
+  let source = null;
   let pending = null;
+  const PROBLEMS = ["warning", "rejected", "connect-failed", "link-lost", "member-gone", "not-ready"];
   const changes = new Map(); // "from to" -> { kind, until }
 
   function shape(name, attributes, parent) {
@@ -31,10 +33,12 @@
 
   function cost(value) {
     if (value === undefined || value === null) return "?";
-    if (graph.unit === "us") return value >= 10000 ? Math.round(value / 1000) + " ms" : (value / 1000).toFixed(1) + " ms";
+    if (graph.unit === "us") return Traffic.roundTrip(2 * value); // costs are one way
     if (graph.unit === "kbit/s") return (value / 1000).toFixed(1) + " Mbit/s";
     return (value / 1000).toFixed(2);
   }
+
+  const costHeading = () => graph.unit === "us" ? "round trip" : "cost";
 
   function name(id) {
     const node = graph.nodes.find(one => one.id === id);
@@ -53,10 +57,10 @@
   }
 
   /** A curve from rim to rim, bent to the left so that both directions of a pair are seen. */
-  function curve(from, to, radius) {
+  function curve(from, to, radius, extraBend = 0) {
     const dx = to.x - from.x, dy = to.y - from.y;
     const distance = Math.max(Math.hypot(dx, dy), 1);
-    const bend = Math.min(26, distance * 0.13);
+    const bend = Math.min(26, distance * 0.13) + extraBend;
     const middle = { x: (from.x + to.x) / 2 + dy / distance * bend, y: (from.y + to.y) / 2 - dx / distance * bend };
     const rim = (at, towards, gap) => {
       const size = Math.max(Math.hypot(towards.x - at.x, towards.y - at.y), 1);
@@ -91,7 +95,7 @@
   function draw() {
     const svg = element("map");
     const width = Math.max(svg.clientWidth, 200), height = Math.max(svg.clientHeight, 200);
-    const fitted = Layout.fit(places, width, height, width < 500 || graph.nodes.length > 40 ? 24 : 46);
+    const fitted = Layout.fit(places, width, height, width < 500 || graph.nodes.length > 40 ? 32 : 46);
     const crowded = graph.nodes.length > 40 || (graph.nodes.length > 12 && width < 500);
     const radius = graph.nodes.length > 120 ? 4 : crowded ? 6 : 10;
     const self = (graph.nodes.find(node => node.self) || {}).id;
@@ -100,6 +104,7 @@
     svg.replaceChildren();
     markers(svg);
     const lines = shape("g", {}, svg), labels = shape("g", {}, svg), dots = shape("g", {}, svg);
+    const legs = streamLegs(self);
     for (const link of drawnLinks()) {
       const from = fitted.get(link.from), to = fitted.get(link.to);
       if (!from || !to) continue;
@@ -108,12 +113,19 @@
       const line = curve(from, to, radius);
       shape("path", { d: line.d, class: `link ${kind} ${dim ? "dim" : ""}`, "marker-end": `url(#arrow${kind})` }, lines);
       const labelled = picked ? link.from === picked : graph.nodes.length <= COSTS_UP_TO && link.from === self;
-      if (labelled && !link.dropped) {
+      if (labelled && !link.dropped && !legs.has(link.from + " " + link.to)) {
         shape("text", { x: line.label.x, y: line.label.y + 4, class: "cost" }, labels).textContent = cost(link.cost);
       }
     }
-    for (const way of streams.ways) drawWay([self, way.relay && way.relay.id, way.to.id].filter(Boolean), fitted, radius, lines);
-    for (const node of graph.nodes) drawNode(node, fitted.get(node.id), radius, dots);
+    for (const leg of legs.values()) {
+      const from = fitted.get(leg.from), to = fitted.get(leg.to);
+      if (!from || !to) continue;
+      const line = curve(from, to, radius, 30); // beside the link, not on it
+      shape("path", { d: line.d, class: "link stream", "marker-end": "url(#arrowstream)" }, lines);
+      if (leg.micros >= 0) shape("text", { x: line.label.x, y: line.label.y + 4, class: "cost" }, labels).textContent = Traffic.roundTrip(leg.micros);
+    }
+    for (const node of graph.nodes) drawNode(node, fitted.get(node.id), radius, dots, width, height);
+    element("empty").textContent = "No links are known yet.";
     element("empty").hidden = graph.links.length > 0;
     svg.setAttribute("aria-label", `Overlay of ${graph.nodes.length} nodes and ${graph.links.length} links`);
     if (focused) {
@@ -122,22 +134,29 @@
     }
   }
 
-  /** How streams get from this node to one that they lead to. */
-  function drawWay(stops, fitted, radius, parent) {
-    for (let i = 1; i < stops.length; i++) {
-      const from = fitted.get(stops[i - 1]), to = fitted.get(stops[i]);
-      if (from && to) shape("path", { d: curve(from, to, radius).d, class: "link stream", "marker-end": "url(#arrowstream)" }, parent);
+  /** The legs of the routes of streams from this node, by "from to". The second leg takes the rest of the route's round trip. */
+  function streamLegs(self) {
+    const legs = new Map();
+    const add = (from, to, micros) => legs.set(from + " " + to, { from, to, micros });
+    for (const way of streams.ways.filter(one => one.to.id !== self)) {
+      if (way.relay) {
+        const first = (graph.nodes.find(node => node.id === way.relay.id) || {}).rttMicros;
+        add(self, way.relay.id, first);
+        add(way.relay.id, way.to.id, way.rttMicros - first);
+      } else {
+        add(self, way.to.id, way.directMicros);
+      }
     }
+    return legs;
   }
 
-  /** The way of streams to a node in words. */
+  /** The route of streams to a node in words. */
   function wayText(way) {
-    const ms = micros => micros === undefined ? "?" : Math.round(micros / 1000) + " ms";
-    return way.relay ? `streams go by ${way.relay.name}: ${ms(way.rttMicros)} there and back instead of ${ms(way.directMicros)}`
-      : `streams go the direct way: ${ms(way.directMicros)} there and back`;
+    return way.relay ? `streams go via ${way.relay.name}: ${Traffic.roundTrip(way.rttMicros)} instead of ${Traffic.roundTrip(way.directMicros)}`
+      : `streams take the direct route: ${Traffic.roundTrip(way.directMicros)}`;
   }
 
-  function drawNode(node, at, radius, parent) {
+  function drawNode(node, at, radius, parent, width, height) {
     const state = (node.self ? " self" : "") + (node.alive ? "" : " gone") + (node.draining ? " draining" : "") + (node.id === picked ? " picked" : "");
     const group = shape("g", { class: "node" + state, tabindex: 0, role: "button",
       transform: `translate(${at.x.toFixed(1)},${at.y.toFixed(1)})`, "aria-label": node.name }, parent);
@@ -145,7 +164,11 @@
     shape("title", {}, group).textContent = node.name + (node.draining ? " (about to leave)" : "") + "\n" + node.address;
     shape("circle", { r: node.self ? radius + 2 : radius }, group);
     if (graph.nodes.length <= LABELS_UP_TO || node.self || node.id === picked) {
-      shape("text", { y: radius + 16 }, group).textContent = node.name;
+      // Links come from the middle of the map, so the label stands on the far side, and inside the frame.
+      const text = shape("text", { y: at.y < height / 2 ? -radius - 8 : radius + 16 }, group);
+      text.textContent = node.name;
+      const half = text.getComputedTextLength() / 2 + 4;
+      text.setAttribute("x", (Math.max(half, Math.min(width - half, at.x)) - at.x).toFixed(1));
     }
     group.addEventListener("click", () => pick(node.id));
     group.addEventListener("keydown", event => {
@@ -164,7 +187,7 @@
   function linkTable(links, other) {
     const table = make("table");
     const head = make("tr");
-    head.append(make("th", other === "to" ? "links to" : "linked from"), make("th", "cost", "number"));
+    head.append(make("th", other === "to" ? "links to" : "linked from"), make("th", costHeading(), "number"));
     table.append(head);
     for (const link of links) {
       const row = make("tr");
@@ -182,7 +205,7 @@
     box.append(make("p", node.name + (node.self ? " (this node)" : !node.alive ? " (not reached)" : node.draining ? " (about to leave)" : "")));
     box.append(make("p", node.id));
     if (node.address) box.append(make("p", node.address));
-    if (node.rttMicros !== undefined) box.append(make("p", "round trip from here " + (node.rttMicros / 1000).toFixed(1) + " ms"));
+    if (node.rttMicros !== undefined) box.append(make("p", "round trip from here " + Traffic.roundTrip(node.rttMicros)));
     const ways = node.self ? streams.ways : streams.ways.filter(way => way.to.id === node.id);
     for (const way of ways) box.append(make("p", (node.self ? "to " + way.to.name + ", " : "") + wayText(way), "way"));
     const out = graph.links.filter(link => link.from === node.id), into = graph.links.filter(link => link.to === node.id);
@@ -193,6 +216,8 @@
   function table() {
     const body = element("links").tBodies[0];
     body.replaceChildren();
+    element("costHeading").textContent = costHeading();
+    element("unit").hidden = graph.unit !== "us";
     for (const link of graph.links) {
       const row = make("tr");
       row.append(make("td", name(link.from)), make("td", name(link.to)), make("td", cost(link.cost), "number"));
@@ -203,20 +228,20 @@
   function figures(status) {
     const box = element("figures");
     const rows = [
-      ["members", status.members], ["links out / in", status.outLinks + " / " + status.inLinks],
-      ["mean path", cost(status.cost.meanPath)], ["mean direct", cost(status.cost.meanDirect)],
-      ["unreachable", status.cost.unreachable], ["rewirings", status.counts.rewirings],
-      ["streams", streams.streams.length],
-      ["policy", status.policy + ", k " + status.k],
+      ["members", status.members], ["unreachable", status.cost.unreachable],
+      [`mean ${costHeading()}, overlay`, cost(status.cost.meanPath)], [`mean ${costHeading()}, direct`, cost(status.cost.meanDirect)],
+      ["links out / in", status.outLinks + " / " + status.inLinks], ["streams", streams.streams.length],
     ];
     box.replaceChildren(...rows.map(([title, value]) => {
       const item = make("div");
       item.append(make("dt", title), make("dd", String(value)));
       return item;
     }));
-    element("overlay").textContent = status.overlay;
-    element("seenBy").textContent = `as ${status.name} (${status.id.slice(0, 8)}, ${status.advertise}) knows it`;
-    document.title = `${status.name}: Egoist ${status.overlay}`;
+    element("self").textContent = status.name;
+    element("overlay").textContent = "in overlay " + status.overlay;
+    element("seenBy").textContent = [status.id.slice(0, 8), status.advertise, status.policy + ", k " + status.k,
+      "rewirings: " + status.counts.rewirings].join(" · ");
+    document.title = `${status.name} in ${status.overlay} - Egoist`;
     say(status.ready ? "ready" : "waiting", status.ready ? "ready" : status.notReady);
   }
 
@@ -230,8 +255,22 @@
     const item = make("li", undefined, event.kind);
     const time = make("time", new Date(event.at).toLocaleTimeString([], { hour12: false }));
     time.dateTime = event.at;
-    item.append(time, document.createTextNode(event.text));
     const list = element("events");
+    const problem = PROBLEMS.includes(event.kind);
+    const about = event.name.replace(/:\d+$/, ""); // strangers connect from another port each time
+    const text = event.kind === "warning" && event.detail ? (about ? about + ": " : "") + event.detail : event.text;
+    item.append(time, document.createTextNode(text));
+    if (problem) {
+      item.classList.add("problem");
+      item.title = event.text;
+      item.dataset.group = [event.kind, event.reason, about, event.kind === "warning" || !about ? event.detail : ""].join("\n");
+      const before = [...list.children].find(other => other.dataset.group === item.dataset.group);
+      item.dataset.count = before ? Number(before.dataset.count) + 1 : 1;
+      if (before) {
+        before.remove();
+        item.append(make("span", item.dataset.count + " times", "repeats"));
+      }
+    }
     list.prepend(item);
     while (list.children.length > 200) list.lastChild.remove();
   }
@@ -259,6 +298,9 @@
       draw();
       detail();
       table();
+      Traffic.show(streams);
+      if (started !== status.started) listen(); // after a restart, the numbers of events start again
+      started = status.started;
       document.documentElement.dataset.ready = "true";
     } catch (error) {
       say("lost", "this node does not answer");
@@ -271,8 +313,6 @@
   }
 
   function note(event) {
-    if (event.sequence <= lastSeen) return;
-    lastSeen = event.sequence;
     const recent = Date.now() - Date.parse(event.at) < FRESH_MS;
     if (recent) {
       const until = Date.now() + FRESH_MS;
@@ -284,14 +324,19 @@
   }
 
   function listen() {
-    const source = new EventSource("/v1/events");
+    if (source) source.close();
+    element("events").replaceChildren();
+    source = new EventSource("/v1/events");
     source.addEventListener("happened", message => note(JSON.parse(message.data)));
-    source.onerror = () => say("lost", "connection lost, trying again");
+    source.onerror = () => {
+      if (source.readyState === EventSource.CLOSED) started = null; // the browser has given up, so the next refresh reconnects
+      else soon();
+    };
     source.onopen = soon;
   }
 
   addEventListener("resize", draw);
   setInterval(refresh, 5000);
   setInterval(() => { if (changes.size) draw(); }, 2000);
-  refresh().then(listen);
+  refresh();
 })();

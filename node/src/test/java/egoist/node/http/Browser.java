@@ -148,7 +148,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
 
     /** Writes what is seen as a PNG file. */
     void picture(Path file) throws Exception {
-        String data = command("Page.captureScreenshot", "{\"format\":\"png\"}")
+        String data = command("Page.captureScreenshot", "{\"format\":\"png\",\"captureBeyondViewport\":true}")
                 .path("result")
                 .path("data")
                 .asString();

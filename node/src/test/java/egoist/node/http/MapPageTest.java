@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.node.Endpoint;
+import egoist.node.stream.rule.StreamRules;
 import egoist.node.view.FakeNode;
 import egoist.node.view.NodeEvent;
 import egoist.protocol.PeerRecipe;
@@ -79,11 +80,34 @@ class MapPageTest {
 
             node.drain(6);
             node.carry(2, 4);
+            node.call(0, "a-node-with-a-long-name");
+            node.streamRules(StreamRules.of(
+                    "22 to n1 n2, 80=8080 proxy-protocol to all",
+                    "5432 -> n2:5432, 2222 -> <b>n3:22 direct",
+                    "1080",
+                    "",
+                    StreamRules.Limits.USUAL));
+            for (int i = 0; i < 5; i++) {
+                node.tell(
+                        new NodeEvent(NodeEvent.Kind.WARNING, "", "stream-unknown-member", "no member is called db7"));
+            }
             browser.open(address, 1280, 900, "dark");
             browser.await("document.documentElement.dataset.ready === 'true'");
             browser.await("document.querySelectorAll('svg .node.draining').length === 1");
             browser.await("document.querySelectorAll('svg path.link.stream').length === 2");
-            browser.await("document.querySelectorAll('#events li').length === 2");
+            browser.await("document.querySelector('#events .repeats')?.textContent === '5 times'");
+            assertEquals(
+                    3,
+                    browser.value("document.querySelectorAll('#events li').length")
+                            .asInt());
+            assertEquals(
+                    "22|127.0.0.1:22|n1, n2|0;80|127.0.0.1:8080 (PROXY protocol)|all|0", rows(browser, "services"));
+            assertEquals(
+                    "127.0.0.1:5432|n2:5432|via n4, 61 ms;127.0.0.1:2222|<b>n3:22|direct only;"
+                            + "127.0.0.1:1080|any member (SOCKS)|best route",
+                    rows(browser, "forwards"));
+            assertTrue(rows(browser, "streams").startsWith("127.0.0.1:40122|n2:5432|via n4, 61 ms|1.3 MB|357 MB|"));
+            assertTrue(rows(browser, "links").contains("n1|n2|20 ms"), "a link of 10 ms one way, as a round trip");
             assertNotEquals(light, background(browser));
             browser.picture(PICTURES.resolve("dark.png"));
 
@@ -93,6 +117,18 @@ class MapPageTest {
             assertTrue(
                     browser.value("document.documentElement.scrollWidth <= 390").asBoolean(),
                     "nothing sticks out of a narrow window");
+            browser.await("document.querySelectorAll('#events li').length === 3");
+            assertTrue(
+                    browser.value(
+                                    "(box => box.scrollHeight <= box.clientHeight)(document.getElementById('events').parentNode)")
+                            .asBoolean(),
+                    "all three events are visible");
+            assertTrue(
+                    browser.value(
+                                    "[...document.querySelectorAll('svg .node text')].map(text => text.getBoundingClientRect())"
+                                            + ".every(box => box.left >= 10 && box.right <= 380)")
+                            .asBoolean(),
+                    "no label is cut off");
             browser.picture(PICTURES.resolve("narrow.png"));
             assertEquals(List.of(), browser.complaints);
             assertTrue(
@@ -100,6 +136,12 @@ class MapPageTest {
                             .allMatch(request -> request.startsWith(address) || request.startsWith("data:")),
                     () -> "asked elsewhere: " + browser.requests);
         }
+    }
+
+    private static String rows(Browser browser, String id) throws Exception {
+        return browser.value("[...document.querySelectorAll('#" + id + " tbody tr')]"
+                        + ".map(row => [...row.cells].map(cell => cell.textContent).join('|')).join(';')")
+                .asString();
     }
 
     private static String background(Browser browser) throws Exception {

@@ -1,6 +1,7 @@
 package egoist.node.view;
 
 import egoist.node.LinkRules;
+import egoist.node.stream.rule.StreamRules;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.message.Leaving;
 import egoist.protocol.overlay.Wiring;
@@ -27,6 +28,8 @@ public final class FakeNode implements NodeView {
     private volatile boolean comesBack;
     private volatile LinkRules rules = LinkRules.NONE;
     private volatile Traffic traffic = Traffic.none();
+    private final long startedMillis = System.currentTimeMillis() - 90_000;
+    private volatile StreamRules streamRules = StreamRules.NONE;
     private volatile Carried carried = Carried.NOTHING;
     private final List<Measurements> measurements = new CopyOnWriteArrayList<>();
 
@@ -49,6 +52,16 @@ public final class FakeNode implements NodeView {
                 List.of(new Carried.Failure(began, "127.0.0.1:40120", "n2:80", "not-exposed", "n2 does not expose 80")),
                 List.of(new Carried.Way(id(to), id(relay), 61_000, 96_000, began, Map.of())),
                 new Carried.Sums(Map.of(), Map.of("not-exposed", 1L), Map.of(), Map.of(), 0, 0));
+    }
+
+    /** Sets its rules for streams. */
+    public void streamRules(StreamRules rules) {
+        streamRules = rules;
+    }
+
+    @Override
+    public StreamRules streamRules() {
+        return streamRules;
     }
 
     @Override
@@ -165,7 +178,7 @@ public final class FakeNode implements NodeView {
                 "delay",
                 2,
                 60_000_000,
-                System.currentTimeMillis() - 90_000,
+                startedMillis,
                 tickedMillis,
                 notReady,
                 false,

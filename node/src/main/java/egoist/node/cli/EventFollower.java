@@ -1,0 +1,155 @@
+package egoist.node.cli;
+
+import egoist.cli.ExitCodes;
+import egoist.cli.UserError;
+import egoist.node.Endpoint;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Follows a node's server-sent events across connections. The server ends every response after two minutes, so this client
+ * reconnects and asks for the events after the last one that it delivered.
+ */
+final class EventFollower {
+    /** Attempts to reconnect, a second apart. They cover a restart of the node. */
+    static final int MAX_ATTEMPTS = 60;
+
+    /** The server sends a keep-alive every 10 s. */
+    private static final int SILENCE_MILLIS = 35_000;
+
+    /** Identifies the run of the node in which the numbers of events are valid. */
+    private static final String RUN = "Egoist-Run";
+
+    private static final String DATA = "data:";
+
+    /** Waits between two attempts. */
+    interface Pause {
+        void take() throws InterruptedException;
+    }
+
+    private final Endpoint endpoint;
+    private final Duration timeout;
+    private final Pause pause;
+    private final Consumer<String> notes;
+    private boolean connectedOnce;
+    private String run = "";
+    /** Number of the last delivered event of that run; -1 before the first, which may have any number. */
+    private long last = -1;
+
+    private int attempts;
+
+    /** @param notes receives a line when the node is away, has restarted, or has dropped events */
+    EventFollower(Endpoint endpoint, Duration timeout, Pause pause, Consumer<String> notes) {
+        this.endpoint = endpoint;
+        this.timeout = timeout;
+        this.pause = pause;
+        this.notes = notes;
+    }
+
+    /**
+     * Delivers each event once, in order, until the reader returns false.
+     *
+     * @throws IOException if the first connection fails, or if the node stays away
+     */
+    void follow(Predicate<JsonNode> reader) throws IOException, InterruptedException {
+        while (true) {
+            try {
+                if (!read(reader)) {
+                    return;
+                }
+            } catch (IOException e) {
+                if (!connectedOnce || attempts >= MAX_ATTEMPTS) {
+                    throw e;
+                }
+            }
+            if (attempts == 1) {
+                notes.accept("the node at " + endpoint + " does not answer; trying again for a minute");
+            }
+            if (attempts++ > 0) {
+                pause.take();
+            }
+        }
+    }
+
+    /** Reads one response. Returns false if the reader has stopped. */
+    private boolean read(Predicate<JsonNode> reader) throws IOException {
+        HttpURLConnection connection = (HttpURLConnection)
+                URI.create("http://" + endpoint + "/v1/events").toURL().openConnection(Proxy.NO_PROXY);
+        try {
+            connect(connection);
+            BufferedReader lines =
+                    new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
+            String data = "";
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                // Only a blank line completes an event: the connection may end in the middle of one.
+                if (line.startsWith(DATA)) {
+                    data = line.substring(DATA.length());
+                } else if (line.startsWith(":")) {
+                    attempts = 0; // a keep-alive
+                } else if (line.isEmpty() && !data.isEmpty()) {
+                    attempts = 0;
+                    if (!deliver(data, reader)) {
+                        return false;
+                    }
+                    data = "";
+                }
+            }
+            throw new IOException("the node ended its response");
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    private void connect(HttpURLConnection connection) throws IOException {
+        connection.setConnectTimeout((int) Math.min(timeout.toMillis(), Integer.MAX_VALUE));
+        connection.setReadTimeout(SILENCE_MILLIS);
+        connection.setInstanceFollowRedirects(false);
+        connection.setRequestProperty("Accept", "text/event-stream");
+        if (connectedOnce) {
+            connection.setRequestProperty("Last-Event-ID", Long.toString(Math.max(0, last)));
+            connection.setRequestProperty(RUN, run);
+        }
+        int status = connection.getResponseCode();
+        if (status != HttpURLConnection.HTTP_OK
+                || !String.valueOf(connection.getContentType()).startsWith("text/event-stream")) {
+            String why = status == HttpURLConnection.HTTP_UNAVAILABLE
+                    ? "it has too many readers of events"
+                    : "it sends no events, HTTP status " + status;
+            throw new IOException(why);
+        }
+        String now = String.valueOf(connection.getHeaderField(RUN));
+        if (connectedOnce && !now.equals(run)) {
+            notes.accept("the node has restarted");
+            last = 0;
+        }
+        run = now;
+        connectedOnce = true;
+    }
+
+    private boolean deliver(String data, Predicate<JsonNode> reader) {
+        JsonNode event;
+        try {
+            event = JsonMapper.shared().readTree(data);
+        } catch (JacksonException e) {
+            throw new UserError(ExitCodes.ERROR, endpoint + " answers, but is not a node of Egoist");
+        }
+        long sequence = event.path("sequence").asLong(0);
+        if (last >= 0 && sequence > last + 1) {
+            notes.accept(
+                    (sequence - last - 1) + " events are missing here: the node dropped them before they were read");
+        }
+        last = sequence;
+        return reader.test(event);
+    }
+}

@@ -1,0 +1,83 @@
+"use strict";
+/* The tables of services, forwards and open streams below the live map, from /v1/streams. */
+window.Traffic = (() => {
+  const MAX_STREAMS = 100;
+
+  /** Formats a round trip, the only kind of delay that the page shows. */
+  function roundTrip(micros) {
+    if (micros === undefined || micros === null) return "?";
+    return (micros >= 10000 ? Math.round(micros / 1000) : (micros / 1000).toFixed(1)) + " ms";
+  }
+
+  function bytes(count) {
+    const units = ["B", "kB", "MB", "GB", "TB"];
+    let value = count;
+    let unit = 0;
+    for (; value >= 1000 && unit < units.length - 1; unit++) value /= 1000;
+    return (unit > 0 && value < 10 ? value.toFixed(1) : Math.round(value)) + " " + units[unit];
+  }
+
+  function age(since) {
+    const seconds = Math.max(0, Math.round((Date.now() - Date.parse(since)) / 1000));
+    if (seconds < 120) return seconds + " s";
+    if (seconds < 7200) return Math.floor(seconds / 60) + " min";
+    return seconds < 172800 ? Math.floor(seconds / 3600) + " h" : Math.floor(seconds / 86400) + " d";
+  }
+
+  const label = node => node.name || node.id.slice(0, 8);
+
+  function route(one) {
+    const via = one.relay ? "via " + label(one.relay) : "direct";
+    return one.rttMicros === undefined ? via : via + ", " + roundTrip(one.rttMicros);
+  }
+
+  /** Fills the table of a section. Each cell repeats its heading, which narrow screens show beside it. */
+  function fill(id, rows, total = rows.length) {
+    const section = document.getElementById(id);
+    const table = section.querySelector("table");
+    const headings = [...table.tHead.rows[0].cells];
+    table.tBodies[0].replaceChildren();
+    for (const texts of rows) {
+      const row = table.tBodies[0].insertRow();
+      texts.forEach((text, column) => {
+        const cell = row.insertCell();
+        cell.textContent = text;
+        cell.className = headings[column].className;
+        cell.dataset.heading = headings[column].textContent;
+      });
+    }
+    table.hidden = rows.length === 0;
+    section.querySelector(".none").hidden = rows.length > 0;
+    section.querySelector(".count").textContent = total > rows.length ? `newest ${rows.length} of ${total}` : total || "";
+  }
+
+  function streamRow(stream) {
+    const from = stream.fromName || (stream.role === "entry" ? stream.from : stream.from.slice(0, 8));
+    const to = label(stream.to) + (stream.service ? ":" + stream.service : "");
+    const how = stream.role === "relay" ? "relayed here" : route(stream);
+    return [from, to, how, bytes(stream.sentBytes), bytes(stream.receivedBytes), age(stream.since)];
+  }
+
+  function forwardRow(forward, ways) {
+    const member = forward.member.toLowerCase();
+    const way = ways.find(one => one.to.name.toLowerCase() === member) || ways.find(one => one.to.id.startsWith(member));
+    const how = forward.direct ? "direct only" : way ? route(way) : "not used lately";
+    return [forward.listen, forward.member + ":" + forward.service, how];
+  }
+
+  function show(carried) {
+    fill("services", carried.services.map(one => [
+      one.service,
+      one.at + (one.proxyProtocol ? " (PROXY protocol)" : ""),
+      one.to.join(", "),
+      carried.streams.filter(stream => stream.role === "exit" && stream.service === one.service).length,
+    ]));
+    const forwards = carried.forwards.map(one => forwardRow(one, carried.ways));
+    if (carried.socks) forwards.push([carried.socks, "any member (SOCKS)", "best route"]);
+    fill("forwards", forwards);
+    const newest = [...carried.streams].sort((a, b) => b.number - a.number).slice(0, MAX_STREAMS);
+    fill("streams", newest.map(streamRow), carried.streams.length);
+  }
+
+  return { show, roundTrip };
+})();
