@@ -11,16 +11,21 @@ metric: delay
 protocol:
   epoch: 60s
   repair: immediate
-# Whom it never links to nor sends over, and what links count for beside their cost; taken anew on SIGHUP, like 'log'.
+# Nodes that it never links to or routes over, and biases on the costs of links. SIGHUP reloads them, like 'log' and the rules below.
 # links:
 #   exclude: n7, 2778a83c
 #   bias: n3=+20ms, n5=x1.5
-# Traffic of applications: who may reach what of this machine, which port here leads where, and for whom this node relays.
-# expose: 5432 to n1 n2
-# forward: 8080 -> n2:80
-# relay: all
+# Streams of applications. 'egoist node config check' prints who may reach what.
+# expose:                                 # services of this machine, and the members that may use them
+#   - 5432 to n2 n3
+#   - 80=8080 proxy-protocol to all       # the service learns the member from a PROXY v2 header
+# forward:                                # ports of this machine that lead to members' services
+#   - 8081 -> n2:80
+#   - 2222 -> n3:22 direct                # never over a relay
+# relay: all                              # for whom this node relays: all, no, or names
 log:
   level: info
+  access: true # one line for each stream to a service of this node
 # By what members are known: one secret that all share, made on one machine and copied to the others. The user 'egoist' must be able to
 # read it: chgrp egoist /etc/egoist/overlay.key; chmod 640 /etc/egoist/overlay.key
 security:

@@ -8,14 +8,21 @@ import egoist.config.Checked;
 import egoist.config.GivenSetting;
 import egoist.config.InvalidConfigException;
 import egoist.node.Endpoint;
+import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.StreamRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Streams are set in the file, by variables and by flags alike. */
 class StreamSettingsTest {
@@ -60,12 +67,84 @@ class StreamSettingsTest {
     @Test
     void theManualShowsWhatAFileMaySay() throws IOException {
         String manual = Files.readString(Path.of("README.md"));
-        String example = manual.substring(manual.indexOf("```yaml\nexpose:") + "```yaml\n".length());
-        Path file = Files.writeString(directory.resolve("node.yaml"), example.substring(0, example.indexOf("```")));
-        StreamRules read =
-                new NodeConfigReader(Map.of()).read(file, List.of()).orThrow().streams();
-        assertEquals(StreamRules.proxy("1080"), read.socks());
-        assertEquals(2, read.expose().size());
+        List<StreamRules> examples = new ArrayList<>();
+        Matcher blocks = Pattern.compile("(?s)```yaml\n(.*?)```").matcher(manual);
+        while (blocks.find()) {
+            examples.add(read(blocks.group(1)).orThrow().streams());
+        }
+        assertEquals(2, examples.get(0).expose().size());
+        assertEquals(StreamRules.proxy("1080"), examples.get(1).socks());
+    }
+
+    private Checked<NodeConfig> read(String text) throws IOException {
+        return new NodeConfigReader(Map.of()).read(Files.writeString(directory.resolve("node.yaml"), text), List.of());
+    }
+
+    private List<String> settings(String text) throws IOException {
+        return read(text).orThrow().settings().stream()
+                .map(setting -> setting.path() + "=" + setting.value())
+                .toList();
+    }
+
+    @Test
+    void listsAndDottedKeysMeanTheSameAsTextAndMaps() throws IOException {
+        assertEquals(settings("""
+                advertise: 192.0.2.1:1, 192.0.2.2:1
+                overlay: {name: o, bootstrap: 'a:1, b:2'}
+                links: {exclude: '0123, 12e4', bias: 'n3=+20ms, n5=x1.5'}
+                expose: 5432 to n1 n2, 22 to all
+                forward: 8080 -> n1:80
+                relay: n1, n2
+                api: {names: 'a, b'}
+                """), settings("""
+                advertise: [192.0.2.1:1, 192.0.2.2:1]
+                overlay.bootstrap: [a:1, b:2]
+                overlay: {name: o}
+                links.exclude: [0123, 12e4]
+                links.bias: [n3=+20ms, n5=x1.5]
+                expose:
+                  - 5432 to n1 n2
+                  - 22 to all
+                forward:
+                  - 8080 -> n1:80
+                relay: [n1, n2]
+                api.names: [a, b]
+                """));
+    }
+
+    @Test
+    void everyKeyCanBeWrittenWithDots() throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (NodeFormat.Setting setting : NodeFormat.settings()) {
+            if (setting.path().contains(".") && !setting.defaultValue().isEmpty()) {
+                text.append(setting.path() + ": " + setting.defaultValue() + "\n");
+            }
+        }
+        assertEquals(settings("k: 5"), settings(text.toString()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no", "false", "[]"})
+    void aNodeCanDeclineToRelay(String value) throws IOException {
+        assertEquals(
+                Audience.NOBODY,
+                read("socks: 1080\nrelay: " + value).orThrow().streams().relay());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{links.exclude: a, links: {exclude: b}}|'links.exclude' is given twice",
+                "links.exclud: a|did you mean 'exclude'",
+                "expose: [{22: n1}]|each item of the list must be text, not a map",
+                "expose: 22|does not say to whom",
+                "expose: [22 to n1, n2]|'n2' does not say to whom"
+            })
+    void mistakesInListsAndDottedKeysAreExplained(String text, String expected) throws IOException {
+        String message = InvalidConfigException.text(read(text).problems());
+        assertTrue(message.contains(expected), message);
     }
 
     @Test

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A name means one member, whatever others call themselves. */
 class MemberNamesTest {
@@ -81,6 +83,96 @@ class MemberNamesTest {
         assertFalse(names.isCalled(FIRST, "db1"));
         assertTrue(names.isCalled(SECOND, "db1"));
         assertFalse(directory.resolve("unused").toFile().exists());
+    }
+
+    @Test
+    void aNameOfHexDigitsAdmitsThatMemberAlone() {
+        member(FIRST, "guest", Member.State.ALIVE);
+        member(SECOND, "1111", Member.State.ALIVE);
+        assertFalse(names().isCalled(FIRST, "1111"));
+        member(SECOND, "1111", Member.State.LEFT);
+        assertFalse(names().isCalled(FIRST, "1111"), "also when the member is away, and after a restart");
+        member(SECOND, "1111", Member.State.ALIVE);
+        assertTrue(names().isCalled(SECOND, "1111"));
+    }
+
+    @Test
+    void aCertifiedNameOfHexDigitsDoesNotBecomeAPrefix() {
+        member(FIRST, "", Member.State.ALIVE);
+        member(SECOND, "", Member.State.ALIVE);
+        Map<GlobalId, String> certified = Map.of(FIRST, "guest", SECOND, "1111");
+        MemberNames names = new MemberNames(() -> members, certified::get, new NameMemory(directory.resolve("names")));
+        assertTrue(names.isCalled(SECOND, "1111"));
+        member(SECOND, "", Member.State.LEFT);
+        assertFalse(names.isCalled(FIRST, "1111"));
+    }
+
+    @Test
+    void anIdPrefixIsPinnedToItsFirstMember() throws IOException {
+        GlobalId similar = new GlobalId(0x1111_ffff_0000_0000L, 3);
+        member(FIRST, "a", Member.State.ALIVE);
+        assertTrue(names().isCalled(FIRST, "1111"));
+        member(similar, "b", Member.State.ALIVE);
+        assertFalse(names().isCalled(similar, "1111"));
+        assertEquals(FIRST, names().find("1111"));
+        member(FIRST, "a", Member.State.LEFT);
+        assertEquals(
+                StreamFailure.Reason.ANOTHER_MEMBER, failure(names(), "1111").reason());
+        assertTrue(names().forget("1111"));
+        assertEquals(similar, names().find("1111FF"));
+    }
+
+    @Test
+    void aMemberCannotTakeAnotherOnesIdAsItsName() {
+        member(FIRST, "admin", Member.State.ALIVE);
+        member(SECOND, FIRST.toString(), Member.State.ALIVE);
+        assertFalse(names().isCalled(SECOND, FIRST.toString()));
+        assertTrue(names().isCalled(FIRST, FIRST.toString()));
+        member(SECOND, "11110000", Member.State.ALIVE);
+        assertFalse(names().isCalled(SECOND, "11110000"));
+        assertEquals(SECOND.toString(), names().verifiedName(SECOND));
+        member(SECOND, "guest", Member.State.ALIVE);
+        assertTrue(names().isCalled(FIRST, "11110000"));
+        member(SECOND, "11110000", Member.State.ALIVE);
+        assertTrue(names().isCalled(FIRST, "11110000"), "once it is pinned");
+    }
+
+    @Test
+    void aShortPinnedPrefixMeansNobodyOnceAMemberHasThatName() {
+        member(FIRST, "guest", Member.State.ALIVE);
+        assertTrue(names().isCalled(FIRST, "1111"));
+        member(SECOND, "1111", Member.State.ALIVE);
+        assertFalse(names().isCalled(FIRST, "1111"));
+        assertFalse(names().isCalled(SECOND, "1111"));
+        assertTrue(names().problem("1111").orElseThrow().contains("write the whole id"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Annas-Laptop,annas-laptop",
+        "DB1,db1",
+        "zürich,ZÜRICH",
+        "zürich,zu\u0308rich",
+        "Zürich,xn--zrich-kva",
+        "Москва,москва",
+        "ΟΔΟΣ,οδοσ",
+        "東京,xn--1lqs71d"
+    })
+    void namesMatchInAnyCaseAndScript(String name, String asked) throws IOException {
+        member(FIRST, name, Member.State.ALIVE);
+        assertEquals(FIRST, names().find(asked));
+        member(SECOND, asked, Member.State.ALIVE);
+        assertFalse(names().isCalled(SECOND, asked), "another spelling does not evade the pin");
+        assertTrue(names().forget(asked));
+    }
+
+    @Test
+    void membersWhoseNamesDifferInCaseKeepThem() throws IOException {
+        member(FIRST, "db1", Member.State.ALIVE);
+        member(SECOND, "DB1", Member.State.ALIVE);
+        assertEquals(FIRST, names().find("db1"));
+        assertFalse(names().isCalled(FIRST, "DB1"));
+        assertEquals(SECOND, names().find("DB1"));
     }
 
     @Test

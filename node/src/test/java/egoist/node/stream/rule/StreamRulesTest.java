@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What operators write about streams, and what they are told where it is wrong. */
 class StreamRulesTest {
@@ -38,6 +39,7 @@ class StreamRulesTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // released programs use this method
     void onlyWhomItIsForReachesAService() {
         StreamRules rules = rules("5432 to n1 2778a, 80 to all, 81 to nobody", "", "", "");
         assertTrue(rules.exposed(5432, "00", "n1"::equals).isPresent());
@@ -73,6 +75,14 @@ class StreamRulesTest {
                 "99999 to all|is not a port from 1 to 65535",
                 "80=nowhere to all|'nowhere' is not a port",
                 "80 to all n1|stand alone",
+                "22 to admin 80 to guest|separate rules by commas",
+                "22 to admin; 80|'admin;' in",
+                "22 to *|'*' in '*' is not a member's name or id",
+                "22 to 10.0.0.7|is not a member's name or id",
+                "22 to n1 !n2|'!n2' in",
+                "22 to n1 80=8080|'80=8080' in",
+                "80 proxy to all|the only one is 'proxy-protocol'",
+                "80 to n1 proxy-protocol|before 'to'",
                 "80 to n1, 80 to n2|exposed twice"
             })
     void mistakesInServicesAreTold(String text, String told) {
@@ -90,12 +100,57 @@ class StreamRulesTest {
                 "5432 -> db1|a member and a port it exposes",
                 "5432 -> :80|a member and a port it exposes",
                 "0 -> db1:80|'0' is not a port",
+                "1 -> a:1 2 -> b:1|separate rules by commas",
+                "1 -> a:1 dircet|the only one is 'direct'",
                 "1 -> a:1, 1 -> b:1|127.0.0.1:1 leads to two services"
             })
     void mistakesInForwardsAreTold(String text, String told) {
         String message = assertThrows(IllegalArgumentException.class, () -> StreamRules.forwards(text))
                 .getMessage();
         assertTrue(message.contains(told), message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "22 to admin ops\n80 to guest\n",
+                "22 to admin ops,\r\n80 to guest",
+                "22 to admin # not guest, and nobody else\n  ops\n\n# public\n80 to\nguest"
+            })
+    void eachLineIsARuleUnlessItContinuesOne(String text) {
+        assertEquals(StreamRules.exposed("22 to admin ops, 80 to guest"), StreamRules.exposed(text));
+    }
+
+    @Test
+    void aPortOnItsOwnLineIsNotAnIdPrefix() {
+        assertThrows(IllegalArgumentException.class, () -> StreamRules.exposed("22 to admin\n5432"));
+    }
+
+    @Test
+    void rulesTakeOptions() {
+        assertEquals(
+                List.of(true, false),
+                StreamRules.forwards("1 -> a:1 direct\n2 -> direct:1").stream()
+                        .map(Forward::direct)
+                        .toList());
+        assertEquals(
+                List.of(new Exposure(80, new Endpoint("::1", 8080), Audience.ALL, true)),
+                StreamRules.exposed("80=[::1]:8080 proxy-protocol to all"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "no,nobody",
+        "No,nobody",
+        "false,nobody",
+        "off,nobody",
+        "none,nobody",
+        "yes,all",
+        "ALL,all",
+        "no se,no se"
+    })
+    void relayIsAlsoASwitch(String text, String audience) {
+        assertEquals(Audience.parse(audience), StreamRules.relay(text, true));
     }
 
     @Test

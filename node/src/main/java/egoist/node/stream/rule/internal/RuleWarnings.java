@@ -2,6 +2,7 @@ package egoist.node.stream.rule.internal;
 
 import egoist.config.Nearest;
 import egoist.node.internal.NameMatching;
+import egoist.node.stream.rule.Forward;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.view.Member;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ public final class RuleWarnings {
     private record Word(String text, String rule) {}
 
     /**
-     * Returns one line for each word that means no member or is a short id prefix.
+     * Returns one line for each word that means no member or is a short id prefix, and for a forward that the proxy hides.
      *
      * @param problem returns why a word means no member
      */
@@ -31,6 +32,11 @@ public final class RuleWarnings {
                     && members.stream().noneMatch(member -> NameMatching.same(member.name(), word.text))) {
                 warnings.add(start + " is a short id prefix, unless a member has that name: it is pinned to the first"
                         + " member whose id starts with it; write at least " + NameMatching.SAFE_DIGITS + " digits");
+            }
+        }
+        for (Forward forward : rules.forward()) {
+            if (forward.listen().equals(rules.socks())) {
+                warnings.add("forward " + forward.listen() + " has no effect, because 'socks' uses the same port");
             }
         }
         return warnings;
