@@ -34,6 +34,9 @@ class BenchmarksSmokeTest {
     @Test
     void everyBenchmarkRunsAndItsResultBecomesATable() throws Exception {
         Path json = folder.resolve("jmh.json");
+        // JMH locks a file that all users of the machine share. This test measures nothing, so it may run beside
+        // others.
+        System.setProperty("jmh.ignoreLock", "true");
         System.setProperty("egoist.benchmarks.overlays", folder.toString());
         Collection<RunResult> results = new Runner(new OptionsBuilder()
                         .include("egoist\\..*")
@@ -119,6 +122,9 @@ class BenchmarksSmokeTest {
 
     @Test
     void bothSolveTheSameMedoids() {
+        // JMH locks a file that all users of the machine share. This test measures nothing, so it may run beside
+        // others.
+        System.setProperty("jmh.ignoreLock", "true");
         System.setProperty("egoist.benchmarks.overlays", folder.toString());
         Medoids problem = new Medoids(100, 4, 1);
         double elki = problem.cost(problem.fasterPam());

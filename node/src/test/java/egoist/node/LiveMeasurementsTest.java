@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What live overlays measure and cost, written to {@code target/live-measurements.csv}; run by {@code ./mvnw -Plive -pl sim,node
+ * What live overlays measure and cost, written to {@code target/live-measurements.csv}; run by {@code ./mvnw -Plive,public-data -pl sim,node
  * -am verify}. Delays of a measured matrix are laid over loopback, each way half of the round trip.
  */
 @Tag("live")

@@ -3,6 +3,7 @@ package egoist.node.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.Await;
 import egoist.node.ClassPath;
 import egoist.node.Loopback;
 import egoist.node.NodeCli;
@@ -58,6 +59,6 @@ class StartNoticeTest {
         }
         assertEquals("--ready\n", Files.readString(told));
         assertTrue(said.toString().contains("map      http://[::1]:"), said::toString);
-        assertTrue(process.waitFor(20, TimeUnit.SECONDS));
+        assertTrue(process.waitFor(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS));
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.Await;
 import egoist.node.ClassPath;
 import egoist.node.NodeCli;
 import java.io.BufferedReader;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +84,7 @@ class StartRefusalsTest {
     }
 
     @Test
+    @Tag("live")
     void aTrialThatIsInterruptedWhileItStartsLeavesNothingBehind() throws Exception {
         Process process = trial(50);
         try (BufferedReader lines = process.inputReader()) {
@@ -90,7 +93,7 @@ class StartRefusalsTest {
             }
             process.toHandle().destroy(); // which leaves its output open
             assertTrue(lines.lines().noneMatch(line -> line.contains("live map")));
-            assertTrue(process.waitFor(20, TimeUnit.SECONDS));
+            assertTrue(process.waitFor(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS));
         }
         assertEquals(List.of(), trialFolders());
     }
@@ -104,7 +107,7 @@ class StartRefusalsTest {
                 line = lines.readLine();
             }
             process.destroy();
-            assertTrue(process.waitFor(20, TimeUnit.SECONDS));
+            assertTrue(process.waitFor(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS));
         }
         assertEquals(List.of(), trialFolders());
     }

@@ -8,6 +8,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import egoist.config.Origin;
 import egoist.config.Setting;
+import egoist.node.Await;
 import egoist.node.ClassPath;
 import egoist.node.Endpoint;
 import egoist.node.LinkRules;
@@ -29,6 +30,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +39,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -48,7 +51,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** Command lines, configurations, and programs that read a node's pages go on working when they were written for a released version. */
 class ReleasedNamesTest {
     private static final int OVERLAYS = 10;
-    private static final int SECONDS = 20;
+    /** Whether one node sees these kinds of messages while an overlay forms is a matter of chance. */
+    private static final Pattern BY_CHANCE = Pattern.compile("(class=\"|Bytes )(introduction|records)");
+
     private static final Pattern PORT = Pattern.compile("http://127\\.0\\.0\\.1:([0-9]+)/");
 
     /** Reads its configuration again, and has no other level for its log. */
@@ -161,9 +166,31 @@ class ReleasedNamesTest {
         return out.toString();
     }
 
-    /** A node in memory for what is seldom seen (rules for links, a peer that leaves, a node that is not ready), and real overlays. */
     @Test
     void pagesAndMetrics() throws Exception {
+        PageNames today = readFakeNode();
+        Set<String> certain =
+                new TreeSet<>(ReleasedList.of("pages.txt", today.names()).lines());
+        certain.removeIf(BY_CHANCE.asPredicate());
+        ReleasedList released = new ReleasedList("pages.txt", certain);
+        readOverlay(today, released, Await.DEADLINE);
+        ReleasedList.of("pages.txt", today.names());
+        released.assertAllIn(today.names(), "go on answering with them");
+    }
+
+    @Test
+    @Tag("live")
+    void kindsOfMessagesInTrafficCounters() throws Exception {
+        PageNames today = readFakeNode();
+        ReleasedList released = ReleasedList.of("pages.txt", today.names());
+        for (int i = 0; i < OVERLAYS && !today.names().containsAll(released.lines()); i++) {
+            readOverlay(today, released, Duration.ofSeconds(20));
+        }
+        ReleasedList.of("pages.txt", today.names()).assertAllIn(today.names(), "go on answering with them");
+    }
+
+    /** Reads a node in memory, for states that are rare in a real overlay: link rules, a leaving peer, a node that is not ready. */
+    private PageNames readFakeNode() throws Exception {
         FakeNode node = FakeNode.ring(6);
         node.rules(LinkRules.of("n5", "n3=+20ms"));
         node.drain(4);
@@ -185,15 +212,10 @@ class ReleasedNamesTest {
             today.read(pages.port());
             today.order(pages.port(), token.header());
         }
-        ReleasedList released = ReleasedList.of("pages.txt", today.names());
-        // Which kinds of messages one node gets while an overlay forms is chance.
-        for (int i = 0; i < OVERLAYS && !today.names().containsAll(released.lines()); i++) {
-            readOverlay(today, released);
-        }
-        ReleasedList.of("pages.txt", today.names()).assertAllIn(today.names(), "go on answering with them");
+        return today;
     }
 
-    private static void readOverlay(PageNames today, ReleasedList released) throws Exception {
+    private static void readOverlay(PageNames today, ReleasedList released, Duration limit) throws Exception {
         Process overlay = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
@@ -212,8 +234,7 @@ class ReleasedNamesTest {
             do {
                 Thread.sleep(300);
                 today.read(port);
-            } while (!today.names().containsAll(released.lines())
-                    && System.nanoTime() - began < SECONDS * 1_000_000_000L);
+            } while (!today.names().containsAll(released.lines()) && System.nanoTime() - began < limit.toNanos());
         } finally {
             overlay.destroy();
             overlay.waitFor();

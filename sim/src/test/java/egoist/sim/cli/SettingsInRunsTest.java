@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.Programs;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
 import egoist.sim.report.figure.PolicyStyle;
@@ -168,6 +169,7 @@ class SettingsInRunsTest {
 
     @Test
     void theRingIsReportedAndCanBeTurnedOff() throws IOException {
+        Programs.assumeInstalled("python3");
         String script = """
                 def choose(problem):
                     return problem.best_response(among=[peer for peer in problem.costs if peer < 9])
@@ -188,6 +190,7 @@ class SettingsInRunsTest {
 
     @Test
     void theRingIsReportedUnderChurn() throws IOException {
+        Programs.assumeInstalled("python3");
         own.write("python-best-response-gets-a-ring.py", "def choose(problem):\n    return problem.best_response()\n");
         String said = run("python-best-response-gets-a-ring", "seeds=1", "peers=12", "duration=6m")
                 .err();
@@ -197,6 +200,7 @@ class SettingsInRunsTest {
 
     @Test
     void aScriptWithLinksBothWaysEqualsTheBuiltInPolicy() throws IOException {
+        Programs.assumeInstalled("python3");
         own.write(
                 "both.py",
                 "ring = False\nboth_ways = True\ndef choose(problem):\n    return problem.best_response()\n");

@@ -2,8 +2,8 @@ package egoist.sim.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import egoist.sim.Programs;
 import egoist.sim.cli.SimCli;
 import egoist.sim.report.results.ResultFolder;
 import java.io.File;
@@ -91,7 +91,7 @@ class StoredFilesTest {
 
     @Test
     void aStudyWithAPythonPolicyGivesItsStoredResults() throws IOException {
-        assumeTrue(hasPython(), "needs python3");
+        Programs.assumeInstalled("python3");
         Path out = folder.resolve("results");
         egoist("run", allowedPrograms().resolve("study.yaml").toString(), "--out", out.toString());
         assertEquals(costs(SAMPLES.resolve("3876b80/results-own")), costs(out));
@@ -107,11 +107,6 @@ class StoredFilesTest {
     @AfterEach
     void forgetAllowedFolders() {
         System.clearProperty("egoist.config");
-    }
-
-    private static boolean hasPython() {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, "python3")));
     }
 
     /** Without random links, the policy is k-closest. */

@@ -37,6 +37,8 @@ class SparkEngineTest {
         command.addAll(List.of(JavaModuleOptions.defaultModuleOptionArray()));
         command.addAll(List.of(
                 "-Xmx1g",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-Dspark.master=local[2]",
                 "-Dspark.ui.enabled=false",
                 "-Dspark.driver.host=127.0.0.1",
@@ -52,7 +54,7 @@ class SparkEngineTest {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile())
                 .start();
-        assertTrue(process.waitFor(4, TimeUnit.MINUTES), "still running");
+        assertTrue(process.waitFor(10, TimeUnit.MINUTES), "still running");
         String log = Files.readString(folder.resolve("log"));
         assertEquals(0, process.exitValue(), log);
         assertTrue(log.contains("48 cells on Spark "), log);

@@ -1,6 +1,7 @@
 package egoist.sim.spark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Experiment;
@@ -12,6 +13,7 @@ import egoist.sim.store.CellKeys;
 import egoist.sim.store.CellRecord;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
@@ -19,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +44,10 @@ class SweepOrderTest {
 
     @Test
     void programsComeAlong() throws IOException, ClassNotFoundException {
+        assumeTrue(
+                Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .anyMatch(directory -> Files.isExecutable(Path.of(directory, "python3"))),
+                "needs python3");
         Path modules = Files.createDirectories(folder.resolve("rules"));
         List<Path> files = List.of(
                 Files.writeString(folder.resolve("Closest.java"), CLOSEST),
