@@ -104,14 +104,16 @@ public final class Node implements NodeView, AutoCloseable {
             this.survey = new Survey(transport, driver);
             toDriver.connect(driver, survey);
             transport.reuse(this::unknown);
-            this.streams = new Streams(new StreamGround(
-                    settings,
-                    transport.legs(),
-                    threads,
-                    this::members,
-                    distances(toDriver),
-                    announcer,
-                    announcer::streamOpened));
+            this.streams = new Streams(
+                    new StreamGround(
+                            settings,
+                            transport.legs(),
+                            threads,
+                            this::members,
+                            distances(toDriver),
+                            announcer,
+                            announcer::streamOpened),
+                    this::excludes);
         } catch (IOException | RuntimeException | Error e) {
             transport.close();
             if (opened != null) {
@@ -119,6 +121,11 @@ public final class Node implements NodeView, AutoCloseable {
             }
             throw e;
         }
+    }
+
+    private boolean excludes(GlobalId member) {
+        int local = transport.local(member);
+        return local > 0 && rules.bias(local).excluded();
     }
 
     /** Of a node that measures delays; others find no relays by what they measure. */
@@ -419,6 +426,7 @@ public final class Node implements NodeView, AutoCloseable {
         try {
             long drainMillis = config.joining().drainMicros() / MICROS_PER_MILLI;
             driver.leave(restarts).get(drainMillis + patience.toMillis(), TimeUnit.MILLISECONDS);
+            streams.resetAll();
             if (restarts) {
                 transport.farewell();
             }

@@ -2,7 +2,6 @@ package egoist.node;
 
 import egoist.node.identity.GlobalId;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,13 +22,13 @@ class ChangedRecordTest {
             for (int i = 1; i <= MEMBERS; i++) {
                 overlay.member(i);
             }
-            overlay.await("joining", Duration.ofSeconds(60), overlay::whole);
+            overlay.await("joining", Await.DEADLINE, overlay::whole);
             Node exit = overlay.nodes.get(MEMBERS);
             GlobalId id = exit.id();
             exit.streams().follow(StreamOverlay.rules("80 to all", "", ""));
             overlay.await(
                     "news of what it carries",
-                    Duration.ofSeconds(20),
+                    Await.DEADLINE,
                     () -> overlay.members().stream()
                             .filter(node -> !node.id().equals(id))
                             .allMatch(node -> node.streams().isCarriedBy(id)));

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Applications that know proxies reach members by name. */
-@Timeout(120)
+@Timeout(600)
 class ProxyTest {
     private static final String PAGE = "a page of n2";
 

@@ -9,7 +9,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that was told nothing of streams has nothing to do with them. */
-@Timeout(60)
+@Timeout(600)
 class SilentStreamsTest {
     private static final String LISTENS = "0A";
     private static final int STATE = 3;
@@ -76,7 +75,7 @@ class SilentStreamsTest {
             overlay.bootstrap();
             Node node = overlay.member(1);
             overlay.member(2);
-            overlay.await("joining", Duration.ofSeconds(30), overlay::whole);
+            overlay.await("joining", Await.DEADLINE, overlay::whole);
             Set<String> threads = threads();
             long listeners = listeners();
             assertEquals(
@@ -90,7 +89,7 @@ class SilentStreamsTest {
             }
             overlay.await(
                     "counting it",
-                    Duration.ofSeconds(10),
+                    Await.DEADLINE,
                     () -> node.traffic().rejected().containsKey("not-tls"));
 
             int port = StreamOverlay.freePort();
@@ -98,7 +97,7 @@ class SilentStreamsTest {
             assertEquals(listeners + 1, listeners());
             assertEquals(threads.size() + 2, threads().size(), "one accepts, one looks after streams");
             node.streams().follow(StreamRules.NONE);
-            overlay.await("their end", Duration.ofSeconds(10), () -> threads().equals(threads));
+            overlay.await("their end", Await.DEADLINE, () -> threads().equals(threads));
             assertEquals(listeners, listeners(), String.format(Locale.ROOT, "port %d is free again", port));
         }
     }

@@ -1,14 +1,12 @@
 package egoist.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +75,7 @@ class StoppedRelayTest {
     }
 
     @Test
-    void itsStreamsEndAndNewOnesGoOn() throws Exception {
+    void oldAndNewStreamsTakeAnotherRoute() throws Exception {
         Optional<String> missing = EmulatedNetwork.missing();
         assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
         EmulatedNetwork network = new EmulatedNetwork(DETOUR, directory);
@@ -109,10 +107,10 @@ class StoppedRelayTest {
         long again = clock.millis();
         echo(connect(network));
         long nextMillis = millisSince(again);
-        assertThrows(SocketException.class, () -> living.getInputStream().read());
+        echo(living);
         long endMillis = millisSince(stopped);
         String times = "a new stream after " + firstMillis + " ms, the next after " + nextMillis
-                + ", the end of the old after " + endMillis;
+                + ", the old one resumed after " + endMillis;
         System.out.println(times);
         assertTrue(firstMillis < Times.here(5000) && nextMillis < Times.here(1000) && endMillis < 20_000, times);
     }

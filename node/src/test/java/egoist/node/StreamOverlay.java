@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /** An overlay whose first member leads applications to services that others expose. */
 final class StreamOverlay implements AutoCloseable {
-    static final Duration LONG = Duration.ofSeconds(60);
+    static final Duration LONG = Await.DEADLINE;
 
     final LocalOverlay overlay;
 

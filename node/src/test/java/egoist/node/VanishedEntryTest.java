@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import egoist.node.stream.rule.StreamRules;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nothing comes through between two ends any more, and nobody says so. */
+/** All packets between the two ends of a stream are dropped silently. */
 @Tag("live")
 @Timeout(120)
 class VanishedEntryTest {
@@ -21,11 +22,15 @@ class VanishedEntryTest {
     private Path directory;
 
     @Test
-    void bothEndsNoticeWithinTwentySeconds() throws Exception {
+    void bothEndsGiveUpAfterTheConfiguredWait() throws Exception {
         try (StreamOverlay streams = new StreamOverlay(new LocalOverlay(directory, 133, LocalOverlay.fast(2)), 2);
                 TestService echo = new TestService(TestService.Work::echo)) {
             streams.expose(2, 80, echo.port());
-            try (Socket socket = StreamOverlay.connect(streams.forward("n2:80"))) {
+            int port = StreamOverlay.freePort();
+            StreamRules.Limits limits = new StreamRules.Limits(10, 10, 100_000, Duration.ofSeconds(5));
+            streams.follow(2, StreamRules.of("80=" + echo.port() + " to all", "", "", "", limits));
+            streams.follow(1, StreamRules.of("", port + " -> n2:80", "", "nobody", limits));
+            try (Socket socket = StreamOverlay.connect(port)) {
                 socket.getOutputStream().write(1);
                 assertEquals(1, socket.getInputStream().read());
                 assertEquals(1, echo.open.size());
@@ -62,7 +67,7 @@ class VanishedEntryTest {
                 streams.overlay.cut(streams.node(1).endpoint(), relay.endpoint());
                 long millis = streams.overlay.await(
                         "the end of what it relays",
-                        Duration.ofSeconds(60L * Times.PATIENCE),
+                        Duration.ofSeconds(70L * Times.PATIENCE),
                         () -> relay.carried().streams().isEmpty());
                 System.out.println("the relay is free after " + millis + " ms");
             }

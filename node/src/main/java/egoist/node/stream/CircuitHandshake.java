@@ -15,7 +15,10 @@ import javax.net.ssl.SSLSocketFactory;
 /** Proves the node keys of entry and exit to each other over a leg, by TLS 1.3. A relay between them sees only ciphertext. */
 final class CircuitHandshake {
     private static final String[] PROTOCOLS = {"TLSv1.3"};
-    private static final String APPLICATION = "egoist-stream/1";
+    /** Adds acknowledgements, and the frames that resume a stream on another circuit. */
+    private static final String VERSION_2 = "egoist-stream/2";
+    /** The protocol of commit 3876b80. */
+    private static final String VERSION_1 = "egoist-stream/1";
 
     private final Credentials credentials;
     private final String overlay;
@@ -35,6 +38,11 @@ final class CircuitHandshake {
         return prove(leg, leg.about(), false);
     }
 
+    /** Whether both ends speak version 2 of the protocol. */
+    static boolean isResumable(SSLSocket tls) {
+        return VERSION_2.equals(tls.getApplicationProtocol());
+    }
+
     private SSLSocket prove(Leg leg, GlobalId other, boolean client) throws IOException {
         Socket socket = leg.socket();
         SSLSocketFactory factory;
@@ -50,18 +58,18 @@ final class CircuitHandshake {
         tls.setUseClientMode(client);
         SSLParameters parameters = tls.getSSLParameters();
         parameters.setProtocols(PROTOCOLS);
-        parameters.setApplicationProtocols(new String[] {APPLICATION});
+        parameters.setApplicationProtocols(new String[] {VERSION_2, VERSION_1});
         parameters.setNeedClientAuth(!client);
         tls.setSSLParameters(parameters);
         tls.startHandshake();
-        if (!APPLICATION.equals(tls.getApplicationProtocol())) {
+        if (!isResumable(tls) && !VERSION_1.equals(tls.getApplicationProtocol())) {
             throw new IOException("the other end speaks another version of streams");
         }
         try {
             X509Certificate shown = (X509Certificate) tls.getSession().getPeerCertificates()[0];
-            GlobalId is = credentials.trust(overlay).check(shown);
-            if (!is.equals(other)) {
-                throw new IOException("node " + is.brief() + " answers instead of " + other.brief());
+            GlobalId proved = credentials.trust(overlay).check(shown);
+            if (!proved.equals(other)) {
+                throw new IOException("node " + proved.brief() + " answers instead of " + other.brief());
             }
         } catch (CertificateException e) {
             throw new IOException(e.getMessage(), e);

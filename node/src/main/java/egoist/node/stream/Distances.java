@@ -4,9 +4,9 @@ import egoist.node.identity.GlobalId;
 import java.util.List;
 import java.util.Map;
 
-/** What the node knows of round trips, and whom it can ask. */
+/** The round trips that a node has measured, and those that it can request from members. */
 public interface Distances {
-    /** Of a node that measures no delays: it finds no relays by them. */
+    /** For a node that measures no delays. */
     Distances NONE = new Distances() {
         @Override
         public long roundTripMicros(GlobalId member) {
@@ -17,13 +17,13 @@ public interface Distances {
         public void ask(GlobalId member, List<GlobalId> about, Answer answer) {}
     };
 
-    /** What a member answers. */
+    /** Receives a member's answer. */
     interface Answer {
-        /** Its round trips in microseconds, as far as it knows them; returns quickly. */
+        /** Receives the round trips that the member knows, in microseconds. Must not block. */
         void told(Map<GlobalId, Long> roundTripMicros);
     }
 
-    /** The newest round trip to a member, or -1. */
+    /** Returns the latest round trip to a member, or -1. */
     long roundTripMicros(GlobalId member);
 
     /** Asks a member for its round trips to others, at most 256; it may never answer. */

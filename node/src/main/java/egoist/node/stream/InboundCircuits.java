@@ -1,176 +1,211 @@
 package egoist.node.stream;
 
+import egoist.node.Endpoint;
 import egoist.node.identity.GlobalId;
-import egoist.node.stream.circuit.Circuit;
 import egoist.node.stream.circuit.Refusal;
-import egoist.node.stream.circuit.Splice;
+import egoist.node.stream.internal.ExitStream;
+import egoist.node.stream.internal.ExitStreams;
+import egoist.node.stream.internal.Outcome;
+import egoist.node.stream.internal.StreamMemory;
 import egoist.node.stream.rule.Exposure;
 import egoist.node.stream.way.Way;
 import egoist.node.transport.Leg;
-import egoist.node.transport.SeenNumbers;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.time.Duration;
+import java.net.UnknownHostException;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/** The circuits that end at this node, and the services that they lead to. */
-final class InboundCircuits implements Circuit.Owner {
-    private static final int CONNECT_MILLIS = 5000;
+/** Accepts the circuits that end at this node, and connects their streams to local services. */
+final class InboundCircuits {
+    /** Time for one address of a service before the next is tried. */
+    private static final int NEXT_ADDRESS_MILLIS = 2000;
+    /** Time for the last address. A service whose backlog is full answers only after several retransmissions. */
+    private static final int CONNECT_MILLIS = 120_000;
 
     private final StreamGround ground;
-    private final StreamRegistry book;
+    private final StreamRegistry registry;
     private final MemberNames names;
-    private final CircuitHandshake proof;
+    private final NodeOverlay overlay;
+    private final CoreLock core;
+    private final StreamMemory memory;
     private final ExitRecords records;
-    /** An entry may send the same request by two ways. */
-    private final SeenNumbers seen = new SeenNumbers(Duration.ofMinutes(1), System::nanoTime);
+    private final ExitStreams exits;
+    private final Map<ExitStream, Access> served = new ConcurrentHashMap<>();
 
-    private final Set<Circuit> all = ConcurrentHashMap.newKeySet();
-    private final Map<Circuit, Served> served = new ConcurrentHashMap<>();
+    private record Access(GlobalId entry, int service) {}
 
-    private record Served(int service, Splice splice) {}
-
-    InboundCircuits(StreamGround ground, StreamRegistry book, MemberNames names) {
+    InboundCircuits(
+            StreamGround ground,
+            StreamRegistry registry,
+            MemberNames names,
+            NodeOverlay overlay,
+            CoreLock core,
+            StreamMemory memory) {
         this.ground = ground;
-        this.book = book;
+        this.registry = registry;
         this.names = names;
-        this.proof = new CircuitHandshake(ground);
+        this.overlay = overlay;
+        this.core = core;
+        this.memory = memory;
         this.records = new ExitRecords(ground, names);
+        this.exits = new ExitStreams(
+                overlay, memory, (entry, service) -> new Service(new Access(entry, service)), registry::maxStreams);
     }
 
-    /** Serves a circuit whose exit is this node, until it ends. */
-    void take(Leg leg) {
+    ExitStreams exits() {
+        return exits;
+    }
+
+    /** Serves a circuit until it ends. */
+    void accept(Leg leg) {
+        Way route = leg.next().equals(leg.about()) ? Way.DIRECT : new Way(leg.next());
+        if (!route.isDirect() && overlay.excludes(leg.next())) {
+            registry.refused("excluded-relay", leg.next(), ground.label(leg.next()) + " is excluded as a relay");
+            return;
+        }
         try {
-            Way way = leg.next().equals(leg.about()) ? Way.DIRECT : new Way(leg.next());
-            Circuit circuit = new Circuit(leg, proof.toEntry(leg), leg.about(), way, this);
-            all.add(circuit);
-            circuit.run();
+            SSLSocket tls = new CircuitHandshake(ground).toEntry(leg);
+            boolean resumable = CircuitHandshake.isResumable(tls);
+            SocketCircuit circuit = overlay.circuit(leg, tls);
+            circuit.run(() -> exits.add(leg.about(), route, resumable, circuit));
         } catch (IOException e) {
-            book.refused("circuit", leg.next(), String.valueOf(e.getMessage()));
+            registry.refused("circuit", leg.next(), String.valueOf(e.getMessage()));
         }
     }
 
-    @Override
-    public void opened(Circuit circuit, int service, long number) {
-        try {
-            long began = System.nanoTime();
-            Refusal refusal = open(circuit, service, number);
-            if (refusal != null) {
-                if (refusal.reason() != Refusal.Reason.REPEATED) {
-                    String outcome =
-                            refusal.reason().name().toLowerCase(Locale.ROOT).replace('_', '-');
-                    records.ended(circuit.other(), service, circuit.way(), 0, 0, System.nanoTime() - began, outcome);
+    /** The connection to a service, with the thread that makes it and reads from it. */
+    private final class Service extends SocketApplication implements ExitStreams.Service {
+        private final Access access;
+        private final long beganNanos = overlay.nanos();
+        private StreamRegistry.@Nullable Line line;
+
+        private Service(Access access) {
+            super(InboundCircuits.this.core, memory, new Socket());
+            this.access = access;
+        }
+
+        @Override
+        void greet() {}
+
+        @Override
+        public boolean isClosed() {
+            return false; // only this class closes the socket, also when it tries another address
+        }
+
+        @Override
+        public void connect(ExitStream stream) {
+            core.defer(() -> {
+                if (!ground.threads().begin("stream to " + access.service, () -> serve(stream))) {
+                    Refusal refusal = new Refusal(Refusal.Reason.BUSY, "");
+                    core.run(() -> stream.refuse(refusal));
+                    log(stream, label(refusal));
                 }
-                circuit.refuse(refusal);
-            }
-        } catch (IOException e) {
-            circuit.close();
+            });
         }
-    }
 
-    private @Nullable Refusal open(Circuit circuit, int service, long number) throws IOException {
-        GlobalId entry = circuit.other();
-        if (!seen.isNew(entry, number)) {
-            return new Refusal(Refusal.Reason.REPEATED, "");
-        }
-        Optional<Exposure> exposure = exposed(entry, service);
-        if (exposure.isEmpty()) {
-            book.refused("not-exposed", entry, ground.label(entry) + " asks for " + service);
-            return new Refusal(Refusal.Reason.NOT_EXPOSED, "");
-        }
-        if (book.isLeaving()) {
-            return new Refusal(Refusal.Reason.LEAVING, "");
-        }
-        StreamRegistry.Line line = book.begin(StreamRegistry.Role.EXIT, entry, service, "", circuit.way());
-        if (line == null) {
-            return new Refusal(Refusal.Reason.BUSY, "");
-        }
-        Socket socket = new Socket();
-        try {
-            socket.connect(
-                    new InetSocketAddress(
-                            exposure.get().at().host(), exposure.get().at().port()),
-                    CONNECT_MILLIS);
-            records.writeHeader(exposure.get(), entry, line.number(), socket);
-            Splice splice = new Splice(socket);
-            line.carries(splice, circuit);
-            served.put(circuit, new Served(service, splice));
-            circuit.accept(splice);
-            if (!ground.threads().begin("stream " + line.number(), () -> serve(circuit, splice, line))) {
-                splice.breakOff("no-thread");
-                circuit.reset(splice);
-                book.end(line);
-            }
-            return null;
-        } catch (IOException e) {
-            socket.close();
-            book.end(line);
-            if (served.remove(circuit) != null) {
-                throw e;
-            }
-            return new Refusal(
-                    Refusal.Reason.SERVICE_DOWN,
-                    String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT) + " at "
-                            + exposure.get().at());
-        }
-    }
-
-    private Optional<Exposure> exposed(GlobalId entry, int service) {
-        return names.exposure(book.rules(), entry, service);
-    }
-
-    private void serve(Circuit circuit, Splice splice, StreamRegistry.Line line) {
-        long began = System.nanoTime();
-        try {
-            splice.pump(circuit, splice, false);
-        } finally {
-            String outcome = Objects.requireNonNullElse(splice.broken(), "closed");
-            long nanos = System.nanoTime() - began;
-            records.ended(line.peer(), line.service(), line.way(), line.received(), line.sent(), nanos, outcome);
-            served.remove(circuit, new Served(line.service(), splice));
-            book.end(line);
-        }
-    }
-
-    @Override
-    public void free(Circuit circuit) {
-        // The entry reports the end.
-    }
-
-    @Override
-    public void closed(Circuit circuit, boolean cut) {
-        all.remove(circuit);
-        served.remove(circuit);
-    }
-
-    /** Closes circuits that are dead or of denied nodes, and ends streams whose rule was removed. */
-    void lookAfter(long nowNanos) {
-        for (Circuit circuit : all) {
-            GlobalId relay = circuit.way().relay();
-            boolean denied = ground.denies(circuit.other()) || (relay != null && ground.denies(relay));
-            if (denied || circuit.isSilent(nowNanos)) {
-                circuit.close();
+        private void serve(ExitStream stream) {
+            try {
+                Refusal refusal = open(stream);
+                if (refusal != null) {
+                    log(stream, isFinished() ? awaitOutcome().label() : label(refusal));
+                    act(stream, () -> stream.refuse(refusal));
+                    return;
+                }
+                served.put(stream, access);
+                act(stream, stream::accept);
+                log(stream, pump(stream).label());
+            } finally {
+                served.remove(stream);
+                core.run(() -> stream.abort(Outcome.RESET)); // has an effect only after an unexpected exception
+                close(socket(), endedNormally());
+                if (line != null) {
+                    registry.end(line);
+                }
             }
         }
-        served.forEach((circuit, one) -> {
-            if (exposed(circuit.other(), one.service).isEmpty()) {
-                one.splice.breakOff("rule-gone");
+
+        /** Checks the rules and connects. Returns the reason if the stream must be refused. */
+        private @Nullable Refusal open(ExitStream stream) {
+            Optional<Exposure> exposure = exposure(access);
+            if (exposure.isEmpty()) {
+                registry.refused(
+                        "not-exposed", access.entry, ground.label(access.entry) + " asks for " + access.service);
+                return new Refusal(Refusal.Reason.NOT_EXPOSED, "");
+            }
+            if (registry.isLeaving()) {
+                return new Refusal(Refusal.Reason.LEAVING, "");
+            }
+            StreamRegistry.Line begun = registry.begin(StreamRegistry.Role.EXIT, access.entry, access.service, "");
+            if (begun == null) {
+                return new Refusal(Refusal.Reason.BUSY, "");
+            }
+            line = begun;
+            begun.track(stream);
+            Endpoint at = exposure.get().at();
+            try {
+                connectToAny(InetAddress.getAllByName(at.host()), at.port());
+                records.writeHeader(exposure.get(), access.entry, begun.number(), socket());
+                return null;
+            } catch (IOException e) {
+                String text = e instanceof UnknownHostException ? "unknown host" : String.valueOf(e.getMessage());
+                return new Refusal(Refusal.Reason.SERVICE_DOWN, text.toLowerCase(Locale.ROOT) + " at " + at);
+            }
+        }
+
+        private void connectToAny(InetAddress[] addresses, int port) throws IOException {
+            for (int i = 0; ; i++) {
+                boolean last = i == addresses.length - 1;
+                try {
+                    configure(socket());
+                    socket().connect(
+                                    new InetSocketAddress(addresses[i], port),
+                                    last ? CONNECT_MILLIS : NEXT_ADDRESS_MILLIS);
+                    return;
+                } catch (IOException e) {
+                    if (last || isFinished()) {
+                        throw e;
+                    }
+                    socket().close();
+                    use(new Socket());
+                }
+            }
+        }
+
+        private void log(ExitStream stream, String outcome) {
+            records.ended(
+                    access.entry,
+                    access.service,
+                    stream.route(),
+                    stream.receivedBytes(),
+                    stream.sentBytes(),
+                    overlay.nanos() - beganNanos,
+                    outcome);
+        }
+    }
+
+    private static String label(Refusal refusal) {
+        return refusal.reason().name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private Optional<Exposure> exposure(Access access) {
+        return names.exposure(registry.rules(), access.entry, access.service);
+    }
+
+    /** Resets the streams that the rules no longer admit. */
+    void enforceRules() {
+        Map<Access, Boolean> admitted = new HashMap<>();
+        served.forEach((stream, access) -> {
+            if (!admitted.computeIfAbsent(access, key -> exposure(key).isPresent())) {
+                core.run(() -> stream.abort(Outcome.RULE_GONE));
             }
         });
-    }
-
-    Set<Circuit> all() {
-        return all;
-    }
-
-    void close() {
-        all.forEach(Circuit::close);
     }
 }

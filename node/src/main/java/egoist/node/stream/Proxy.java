@@ -5,16 +5,16 @@ import egoist.node.stream.socks.SocksRequest;
 import java.io.IOException;
 import java.net.Socket;
 
-/** Leads applications of this machine to services of members that they name. */
+/** The SOCKS proxy, which connects local clients to the services that they name. */
 final class Proxy {
     private static final int GREETING_MILLIS = 10_000;
 
-    private final OutboundStreams departures;
-    private final StreamRegistry book;
+    private final OutboundStreams outbound;
+    private final StreamRegistry registry;
 
-    Proxy(OutboundStreams departures, StreamRegistry book) {
-        this.departures = departures;
-        this.book = book;
+    Proxy(OutboundStreams outbound, StreamRegistry registry) {
+        this.outbound = outbound;
+        this.registry = registry;
     }
 
     /** Returns when the stream is over. */
@@ -22,11 +22,11 @@ final class Proxy {
         try (socket) {
             socket.setSoTimeout(GREETING_MILLIS);
             Target to = SocksRequest.read(socket.getInputStream(), socket.getOutputStream());
-            departures.carry(socket, to, new Answer(socket));
+            outbound.carry(socket, to, false, new Answer(socket));
         } catch (SocksRequest.Unfit e) {
-            book.unfit(String.valueOf(e.getMessage()));
+            registry.unfit(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            // It speaks something else, or has gone.
+            // The client speaks another protocol, or has disconnected.
         }
     }
 

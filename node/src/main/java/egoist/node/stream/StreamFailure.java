@@ -4,7 +4,7 @@ import egoist.node.stream.circuit.Refusal;
 import java.io.IOException;
 import java.util.Locale;
 
-/** Why a stream failed to start, for people and for counters. */
+/** Why a stream failed to start, as a message and as a reason that can be counted. */
 public final class StreamFailure extends IOException {
     private final Reason reason;
 
@@ -22,7 +22,7 @@ public final class StreamFailure extends IOException {
         NOT_EXPOSED,
         /** The service does not answer. */
         SERVICE_DOWN,
-        /** There is no way to the member. */
+        /** No route to the member works. */
         UNREACHABLE,
         /** One of the two ends has reached its limit of streams. */
         BUSY,

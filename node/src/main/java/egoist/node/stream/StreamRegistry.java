@@ -1,8 +1,8 @@
 package egoist.node.stream;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.identity.GlobalId;
-import egoist.node.stream.circuit.Circuit;
-import egoist.node.stream.circuit.Splice;
+import egoist.node.stream.internal.StreamEnd;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.way.Way;
 import egoist.node.view.Carried;
@@ -25,20 +25,26 @@ import org.jspecify.annotations.Nullable;
  * it.
  */
 final class StreamRegistry {
-    private static final int MOST_FAILURES = 200;
+    private static final int MAX_FAILURES = 200;
 
     private final StreamGround ground;
+    private final int capacity;
     private final AtomicLong numbers = new AtomicLong();
     private final Set<Line> open = ConcurrentHashMap.newKeySet();
+
+    @GuardedBy("failures")
     private final Deque<Carried.Failure> failures = new ArrayDeque<>();
+
     private final Map<String, LongAdder> failed = new ConcurrentHashMap<>();
     private final Map<String, LongAdder> opened = new ConcurrentHashMap<>();
-    private final Map<Role, Moved> moved = new ConcurrentHashMap<>();
+    private final Map<Role, ByteCounts> moved = new ConcurrentHashMap<>();
     private volatile StreamRules rules = StreamRules.NONE;
     private volatile boolean leaving;
 
-    StreamRegistry(StreamGround ground) {
+    /** @param capacity the number of streams that fit into the heap */
+    StreamRegistry(StreamGround ground, int capacity) {
         this.ground = ground;
+        this.capacity = capacity;
     }
 
     /** The role of this node in a stream. */
@@ -53,7 +59,7 @@ final class StreamRegistry {
     }
 
     /** Bytes of finished streams, from and to the application at this node. */
-    private record Moved(LongAdder sent, LongAdder received) {}
+    private record ByteCounts(LongAdder sent, LongAdder received) {}
 
     /** An open stream. */
     static final class Line {
@@ -63,21 +69,18 @@ final class StreamRegistry {
         private final int service;
         private final String from;
         private final long sinceMillis = System.currentTimeMillis();
-        private volatile Way way;
-        private volatile @Nullable Splice splice;
+        private volatile @Nullable StreamEnd stream;
 
-        private Line(long number, Role role, GlobalId peer, int service, String from, Way way) {
+        private Line(long number, Role role, GlobalId peer, int service, String from) {
             this.number = number;
             this.role = role;
             this.peer = peer;
             this.service = service;
             this.from = from;
-            this.way = way;
         }
 
-        void carries(Splice joined, Circuit circuit) {
-            way = circuit.way();
-            splice = joined;
+        void track(StreamEnd end) {
+            stream = end;
         }
 
         long number() {
@@ -106,18 +109,19 @@ final class StreamRegistry {
             return sinceMillis;
         }
 
-        Way way() {
-            return way;
+        Way route() {
+            StreamEnd now = stream;
+            return now == null ? Way.DIRECT : now.route();
         }
 
         long sent() {
-            Splice now = splice;
-            return now == null ? 0 : now.sent();
+            StreamEnd now = stream;
+            return now == null ? 0 : now.sentBytes();
         }
 
         long received() {
-            Splice now = splice;
-            return now == null ? 0 : now.received();
+            StreamEnd now = stream;
+            return now == null ? 0 : now.receivedBytes();
         }
     }
 
@@ -127,6 +131,11 @@ final class StreamRegistry {
 
     void rules(StreamRules now) {
         rules = now;
+    }
+
+    /** Returns the configured limit on streams, or fewer if the heap is too small for it. */
+    int maxStreams() {
+        return Math.min(capacity, rules.limits().streams());
     }
 
     boolean isLeaving() {
@@ -139,31 +148,32 @@ final class StreamRegistry {
 
     /** Adds a line for a new stream. Returns null if the limit is reached. */
     @Nullable
-    Line begin(Role role, GlobalId peer, int service, String from, Way way) {
-        Line line = new Line(number(), role, peer, service, from, way);
-        open.add(line);
-        if (open.size() > rules.limits().streams()) {
-            open.remove(line);
-            return null;
+    Line begin(Role role, GlobalId peer, int service, String from) {
+        Line line = new Line(number(), role, peer, service, from);
+        synchronized (open) {
+            if (open.size() >= maxStreams()) {
+                return null;
+            }
+            open.add(line);
         }
         return line;
     }
 
     void end(Line line) {
         if (open.remove(line)) {
-            Moved sums = moved(line.role);
+            ByteCounts sums = moved(line.role);
             sums.sent.add(line.sent());
             sums.received.add(line.received());
         }
     }
 
-    private Moved moved(Role role) {
-        return moved.computeIfAbsent(role, one -> new Moved(new LongAdder(), new LongAdder()));
+    private ByteCounts moved(Role role) {
+        return moved.computeIfAbsent(role, one -> new ByteCounts(new LongAdder(), new LongAdder()));
     }
 
     /** Records a stream from this node that started. */
-    void opened(Way way) {
-        opened.computeIfAbsent(way.isDirect() ? "direct" : "relayed", one -> new LongAdder())
+    void opened(Way route) {
+        opened.computeIfAbsent(route.isDirect() ? "direct" : "relayed", one -> new LongAdder())
                 .increment();
     }
 
@@ -176,7 +186,7 @@ final class StreamRegistry {
     void failed(GlobalId peer, String from, String to, String reason, String text) {
         count(reason);
         synchronized (failures) {
-            if (failures.size() >= MOST_FAILURES) {
+            if (failures.size() >= MAX_FAILURES) {
                 failures.removeFirst();
             }
             failures.addLast(new Carried.Failure(System.currentTimeMillis(), from, to, reason, text));
@@ -185,12 +195,12 @@ final class StreamRegistry {
     }
 
     /** Records a rejected request. */
-    void refused(String reason, GlobalId who, String text) {
+    void refused(String reason, GlobalId member, String text) {
         count(reason);
-        ground.reporter().rejected(who.toString(), "stream-" + reason, text);
+        ground.reporter().rejected(member.toString(), "stream-" + reason, text);
     }
 
-    /** An application here asks for what there is not. */
+    /** Counts an unsupported SOCKS request. */
     void unfit(String text) {
         count("unfit");
         ground.warn("", "stream-unfit", text);
@@ -214,12 +224,12 @@ final class StreamRegistry {
         }
     }
 
-    /** Streams from here that came about, by way. */
+    /** Returns the number of streams opened from this node, by kind of route. */
     Map<String, Long> opened() {
         return sums(opened);
     }
 
-    /** Streams that did not, by reason. */
+    /** Returns the number of failed and refused streams, by reason. */
     Map<String, Long> failed() {
         return sums(failed);
     }

@@ -1,7 +1,7 @@
 package egoist.node.stream;
 
 import egoist.node.identity.GlobalId;
-import egoist.node.stream.circuit.Circuit;
+import egoist.node.stream.internal.EntryStreams;
 import egoist.node.stream.relay.Relay;
 import egoist.node.stream.way.Way;
 import egoist.node.stream.way.WayChoice;
@@ -13,28 +13,31 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
-/** Draws what a node carries, for those who look at it. */
+/** Takes snapshots of a node's streams and routes for the API. */
 final class StreamSnapshots {
     private final String self;
-    private final StreamRegistry book;
-    private final CircuitPool circuits;
-    private final RouteSelector ways;
+    private final LongSupplier clock;
+    private final StreamRegistry registry;
+    private final CoreLock core;
+    private final EntryStreams entries;
     private final Relay relay;
 
-    StreamSnapshots(StreamGround ground, StreamRegistry book, CircuitPool circuits, RouteSelector ways, Relay relay) {
+    StreamSnapshots(StreamGround ground, StreamRegistry registry, CoreLock core, EntryStreams entries, Relay relay) {
         this.self = ground.self().toString();
-        this.book = book;
-        this.circuits = circuits;
-        this.ways = ways;
+        this.clock = ground.legs()::nanos;
+        this.registry = registry;
+        this.core = core;
+        this.entries = entries;
         this.relay = relay;
     }
 
     Carried now() {
         List<Carried.Stream> streams = new ArrayList<>();
-        Map<String, Long> sent = new HashMap<>(book.sentBytes());
-        Map<String, Long> received = new HashMap<>(book.receivedBytes());
-        for (StreamRegistry.Line line : book.open()) {
+        Map<String, Long> sent = new HashMap<>(registry.sentBytes());
+        Map<String, Long> received = new HashMap<>(registry.receivedBytes());
+        for (StreamRegistry.Line line : registry.open()) {
             Carried.Stream stream = stream(line);
             streams.add(stream);
             sent.merge(stream.role(), stream.sentBytes(), Long::sum);
@@ -54,36 +57,33 @@ final class StreamSnapshots {
         }
         sent.put(StreamRegistry.Role.RELAY.label(), relay.bytesThere());
         received.put(StreamRegistry.Role.RELAY.label(), relay.bytesBack());
-        int busy = (int) circuits.all().stream().filter(Circuit::isBusy).count();
-        Carried.Sums sums = new Carried.Sums(
-                book.opened(),
-                book.failed(),
-                sent,
-                received,
-                busy,
-                circuits.all().size() - busy);
-        List<Carried.Failure> failures = book.failures();
+        Carried.Sums sums = core.call(() -> {
+            int busy = entries.circuitsInUse();
+            return new Carried.Sums(
+                    registry.opened(), registry.failed(), sent, received, busy, entries.circuits() - busy);
+        });
+        List<Carried.Failure> failures = registry.failures();
         List<Carried.Way> inUse = new ArrayList<>();
-        ways.choices().forEach((exit, choice) -> inUse.add(way(exit, choice)));
+        core.call(entries::choices).forEach((exit, choice) -> inUse.add(route(exit, choice)));
         return new Carried(streams, failures, inUse, sums);
     }
 
     private Carried.Stream stream(StreamRegistry.Line line) {
         boolean entry = line.role() == StreamRegistry.Role.ENTRY;
-        GlobalId by = line.way().relay();
+        GlobalId relay = line.route().relay();
         return new Carried.Stream(
                 line.number(),
                 line.role().label(),
                 entry ? line.from() : line.peer().toString(),
                 entry ? line.peer().toString() : self,
                 line.service(),
-                by == null ? "" : by.toString(),
+                relay == null ? "" : relay.toString(),
                 line.sinceMillis(),
                 entry ? line.sent() : line.received(),
                 entry ? line.received() : line.sent());
     }
 
-    private static Carried.Way way(GlobalId exit, WayChoice choice) {
+    private Carried.Way route(GlobalId exit, WayChoice choice) {
         Way current = choice.current();
         Map<String, Long> beside = new TreeMap<>();
         for (Way other : choice.inOrder()) {
@@ -100,7 +100,7 @@ final class StreamSnapshots {
                 changed.isEmpty()
                         ? -1
                         : System.currentTimeMillis()
-                                - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - changed.getAsLong()),
+                                - TimeUnit.NANOSECONDS.toMillis(clock.getAsLong() - changed.getAsLong()),
                 beside);
     }
 

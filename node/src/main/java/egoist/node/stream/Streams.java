@@ -1,74 +1,87 @@
 package egoist.node.stream;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.Endpoint;
 import egoist.node.NodeThreads;
 import egoist.node.identity.GlobalId;
-import egoist.node.stream.circuit.Circuit;
+import egoist.node.stream.internal.EntryStreams;
+import egoist.node.stream.internal.Outcome;
+import egoist.node.stream.internal.StreamMemory;
 import egoist.node.stream.relay.Relay;
 import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.Forward;
 import egoist.node.stream.rule.StreamRules;
-import egoist.node.stream.way.Way;
 import egoist.node.stream.way.WayChoice;
 import egoist.node.transport.Leg;
 import egoist.node.transport.LegRefused;
 import egoist.node.transport.Legs;
 import egoist.node.view.Carried;
-import egoist.node.view.NodeEvent;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The streams of one node. Without rules, it opens no port, starts no thread and accepts no leg. */
+/** The streams of one node. Without rules, it opens no port, starts no thread and accepts no stream connection. */
 public final class Streams implements AutoCloseable {
-    private static final long LOOK_MILLIS = 250;
-    /** The file of whom names meant, in the data directory. */
+    private static final long TICK_MILLIS = 250;
+    /** The file in the data directory that records which member each name refers to. */
     private static final String NAMES = "names";
 
-    private static final long LATE_NANOS = 2_000_000_000L;
-
     private final StreamGround ground;
-    private final StreamRegistry book;
-    private final CircuitPool circuits;
+    private final CoreLock core = new CoreLock();
+    private final StreamMemory memory = new StreamMemory(Runtime.getRuntime().maxMemory());
+    private final WriterPool writers;
+    private final StreamRegistry registry;
     private final MemberNames names;
-    private final InboundCircuits arrivals;
-    private final RouteSelector ways;
-    private final OutboundStreams departures;
+    private final NodeOverlay overlay;
+    private final EntryStreams entries;
+    private final InboundCircuits inbound;
+    private final OutboundStreams outbound;
     private final Proxy proxy;
     private final Relay relay;
-    private final StreamSnapshots picture;
+    private final StreamSnapshots snapshots;
     private final Forwards forwards;
-    private NodeThreads.@Nullable Standing housekeeper;
-    private long lookedNanos;
 
+    @GuardedBy("this")
+    private NodeThreads.@Nullable Standing housekeeper;
+
+    /** Creates the streams of a node that excludes no relay. */
     public Streams(StreamGround ground) {
+        this(ground, member -> false);
+    }
+
+    /** @param excluded whether the operator excludes a member as a relay; must not block */
+    public Streams(StreamGround ground, Predicate<GlobalId> excluded) {
         this.ground = ground;
-        this.book = new StreamRegistry(ground);
-        this.circuits = new CircuitPool(ground);
+        this.writers = new WriterPool(ground.selfName());
+        this.registry = new StreamRegistry(ground, memory.capacity());
         this.names = new MemberNames(
                 ground.members(),
                 ground.legs()::certifiedName,
                 new NameMemory(ground.settings().dataDirectory().resolve(NAMES)));
-        this.arrivals = new InboundCircuits(ground, book, names);
-        this.ways = new RouteSelector(ground, circuits, this::changed);
-        circuits.watch(ways);
-        this.departures = new OutboundStreams(ground, book, names, circuits, ways);
-        this.proxy = new Proxy(departures, book);
-        this.relay = new Relay(ground.legs(), ground.threads(), new Permission(), book::number);
-        this.picture = new StreamSnapshots(ground, book, circuits, ways, relay);
+        this.overlay = new NodeOverlay(ground, registry, core, writers, excluded);
+        this.entries = new EntryStreams(overlay, memory);
+        this.inbound = new InboundCircuits(ground, registry, names, overlay, core, memory);
+        this.outbound = new OutboundStreams(ground, registry, names, core, memory, entries);
+        this.proxy = new Proxy(outbound, registry);
+        this.relay = new Relay(ground.legs(), ground.threads(), new Permission(), registry::number);
+        this.snapshots = new StreamSnapshots(ground, registry, core, entries, relay);
         this.forwards = new Forwards(ground.threads());
     }
 
     private final class Permission implements Relay.Permission {
         @Override
         public boolean relaysFor(GlobalId entry) {
-            return !book.isLeaving()
-                    && !ground.denies(entry)
-                    && names.admits(book.rules().relay(), entry);
+            return !ground.denies(entry) && names.admits(registry.rules().relay(), entry);
+        }
+
+        @Override
+        public boolean isLeaving() {
+            return registry.isLeaving();
         }
 
         @Override
@@ -78,26 +91,11 @@ public final class Streams implements AutoCloseable {
 
         @Override
         public void refused(GlobalId entry, LegRefused.Reason reason) {
-            book.refused(
+            registry.refused(
                     "relay-" + reason.name().toLowerCase(Locale.ROOT).replace('_', '-'),
                     entry,
                     ground.label(entry) + " asked this node to relay");
         }
-    }
-
-    private void changed(GlobalId exit, Way to, long roundTripNanos, long directNanos) {
-        String by = to.relay() == null ? "the direct way" : "the way over " + ground.label(to.relay());
-        ground.reporter()
-                .happened(new NodeEvent(
-                        NodeEvent.Kind.WAY,
-                        exit.toString(),
-                        to.isDirect() ? "direct" : "relayed",
-                        "new streams take " + by + ", " + millis(roundTripNanos) + " there and back"
-                                + (to.isDirect() ? "" : "; the direct way takes " + millis(directNanos))));
-    }
-
-    private static String millis(long nanos) {
-        return nanos < 0 ? "an unknown time" : String.format(Locale.ROOT, "%.1f ms", nanos / 1e6);
     }
 
     /**
@@ -106,68 +104,78 @@ public final class Streams implements AutoCloseable {
      * @return problems with the rules, for people
      */
     public synchronized List<String> follow(StreamRules rules) {
-        if (rules.equals(book.rules())) {
+        if (rules.equals(registry.rules())) {
             return listen(rules); // a port that was busy may be free now
         }
-        book.rules(rules);
+        registry.rules(rules);
         relay.limit(rules.limits());
-        arrivals.lookAfter(System.nanoTime());
+        inbound.enforceRules();
         relay.lookAfter();
         if (housekeeper == null && !rules.isEmpty()) {
-            lookedNanos = System.nanoTime();
-            housekeeper = ground.threads().standing("streams", this::lookAfter);
+            housekeeper = ground.threads().standing("streams", this::maintain);
             housekeeper.start();
         }
-        int carries =
-                (rules.expose().isEmpty() ? 0 : Legs.EXITS) | (rules.relay().equals(Audience.NOBODY) ? 0 : Legs.RELAYS);
-        ground.legs().take(carries, carries == 0 ? null : this::take);
+        advertise();
         if (housekeeper != null && rules.isEmpty()) {
             housekeeper.end();
             housekeeper = null;
-            circuits.closeAll();
-            arrivals.close();
+            endStreams(Outcome.RULE_GONE);
+            closeCircuits();
+        }
+        if (rules.limits().streams() > registry.maxStreams() && !rules.isEmpty()) {
+            String text = "the heap holds only " + registry.maxStreams() + " of the "
+                    + rules.limits().streams() + " streams that limits.streams allows; raise -Xmx by 128 KiB for each";
+            ground.warn("", "stream-memory", text);
         }
         return listen(rules);
     }
 
     private List<String> listen(StreamRules rules) {
-        Map<Endpoint, Forwards.Use> doors = new HashMap<>();
+        Map<Endpoint, Forwards.Use> listeners = new HashMap<>();
         for (Forward forward : rules.forward()) {
-            doors.put(
+            listeners.put(
                     forward.listen(),
-                    new Forwards.Use(forward, socket -> departures.carry(socket, forward.to(), null)));
+                    new Forwards.Use(forward, socket -> outbound.carry(socket, forward.to(), forward.direct(), null)));
         }
         if (rules.socks() != null) {
-            doors.put(rules.socks(), new Forwards.Use("socks", proxy::serve));
+            listeners.put(rules.socks(), new Forwards.Use("socks", proxy::serve));
         }
-        return forwards.follow(doors);
+        return forwards.follow(listeners);
     }
 
-    private void take(Leg leg) {
+    /** Publishes this node's roles. A leaving relay withdraws its offer, which makes entries move their streams. */
+    private void advertise() {
+        StreamRules rules = registry.rules();
+        boolean relays = !rules.relay().equals(Audience.NOBODY);
+        int exits = rules.expose().isEmpty() ? 0 : Legs.EXITS;
+        int offer =
+                relays && !registry.isLeaving() ? Legs.relaying(rules.limits().relayKbits()) : 0;
+        ground.legs().take(exits | offer, exits == 0 && !relays ? null : this::accept);
+    }
+
+    private void accept(Leg leg) {
         if (leg.errand() == Leg.Errand.CALL) {
-            arrivals.take(leg);
+            inbound.accept(leg);
         } else {
             relay.take(leg);
         }
     }
 
-    private void lookAfter() throws InterruptedException {
-        Thread.sleep(LOOK_MILLIS);
-        long now = System.nanoTime();
-        if (now - lookedNanos > LATE_NANOS) { // this process stood still and received nothing
-            circuits.all().forEach(Circuit::excuse);
-            arrivals.all().forEach(Circuit::excuse);
-        }
-        lookedNanos = now;
-        circuits.lookAfter(now);
-        arrivals.lookAfter(now);
+    private void maintain() throws InterruptedException {
+        Thread.sleep(TICK_MILLIS);
+        core.run(() -> {
+            memory.maintain(entries.circuits() + inbound.exits().circuits());
+            entries.maintain();
+            inbound.exits().maintain();
+        });
+        writers.retryPostponed();
+        inbound.enforceRules();
         relay.lookAfter();
-        ways.lookAfter(now);
     }
 
     /** Returns the rules in force. */
     public StreamRules rules() {
-        return book.rules();
+        return registry.rules();
     }
 
     /** Returns why a name or id prefix means no member at present; empty if it means one. */
@@ -180,16 +188,16 @@ public final class Streams implements AutoCloseable {
         return (ground.legs().carriedBy(member) & Legs.EXITS) != 0;
     }
 
-    /** The way of new streams to that member: {@code direct}, or {@code by n7}. */
+    /** Returns the route of new streams to that member: {@code direct}, or {@code by n7}. */
     public String wayTo(GlobalId member) {
-        WayChoice choice = ways.choice(member);
+        WayChoice choice = core.call(entries::choices).get(member);
         GlobalId relay = choice == null ? null : choice.current().relay();
         return relay == null ? "direct" : "by " + ground.label(relay);
     }
 
-    /** The open streams, and the results of others. */
+    /** Returns a snapshot of the open streams, the routes in use and the totals. */
     public Carried now() {
-        return picture.now();
+        return snapshots.now();
     }
 
     /**
@@ -204,28 +212,50 @@ public final class Streams implements AutoCloseable {
 
     /** Number of circuits that start at this node. */
     public int circuits() {
-        return circuits.all().size();
+        return core.call(entries::circuits);
     }
 
     /** The latest failures as text, the newest last. */
     public List<String> failures() {
-        return book.failures().stream()
+        return registry.failures().stream()
                 .map(one -> one.reason() + ": " + one.text())
                 .toList();
     }
 
-    /** Starts no more streams. Open ones continue until {@link #close}. */
-    public void leave() {
-        book.leave();
+    /** Starts no more streams, and asks entries to move theirs off this relay. Open streams continue until {@link #close}. */
+    public synchronized void leave() {
+        registry.leave();
+        advertise();
+    }
+
+    /** Resets the streams that start or end here, so that their other ends need not wait for them to resume. */
+    public void resetAll() {
+        endStreams(Outcome.STOPPED);
+    }
+
+    private void endStreams(Outcome reason) {
+        core.run(() -> {
+            entries.finishAll(reason);
+            inbound.exits().finishAll(reason);
+        });
+    }
+
+    private void closeCircuits() {
+        core.run(() -> {
+            entries.closeCircuits();
+            inbound.exits().closeCircuits();
+        });
     }
 
     @Override
     public synchronized void close() {
-        book.leave();
+        registry.leave();
+        overlay.close();
+        writers.close();
         ground.legs().stop();
         forwards.follow(Map.of());
-        circuits.close();
-        arrivals.close();
+        resetAll();
+        closeCircuits();
         relay.close();
         if (housekeeper != null) {
             housekeeper.end();

@@ -1,44 +1,70 @@
 package egoist.node.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.OutputStream;
-import org.jspecify.annotations.Nullable;
+import java.util.Arrays;
 
-/** Output that can hold back what TLS writes record by record, so that several leave together. */
+/**
+ * Collects what TLS writes record by record, so that several records leave in one system call.
+ *
+ * <p>After {@link #hold}, a write never blocks. That matters because the JDK's TLS reader writes too, when it renews a key: if the
+ * readers of both ends waited for full sockets, neither would ever read again.
+ */
 final class BatchingOutputStream extends OutputStream {
-    /** Four records. */
-    private static final int ROOM = 66_000;
-
+    /** Only a peer that requests key updates without reading the answers reaches this. */
+    private static final int MAX_BYTES = 256 * 1024;
+    /** A smaller batch shows that the connection is quiet, so a large buffer is dropped after it. */
     private static final int SMALL = 512;
 
+    private static final byte[] EMPTY = new byte[0];
+
     private final OutputStream out;
-    private byte @Nullable [] held;
+
+    @GuardedBy("this")
+    private byte[] batch = EMPTY;
+
+    @GuardedBy("this")
     private int length;
-    private boolean gathering;
+
+    @GuardedBy("this")
+    private boolean collecting;
+
+    @GuardedBy("this")
+    private boolean neverBlocks;
 
     BatchingOutputStream(OutputStream out) {
         this.out = out;
     }
 
-    /** Holds back what is written from now on. */
-    synchronized void gather() {
-        gathering = true;
-        if (held == null) {
-            held = new byte[ROOM];
+    /** Starts or stops collecting. Bytes that were collected leave with the next {@link #send}. */
+    synchronized void collect(boolean enabled) {
+        collecting = enabled;
+    }
+
+    /** Collects from now on, and fails rather than blocks when the batch is full. */
+    synchronized void hold() {
+        collecting = true;
+        neverBlocks = true;
+    }
+
+    /** Writes the collected bytes, without holding the lock. Only one thread at a time may call it. */
+    void send() throws IOException {
+        byte[] bytes;
+        int size;
+        synchronized (this) {
+            bytes = batch;
+            size = length;
+            batch = EMPTY;
+            length = 0;
         }
-    }
-
-    /** Sends what was held back. */
-    synchronized void send() throws IOException {
-        gathering = false;
-        pass();
-    }
-
-    private void pass() throws IOException {
-        int size = length;
-        length = 0;
-        if (held != null && size > 0) {
-            out.write(held, 0, size);
+        if (size > 0) {
+            out.write(bytes, 0, size);
+        }
+        synchronized (this) {
+            if (length == 0 && (size >= SMALL || bytes.length <= 2 * SMALL)) {
+                batch = bytes;
+            }
         }
     }
 
@@ -48,23 +74,31 @@ final class BatchingOutputStream extends OutputStream {
     }
 
     @Override
-    public synchronized void write(byte[] data, int offset, int size) throws IOException {
-        if (!gathering && size < SMALL) {
-            held = null; // a leg at rest needs no room
-        }
-        if (held != null && size > held.length - length) {
-            pass();
-        }
-        if (!gathering || held == null || size > held.length) {
+    public void write(byte[] data, int offset, int size) throws IOException {
+        if (!append(data, offset, size)) {
+            send();
             out.write(data, offset, size);
-        } else {
-            System.arraycopy(data, offset, held, length, size);
-            length += size;
         }
+    }
+
+    private synchronized boolean append(byte[] data, int offset, int size) throws IOException {
+        boolean full = length + size > MAX_BYTES;
+        if (full && neverBlocks) {
+            throw new IOException("too much unsent output");
+        }
+        if (full || !collecting) {
+            return false;
+        }
+        if (length + size > batch.length) {
+            batch = Arrays.copyOf(batch, length + size + SMALL);
+        }
+        System.arraycopy(data, offset, batch, length, size);
+        length += size;
+        return true;
     }
 
     @Override
     public void close() throws IOException {
-        out.close(); // without the lock, which a writer may have who waits for the other end
+        out.close();
     }
 }

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.net.Socket;
 
 /**
- * One TCP connection between two nodes that carries streams of applications. It begins with an authenticated record and then carries
- * whatever the two ends of a circuit say to each other. It is closed when it is not {@link #settled} in time.
+ * A stream connection: one TCP connection between two nodes that is part of a circuit. It begins with an authenticated record,
+ * followed by the TLS bytes of the circuit's ends. It is closed unless it is {@link #settled} in time.
  */
 public final class Leg implements AutoCloseable {
     private final LegSocket socket;
@@ -16,11 +16,11 @@ public final class Leg implements AutoCloseable {
     private final Deadlines.Guard guard;
     private final Answers answers;
 
-    /** What a leg is made for; its label is the type of the record it begins with. */
+    /** The purpose of a connection, which determines the type of its first record. */
     public enum Errand {
-        /** The callee is the exit of a circuit that begins at the node this is about. */
+        /** The callee is the exit of a circuit that begins at {@link Leg#about}. */
         CALL(ProbeRecord.CALL),
-        /** The callee is to relay to the node this is about. */
+        /** The callee is asked to relay to {@link Leg#about}. */
         OPEN(ProbeRecord.OPEN);
 
         private final byte type;
@@ -34,7 +34,7 @@ public final class Leg implements AutoCloseable {
         }
     }
 
-    /** Sends the caller why nothing comes of it. */
+    /** Sends a refusal to the caller. */
     interface Answers {
         void refuse(LegRefused.Reason reason) throws IOException;
     }
@@ -48,18 +48,29 @@ public final class Leg implements AutoCloseable {
         this.answers = answers;
     }
 
-    /** What goes over it; reading from one that this node made throws {@link LegRefused} where the other end refused. */
+    /** Returns the socket. At the calling end, a read throws {@link LegRefused} if the callee refused. */
     public Socket socket() {
         return socket;
     }
 
-    /** Holds back what is written from now on. */
+    /** Collects output until {@link #send}. Beyond 256 KiB, earlier output is sent. */
     public void gather() {
-        socket.getOutputStream().gather();
+        socket.getOutputStream().collect(true);
     }
 
-    /** Sends what was held back, at once. */
+    /** Sends the collected output and stops collecting. */
     public void send() throws IOException {
+        socket.getOutputStream().collect(false);
+        flushOutput();
+    }
+
+    /** Collects all further output, so that writes never block. It leaves with {@link #flushOutput}. */
+    public void holdOutput() {
+        socket.getOutputStream().hold();
+    }
+
+    /** Sends the collected output and goes on collecting. Only one thread at a time may call it. */
+    public void flushOutput() throws IOException {
         socket.getOutputStream().send();
     }
 
@@ -72,22 +83,22 @@ public final class Leg implements AutoCloseable {
         return errand;
     }
 
-    /** Whose circuit it belongs to: of a {@link Errand#CALL} the entry, of an {@link Errand#OPEN} the exit. */
+    /** Returns the circuit's entry for a {@link Errand#CALL}, and its exit for an {@link Errand#OPEN}. */
     public GlobalId about() {
         return about;
     }
 
-    /** The circuit stands: from now on its ends see to it. */
+    /** Removes the handshake's deadline, because the circuit is established. */
     public void settled() {
         guard.end();
     }
 
-    /** Tells the caller why, and closes. */
+    /** Sends the reason to the caller and closes the connection. */
     public void refuse(LegRefused.Reason reason) {
         try {
             answers.refuse(reason);
         } catch (IOException e) {
-            // It has gone; there is nobody to tell.
+            // The caller has disconnected.
         }
         close();
     }

@@ -3,13 +3,13 @@ package egoist.node.transport;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A node does not carry on what it was asked to. */
+/** A relay refuses a circuit. */
 public final class LegRefused extends IOException {
     private final Reason reason;
 
     /** Why a relay refuses. */
     public enum Reason {
-        /** It carries as much as it may; ask again in a while. */
+        /** The relay has reached its limit, or is leaving. */
         BUSY(ProbeRecord.BUSY),
         /** It does not reach the exit. */
         NO_WAY(ProbeRecord.NO_WAY),
@@ -30,16 +30,16 @@ public final class LegRefused extends IOException {
     LegRefused(Reason reason) {
         super(
                 switch (reason) {
-                    case BUSY -> "it relays as much as it may";
-                    case NO_WAY -> "it does not reach the exit";
-                    case NOT_RELAYING -> "it does not relay for this node";
+                    case BUSY -> "the relay has reached its limit";
+                    case NO_WAY -> "the relay cannot reach the exit";
+                    case NOT_RELAYING -> "the member does not relay for this node";
                 });
         this.reason = reason;
     }
 
-    /** Whether that went wrong because of one, which TLS may have wrapped. */
-    public static @Nullable Reason in(Throwable trouble) {
-        for (Throwable each = trouble; each != null; each = each.getCause()) {
+    /** Returns the reason of a refusal among the causes of an exception, or null. TLS may wrap refusals. */
+    public static @Nullable Reason in(Throwable failure) {
+        for (Throwable each = failure; each != null; each = each.getCause()) {
             if (each instanceof LegRefused refused) {
                 return refused.reason;
             }

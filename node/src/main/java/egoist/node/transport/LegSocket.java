@@ -8,33 +8,34 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** A connected socket whose answer is looked at before TLS reads it, and whose output may be held back. */
+/** A connected socket that checks its input for a refusal before TLS reads it, and that can batch its output. */
 final class LegSocket extends Socket {
     private final Socket plain;
     private final InputStream in;
     private final BatchingOutputStream out;
 
-    /** What an answer means that does not begin like TLS. */
+    /** Interprets an answer that is not TLS. */
     interface Refusals {
-        /** Reads the record that begins with that byte and throws what it says. */
+        /** Reads the record that begins with that byte and throws the refusal in it. */
         void read(int first, InputStream in) throws IOException;
     }
 
-    /** @param refusals null where the other end does not answer with records */
-    LegSocket(Socket plain, OutputStream out, @Nullable Refusals refusals) throws IOException {
+    /** @param refusals null if the other end does not answer with records */
+    LegSocket(Socket plain, OutputStream out, @Nullable Refusals refusals, Semaphore largeBuffers) throws IOException {
         this.plain = plain;
         InputStream raw = plain.getInputStream();
-        this.in = new ReadAhead(refusals == null ? raw : new Looking(raw, refusals));
+        this.in = new ReadAhead(refusals == null ? raw : new RefusalFilter(raw, refusals), largeBuffers);
         this.out = new BatchingOutputStream(out);
     }
 
-    private static final class Looking extends FilterInputStream {
+    private static final class RefusalFilter extends FilterInputStream {
         private final Refusals refusals;
-        private boolean looked;
+        private boolean checked;
 
-        private Looking(InputStream in, Refusals refusals) {
+        private RefusalFilter(InputStream in, Refusals refusals) {
             super(in);
             this.refusals = refusals;
         }
@@ -47,11 +48,11 @@ final class LegSocket extends Socket {
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
-            if (looked || length == 0) {
+            if (checked || length == 0) {
                 return in.read(into, offset, length);
             }
             int first = in.read();
-            looked = true;
+            checked = true;
             if (first < 0) {
                 return -1;
             }
@@ -135,6 +136,7 @@ final class LegSocket extends Socket {
 
     @Override
     public synchronized void close() throws IOException {
+        in.close();
         out.close();
         plain.close();
     }

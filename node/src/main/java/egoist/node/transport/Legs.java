@@ -15,24 +15,34 @@ import java.net.Socket;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes and accepts legs, on the port where links are accepted. Nothing is accepted before somebody takes them: until then whoever begins
- * one is hung up on as who does not speak TLS.
+ * Makes and accepts stream connections ({@link Leg}s), on the same port as links. Until a {@link Taker} is set, they are closed
+ * like any other non-TLS client.
  */
 public final class Legs {
-    /** A member may be the exit of circuits. */
+    /** The member can be the exit of circuits. */
     public static final int EXITS = 1;
-    /** A member relays, if not for everybody. */
+    /** The member relays, though perhaps not for all others. */
     public static final int RELAYS = 2;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
-    /** Callers that have not proved yet who they are. */
+    /** The bits of a record's {@code carries} from this one up hold the relay's rate limit. */
+    private static final int RATE_SHIFT = 8;
+
+    private static final int RATE_UNIT_KBITS = 100;
+    /** Assumed for relays that do not advertise their limit. It is their default. */
+    private static final long DEFAULT_RELAY_KBITS = 100_000;
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /** Limit on callers that have not yet proved their identity. */
     private static final int PENDING = 256;
+    /** Limit on connections that read ahead into a large buffer. */
+    private static final int LARGE_BUFFERS = 32;
 
     private final LinkContext context;
     private final ProbeKeys keys;
@@ -43,13 +53,14 @@ public final class Legs {
 
     private final int tag;
     private final SecureRandom nonces = new SecureRandom();
+    private final Semaphore largeBuffers = new Semaphore(LARGE_BUFFERS);
     private final Semaphore pending = new Semaphore(PENDING);
     private final SeenNumbers seen;
     private volatile @Nullable Taker taker;
 
-    /** Takes the legs that others make. */
+    /** Receives the connections that other nodes make. */
     public interface Taker {
-        /** On a thread of its own, which the leg may keep; the leg is closed when this returns. */
+        /** Runs on a thread of its own, and may block. The connection is closed when this returns. */
         void take(Leg leg);
     }
 
@@ -65,10 +76,10 @@ public final class Legs {
     }
 
     /**
-     * From now on others are told what this node carries, and their legs are taken.
+     * Advertises this node's roles and accepts connections for them.
      *
      * @param carries {@link #EXITS} and {@link #RELAYS}, or 0
-     * @param by null to take none any more
+     * @param by null to accept no more connections
      */
     public void take(int carries, @Nullable Taker by) {
         taker = by;
@@ -77,21 +88,46 @@ public final class Legs {
         }
     }
 
-    /** Takes none any more, without a word to others. */
+    /** Stops accepting; the node record is unchanged. */
     public void stop() {
         taker = null;
     }
 
-    /** What that member says it carries; 0 for nothing, as nodes that know no streams say. */
+    /** Returns the roles that a member advertises; 0 for none, and for versions without streams. */
     public int carriedBy(GlobalId id) {
         KnownNode node = context.directory().record(id);
-        return node == null ? 0 : node.carries();
+        return node == null ? 0 : node.carries() & ((1 << RATE_SHIFT) - 1);
+    }
+
+    /** Returns {@link #RELAYS} combined with a rate limit, for {@link #take}. */
+    public static int relaying(int kbits) {
+        long units = (kbits + RATE_UNIT_KBITS - 1L) / RATE_UNIT_KBITS;
+        return RELAYS | (int) Math.min(units, Integer.MAX_VALUE >> RATE_SHIFT) << RATE_SHIFT;
+    }
+
+    /** Returns the rate limit that a relay advertises, in kbit/s; 0 if the member does not relay. */
+    public long relayKbits(GlobalId id) {
+        KnownNode node = context.directory().record(id);
+        int carries = node == null ? 0 : node.carries();
+        long kbits = (long) (carries >>> RATE_SHIFT) * RATE_UNIT_KBITS;
+        return (carries & RELAYS) == 0 ? 0 : kbits == 0 ? DEFAULT_RELAY_KBITS : kbits;
+    }
+
+    /** Returns a number that changes when that member restarts; 0 if the member is unknown. */
+    public long incarnation(GlobalId id) {
+        KnownNode node = context.directory().record(id);
+        return node == null ? 0 : Arrays.hashCode(node.probeKey());
+    }
+
+    /** Returns the node's monotonic time in nanoseconds. */
+    public long nanos() {
+        return context.clock().nanos();
     }
 
     /**
-     * What the overlay's authority calls that member.
+     * Returns the name in that member's certificate.
      *
-     * @return null where there is no authority, empty where the member is not known
+     * @return null if there is no authority, empty if the member is not known
      */
     public @Nullable String certifiedName(GlobalId id) {
         KnownNode node = context.directory().record(id);
@@ -100,7 +136,7 @@ public final class Legs {
                 : node == null ? "" : NodeRecords.certifiedName(node.signed());
     }
 
-    /** Members that relay, if not for everybody. */
+    /** Returns members that advertise relaying. */
     public List<GlobalId> relays() {
         return context.directory().others().stream()
                 .filter(node -> (node.carries() & RELAYS) != 0)
@@ -108,22 +144,24 @@ public final class Legs {
                 .toList();
     }
 
-    // Others call.
+    // Incoming connections.
 
-    /** Whether a connection that does not begin like TLS is a leg that is taken. */
-    boolean isLeg(IOException trouble) {
-        return taker != null && trouble instanceof Sockets.NotTls other && other.first() == ProbeRecord.MAGIC_FIRST;
+    /** Whether a connection that does not begin like TLS is a stream connection to accept. */
+    boolean isLeg(IOException failure) {
+        return taker != null && failure instanceof Sockets.NotTls other && other.first() == ProbeRecord.MAGIC_FIRST;
     }
 
-    /** Takes a leg whose first byte was read; returns when it has ended. */
+    /** Serves a connection whose first byte was read, and returns when it has ended. */
     void serve(Socket plain) {
         Taker by = taker;
         Deadlines.Guard guard = context.deadlines().guard(() -> Sockets.close(plain));
-        guard.within(PATIENCE);
+        guard.within(TIMEOUT);
         try (plain) {
             Leg leg = by == null || !pending.tryAcquire() ? null : begun(plain, guard);
             if (leg != null && by != null) {
-                by.take(leg);
+                try (leg) {
+                    by.take(leg);
+                }
             }
         } catch (IOException e) {
             context.refuse(plain.getInetAddress().getHostAddress(), "leg", String.valueOf(e.getMessage()));
@@ -147,7 +185,7 @@ public final class Legs {
             }
             plain.setTcpNoDelay(true);
             plain.setKeepAlive(true);
-            LegSocket socket = new LegSocket(plain, output(plain, caller), null);
+            LegSocket socket = new LegSocket(plain, output(plain, caller), null, largeBuffers);
             Leg.Answers answers = reason -> plain.getOutputStream().write(record(caller, reason.type(), record.from()));
             return new Leg(socket, caller.id(), errand, new GlobalId(record.t1(), record.t2()), guard, answers);
         } finally {
@@ -155,7 +193,7 @@ public final class Legs {
         }
     }
 
-    /** @param only who must have made it; any member if null */
+    /** @param only the required sender; null for any member */
     private ProbeRecord read(int first, InputStream in, @Nullable KnownNode only) throws IOException {
         byte[] bytes = new byte[ProbeRecord.BYTES];
         bytes[0] = (byte) first;
@@ -172,34 +210,21 @@ public final class Legs {
         return record;
     }
 
-    // This node calls.
+    // Outgoing connections.
 
     /**
      * Calls a member, at the address that works first.
      *
-     * @param about the entry of a circuit, or the exit, as {@link Leg#about} says
-     * @throws IOException if it does not answer; that it refuses shows when the leg is read from
+     * @param about the entry of a circuit, or the exit, see {@link Leg#about}
+     * @throws IOException if it does not answer; a refusal shows only at the first read
      */
     public Leg call(GlobalId member, Leg.Errand errand, GlobalId about) throws IOException, InterruptedException {
-        KnownNode node = context.directory().record(member);
-        if (node == null) {
-            throw new IOException("its address is not known");
-        }
+        KnownNode node = record(member);
+        Socket plain = connect(node);
         Endpoint self = context.directory().self().endpoint();
         Underlay underlay = context.settings().underlay();
-        if (!underlay.passes(self, node.endpoint())) {
-            throw new IOException("no way to " + node.endpoint());
-        }
-        List<InetSocketAddress> addresses = new ArrayList<>(
-                member.equals(context.directory().self().id())
-                        ? List.of(ownPort)
-                        : context.addresses().toCall(node));
-        if (addresses.isEmpty()) {
-            throw new IOException("unknown host " + node.endpoint().host());
-        }
-        Socket plain = new FirstToAnswer(from, PATIENCE, context.clock()::nanos).call(addresses);
         Deadlines.Guard guard = context.deadlines().guard(() -> Sockets.close(plain));
-        guard.within(PATIENCE);
+        guard.within(TIMEOUT);
         try {
             TimeUnit.MICROSECONDS.sleep(
                     underlay.delayMicros(self, node.endpoint()) + underlay.delayMicros(node.endpoint(), self));
@@ -207,7 +232,7 @@ public final class Legs {
             plain.setKeepAlive(true);
             OutputStream out = output(plain, node);
             out.write(record(node, errand.type(), about));
-            LegSocket socket = new LegSocket(plain, out, (first, in) -> refused(read(first, in, node)));
+            LegSocket socket = new LegSocket(plain, out, (first, in) -> refused(read(first, in, node)), largeBuffers);
             return new Leg(socket, member, errand, about, guard, reason -> {});
         } catch (IOException | InterruptedException | RuntimeException e) {
             guard.end();
@@ -216,11 +241,52 @@ public final class Legs {
         }
     }
 
+    private KnownNode record(GlobalId member) throws IOException {
+        KnownNode node = context.directory().record(member);
+        if (node == null) {
+            throw new IOException("its address is not known");
+        }
+        return node;
+    }
+
+    private Socket connect(KnownNode node) throws IOException, InterruptedException {
+        Endpoint self = context.directory().self().endpoint();
+        Underlay underlay = context.settings().underlay();
+        if (!underlay.passes(self, node.endpoint())) {
+            throw new IOException("no way to " + node.endpoint());
+        }
+        List<InetSocketAddress> addresses = new ArrayList<>(
+                node.id().equals(context.directory().self().id())
+                        ? List.of(ownPort)
+                        : context.addresses().toCall(node));
+        if (addresses.isEmpty()) {
+            throw new IOException("unknown host " + node.endpoint().host());
+        }
+        return new FirstToAnswer(from, TIMEOUT, context.clock()::nanos).call(addresses);
+    }
+
     /** Whether a call that failed like this would fail again, because the other end refused it or does not run. */
     public static boolean willRepeat(IOException failure) {
-        boolean nobodyListens = failure instanceof ConnectException
+        return isNotListening(failure) || LegRefused.in(failure) != null || HandshakeFailures.willRepeat(failure);
+    }
+
+    /** Whether a call failed because nothing listens on the port. The JDK has no exception type for this alone. */
+    public static boolean isNotListening(IOException failure) {
+        return failure instanceof ConnectException
                 && String.valueOf(failure.getMessage()).contains("refused");
-        return nobodyListens || LegRefused.in(failure) != null || HandshakeFailures.willRepeat(failure);
+    }
+
+    /** Connects to that member and disconnects at once. Returns whether its machine refused, so that it does not run. */
+    public boolean refusesConnections(GlobalId member) {
+        try {
+            connect(record(member)).close();
+            return false;
+        } catch (IOException e) {
+            return isNotListening(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     private static void refused(ProbeRecord record) throws IOException {

@@ -2,23 +2,31 @@ package egoist.node.transport;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Input that is read in larger pieces than it is asked for, because TLS asks twice for each record. The pieces grow while they are full and
- * shrink when little comes, so that a quiet leg needs little memory.
+ * Reads ahead, because TLS reads twice for each record. The buffer grows while reads fill it and shrinks when they do not. Its
+ * largest size needs a permit, so that many stalled connections cannot exhaust the heap.
  */
 final class ReadAhead extends InputStream {
-    private static final int LEAST = 512;
-    private static final int MOST = 64 * 1024;
-    private static final int STEP = 16;
+    private static final int SMALL = 512;
+    private static final int MEDIUM = 8 * 1024;
+    private static final int LARGE = 64 * 1024;
+    /** The buffer shrinks when a read fills less than this fraction of it. */
+    private static final int SHRINK_SHARE = 16;
 
     private final InputStream in;
-    private byte[] buffer = new byte[LEAST];
+    private final Semaphore largeBuffers;
+    private final AtomicBoolean hasPermit = new AtomicBoolean();
+    private volatile boolean closed;
+    private byte[] buffer = new byte[SMALL];
     private int at;
     private int end;
 
-    ReadAhead(InputStream in) {
+    ReadAhead(InputStream in, Semaphore largeBuffers) {
         this.in = in;
+        this.largeBuffers = largeBuffers;
     }
 
     @Override
@@ -49,15 +57,35 @@ final class ReadAhead extends InputStream {
         return given;
     }
 
-    /** Makes the empty buffer as large as the last piece suggests. */
+    /** Resizes the empty buffer according to the last read. */
     private void fit() {
-        if (end == buffer.length && end < MOST) {
-            buffer = new byte[Math.min(MOST, STEP * end)];
-        } else if (end < buffer.length / STEP && buffer.length > LEAST) {
-            buffer = new byte[LEAST];
+        if (end == SMALL && buffer.length == SMALL) {
+            buffer = new byte[MEDIUM];
+        } else if (end == MEDIUM && buffer.length == MEDIUM && largeBuffers.tryAcquire()) {
+            hasPermit.set(true);
+            buffer = new byte[LARGE];
+            if (closed) {
+                releasePermit();
+            }
+        } else if (end < buffer.length / SHRINK_SHARE && buffer.length > SMALL) {
+            buffer = new byte[SMALL];
+            releasePermit();
         }
         at = 0;
         end = 0;
+    }
+
+    private void releasePermit() {
+        if (hasPermit.getAndSet(false)) {
+            largeBuffers.release();
+        }
+    }
+
+    /** Releases the permit. The socket's owner closes the input below. */
+    @Override
+    public void close() {
+        closed = true;
+        releasePermit();
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
@@ -44,8 +45,8 @@ final class CircuitRig implements AutoCloseable {
         Socket[] far = pair();
         begin(() -> copy(near[1], far[0], true));
         begin(() -> copy(far[0], near[1], false));
-        LegSocket atEntry = new LegSocket(near[0], near[0].getOutputStream(), (first, in) -> {});
-        LegSocket atExit = new LegSocket(far[1], far[1].getOutputStream(), null);
+        LegSocket atEntry = new LegSocket(near[0], near[0].getOutputStream(), (first, in) -> {}, new Semaphore(1));
+        LegSocket atExit = new LegSocket(far[1], far[1].getOutputStream(), null, new Semaphore(1));
         SSLSocket client = tls("entry", atEntry, true);
         SSLSocket server = tls("exit", atExit, false);
         CompletableFuture<Void> proof = CompletableFuture.runAsync(() -> shake(server));

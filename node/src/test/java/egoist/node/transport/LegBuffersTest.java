@@ -11,9 +11,10 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
-/** What a leg reads ahead and holds back changes no byte. */
+/** Reading ahead and batching change no byte. */
 class LegBuffersTest {
     private static final int RECORD = 16_406;
 
@@ -25,32 +26,35 @@ class LegBuffersTest {
 
     @Test
     void readingAheadGivesTheSameBytesInFewerReads() throws IOException {
-        byte[] said = bytes(100 * RECORD + 7);
+        byte[] sent = bytes(100 * RECORD + 7);
         int[] reads = {0};
-        InputStream counted = new ByteArrayInputStream(said) {
+        InputStream counted = new ByteArrayInputStream(sent) {
             @Override
             public synchronized int read(byte[] into, int offset, int length) {
                 reads[0]++;
                 return super.read(into, offset, length);
             }
         };
-        ReadAhead ahead = new ReadAhead(counted);
-        ByteArrayOutputStream heard = new ByteArrayOutputStream();
+        Semaphore permits = new Semaphore(1);
+        ReadAhead ahead = new ReadAhead(counted, permits);
+        ByteArrayOutputStream received = new ByteArrayOutputStream();
         byte[] part = ahead.readNBytes(5);
         while (part.length > 0) {
-            heard.writeBytes(part);
-            part = ahead.readNBytes(heard.size() % 2 == 0 ? 5 : RECORD - 5);
+            received.writeBytes(part);
+            part = ahead.readNBytes(received.size() % 2 == 0 ? 5 : RECORD - 5);
         }
-        assertArrayEquals(said, heard.toByteArray());
+        assertArrayEquals(sent, received.toByteArray());
         assertEquals(0, ahead.available());
         assertEquals(-1, ahead.read());
         assertEquals(true, reads[0] < 60, reads[0] + " reads");
+        ahead.close();
+        assertEquals(1, permits.availablePermits());
     }
 
     @Test
     void heldBackRecordsLeaveTogetherAndOthersAtOnce() throws IOException {
         List<Integer> writes = new ArrayList<>();
-        ByteArrayOutputStream heard = new ByteArrayOutputStream();
+        ByteArrayOutputStream received = new ByteArrayOutputStream();
         BatchingOutputStream out = new BatchingOutputStream(new OutputStream() {
             @Override
             public void write(int one) {
@@ -60,19 +64,20 @@ class LegBuffersTest {
             @Override
             public void write(byte[] data, int offset, int length) {
                 writes.add(length);
-                heard.write(data, offset, length);
+                received.write(data, offset, length);
             }
         });
-        byte[] said = bytes(6 * RECORD + 1);
-        out.write(said, 0, RECORD);
-        out.gather();
+        byte[] sent = bytes(6 * RECORD + 1);
+        out.write(sent, 0, RECORD);
+        out.hold();
         for (int i = 1; i < 6; i++) {
-            out.write(said, i * RECORD, RECORD);
+            out.write(sent, i * RECORD, RECORD);
         }
-        assertEquals(List.of(RECORD, 4 * RECORD), writes, "there is room for four");
+        assertEquals(List.of(RECORD), writes, "a held write never reaches the socket");
         out.send();
-        out.write(said[6 * RECORD]);
-        assertEquals(List.of(RECORD, 4 * RECORD, RECORD, 1), writes);
-        assertArrayEquals(said, heard.toByteArray());
+        out.write(sent[6 * RECORD]);
+        out.send();
+        assertEquals(List.of(RECORD, 5 * RECORD, 1), writes);
+        assertArrayEquals(sent, received.toByteArray());
     }
 }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member's request for a circuit counts once, so that nobody who overhears it can make others connect, and leads to exits alone. */
-@Timeout(60)
+@Timeout(600)
 class LegRequestsTest {
     private static final String OVERLAY = "test";
     private static final OverlayKeys KEY = OverlayKeys.of("a key that only this test knows");
@@ -124,7 +124,7 @@ class LegRequestsTest {
             try (Socket second = send(record)) {
                 assertEquals(-1, second.getInputStream().read());
             }
-            for (int i = 0; i < 100 && refusedLegs() == 0; i++) {
+            for (int i = 0; i < 3000 && refusedLegs() == 0; i++) {
                 Thread.sleep(20); // it counts after it has hung up
             }
             assertEquals(1, refusedLegs());

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * An encrypted connection between entry and exit that carries one stream at a time. Each end closes a stream with a last frame,
  * and the circuit is free again after both. One thread reads, any thread may write.
+ *
+ * <p>This is the implementation of version 1 of the protocol, which cannot resume streams. Nodes no longer use it; it remains for
+ * programs that were written against it.
  */
 public final class Circuit implements AutoCloseable {
     private static final long SIGN_NANOS = TimeUnit.SECONDS.toNanos(5);

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
  * @param text details, may be empty
  */
 public record Refusal(Reason reason, String text) {
-    private static final int MOST_TEXT = 200;
+    private static final int MAX_TEXT = 200;
 
     /** Frames contain its position in this list. */
     public enum Reason {
@@ -27,19 +27,21 @@ public record Refusal(Reason reason, String text) {
         OTHER
     }
 
-    byte[] encode() {
-        byte[] said = text.getBytes(StandardCharsets.UTF_8);
-        int length = Math.min(said.length, MOST_TEXT);
+    /** Returns the body of the frame that carries this refusal. */
+    public byte[] encode() {
+        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+        int length = Math.min(utf8.length, MAX_TEXT);
         return ByteBuffer.allocate(1 + length)
                 .put((byte) reason.ordinal())
-                .put(said, 0, length)
+                .put(utf8, 0, length)
                 .array();
     }
 
-    static Refusal decode(byte[] data) {
+    /** Parses the body of a frame. An unknown reason becomes {@link Reason#OTHER}. */
+    public static Refusal decode(byte[] data) {
         Reason[] all = Reason.values();
         int number = data.length == 0 ? all.length : data[0];
-        int length = Math.max(0, Math.min(data.length - 1, MOST_TEXT));
+        int length = Math.max(0, Math.min(data.length - 1, MAX_TEXT));
         String text = new String(data, Math.min(1, data.length), length, StandardCharsets.UTF_8);
         return new Refusal(
                 number < 0 || number >= all.length ? Reason.OTHER : all[number], text.replaceAll("\\p{Cntrl}", " "));

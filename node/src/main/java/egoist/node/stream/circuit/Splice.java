@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Joins a socket of this machine to a stream. In each direction, it reads only after the previous data were written. The end of
  * an application's data is passed on as an end. Any other end of the stream resets the socket, so that the application notices
  * missing data.
+ *
+ * <p>This is the implementation of version 1 of the protocol, which cannot resume streams. Nodes no longer use it; it remains for
+ * programs that were written against it.
  */
 public final class Splice implements StreamUser {
     private static final int SIGN_MILLIS = 5000;

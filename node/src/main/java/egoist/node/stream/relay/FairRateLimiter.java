@@ -7,10 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A rate that several share: whoever waits is served in turn, one piece each, however many pieces one of them brings. Told the time, so
- * that it needs no clock. Not safe for use by several threads.
+ * A token bucket shared by several senders, which are served round-robin, one piece at a time. The caller supplies the time. Not
+ * thread-safe.
  *
- * @param <K> by whom pieces are brought
+ * @param <K> identifies a sender
  */
 final class FairRateLimiter<K> {
     private static final double NANOS = 1e9;
@@ -21,7 +21,7 @@ final class FairRateLimiter<K> {
     private double tokens;
     private long lastNanos;
 
-    /** A piece that waits, or had its turn. */
+    /** Bytes that wait for tokens, or have received them. */
     static final class Piece {
         private final int bytes;
         private boolean served;
@@ -35,26 +35,26 @@ final class FairRateLimiter<K> {
         }
     }
 
-    /** @param burst bytes that pass at once after a rest */
+    /** @param burst size of the bucket in bytes */
     FairRateLimiter(double bytesPerSecond, double burst, long nowNanos) {
         this.lastNanos = nowNanos;
         rate(bytesPerSecond, burst);
         this.tokens = burst;
     }
 
-    /** From now on so fast. */
+    /** Sets rate and burst. */
     void rate(double perSecond, double atOnce) {
         bytesPerSecond = perSecond;
         burst = atOnce;
     }
 
-    Piece bring(K by, int bytes) {
+    Piece enqueue(K sender, int bytes) {
         Piece piece = new Piece(bytes);
-        waiting.computeIfAbsent(by, key -> new ArrayDeque<>()).add(piece);
+        waiting.computeIfAbsent(sender, key -> new ArrayDeque<>()).add(piece);
         return piece;
     }
 
-    /** Serves who may be served now; the nanoseconds until the next may, 0 if nobody waits. */
+    /** Serves the pieces for which there are tokens. Returns the nanoseconds until the next one, or 0 if none waits. */
     long serve(long nowNanos) {
         tokens = Math.min(burst, tokens + (nowNanos - lastNanos) / NANOS * bytesPerSecond);
         lastNanos = nowNanos;

@@ -1,5 +1,6 @@
 package egoist.node.stream.relay;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.NodeThreads;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.StreamRules;
@@ -16,41 +17,49 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
-/** Joins the leg of an entry to one to the exit. It connects to members alone, and never sees more than ciphertext. */
+/** Copies circuits between entries and exits. It connects to members only, and sees nothing but ciphertext. */
 public final class Relay {
-    /** Of a stream that is quiet; one that fills it gets more. */
-    private static final int LEAST_BUFFER = 16 * 1024;
-    /** More saves no processor time. */
-    private static final int MOST_BUFFER = 64 * 1024;
-
+    /** Initial buffer size; doubles when filled. */
+    private static final int MIN_BUFFER = 16 * 1024;
+    /** Larger buffers save no CPU time. */
+    private static final int MAX_BUFFER = 64 * 1024;
+    /** A read of fewer bytes shrinks the buffer. */
     private static final int SMALL = 512;
-    /** Circuits show signs of life more often. */
-    private static final int SILENT_MILLIS = 60_000;
+    /** Read timeout. The ends send keep-alives, so only an outage longer than TCP survives reaches it. */
+    private static final int SILENT_MILLIS = 16 * 60_000;
 
     private static final double BITS = 8;
     private static final long KILO = 1000;
-    /** What passes at once after a rest, of a second. */
+    /** Burst of the rate limit, in seconds of the full rate. */
     private static final double BURST_SECONDS = 0.25;
 
     private final Legs legs;
     private final NodeThreads threads;
     private final Permission permission;
-    private final RelayPermits<GlobalId> places = new RelayPermits<>();
-    private final FairRateLimiter<GlobalId> turns = new FairRateLimiter<>(1, 1, System.nanoTime());
+    private final RelayPermits<GlobalId> permits = new RelayPermits<>();
+
+    @GuardedBy("limiter")
+    private final FairRateLimiter<GlobalId> limiter;
+
     private final Set<Joint> joints = ConcurrentHashMap.newKeySet();
     private final LongSupplier numbers;
     private final LongAdder there = new LongAdder();
     private final LongAdder back = new LongAdder();
     private volatile StreamRules.Limits limits = StreamRules.Limits.USUAL;
 
-    /** Whom it relays for. */
+    /** Decides for which members this node relays. */
     public interface Permission {
         boolean relaysFor(GlobalId entry);
 
-        /** Whether it has nothing to do with that exit. */
+        /** Whether that exit is on the deny list. */
         boolean denies(GlobalId exit);
 
-        /** Somebody was refused. */
+        /** Whether the node is draining: it keeps its relayed circuits, but accepts no new ones. */
+        default boolean isLeaving() {
+            return false;
+        }
+
+        /** Reports a refused request. */
         void refused(GlobalId entry, LegRefused.Reason reason);
     }
 
@@ -77,10 +86,11 @@ public final class Relay {
         }
     }
 
-    /** @param numbers for what it carries */
+    /** @param numbers numbers the relayed circuits */
     public Relay(Legs legs, NodeThreads threads, Permission permission, LongSupplier numbers) {
         this.numbers = numbers;
         this.legs = legs;
+        this.limiter = new FairRateLimiter<>(1, 1, legs.nanos());
         this.threads = threads;
         this.permission = permission;
         limit(StreamRules.Limits.USUAL);
@@ -89,23 +99,23 @@ public final class Relay {
     public void limit(StreamRules.Limits to) {
         limits = to;
         double perSecond = to.relayKbits() * KILO / BITS;
-        synchronized (turns) {
-            turns.rate(perSecond, Math.max(MOST_BUFFER, BURST_SECONDS * perSecond));
+        synchronized (limiter) {
+            limiter.rate(perSecond, Math.max(MAX_BUFFER, BURST_SECONDS * perSecond));
         }
     }
 
-    /** Relays for the node that made this leg, until the circuit ends. */
+    /** Relays for the node that made this connection, until the circuit ends. */
     public void take(Leg in) {
         GlobalId entry = in.next();
         if (!permission.relaysFor(entry)) {
             refuse(in, LegRefused.Reason.NOT_RELAYING);
-        } else if (!places.take(entry, limits.relayed())) {
+        } else if (permission.isLeaving() || !permits.take(entry, limits.relayed())) {
             refuse(in, LegRefused.Reason.BUSY);
         } else {
             try {
                 join(in);
             } finally {
-                places.giveBack(entry);
+                permits.release(entry);
             }
         }
     }
@@ -120,7 +130,7 @@ public final class Relay {
         Joint joint;
         try {
             if ((legs.carriedBy(exit) & Legs.EXITS) == 0) {
-                throw new IOException("it is no exit");
+                throw new IOException("the member is not an exit");
             }
             joint = new Joint(
                     numbers.getAsLong(),
@@ -153,7 +163,7 @@ public final class Relay {
     }
 
     private void copy(Joint joint, Socket from, Socket to, LongAdder own, LongAdder all) {
-        byte[] buffer = new byte[LEAST_BUFFER];
+        byte[] buffer = new byte[MIN_BUFFER];
         try {
             from.setSoTimeout(SILENT_MILLIS);
             InputStream in = from.getInputStream();
@@ -166,7 +176,7 @@ public final class Relay {
                 buffer = fit(buffer, read);
             }
         } catch (IOException e) {
-            // Either end is gone, which the other is told by the end of its leg.
+            // One end is gone. Closing both connections informs the other.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -175,40 +185,40 @@ public final class Relay {
     }
 
     private static byte[] fit(byte[] buffer, int read) {
-        if (read == buffer.length && read < MOST_BUFFER) {
+        if (read == buffer.length && read < MAX_BUFFER) {
             return new byte[2 * read];
         }
-        return read < SMALL && buffer.length > LEAST_BUFFER ? new byte[LEAST_BUFFER] : buffer;
+        return read < SMALL && buffer.length > MIN_BUFFER ? new byte[MIN_BUFFER] : buffer;
     }
 
     private void awaitTurn(GlobalId entry, int length) throws InterruptedException {
-        synchronized (turns) {
-            FairRateLimiter.Piece piece = turns.bring(entry, length);
-            long wait = turns.serve(System.nanoTime());
+        synchronized (limiter) {
+            FairRateLimiter.Piece piece = limiter.enqueue(entry, length);
+            long wait = limiter.serve(legs.nanos());
             while (!piece.isServed()) {
-                TimeUnit.NANOSECONDS.timedWait(turns, Math.max(wait, KILO * KILO));
-                wait = turns.serve(System.nanoTime());
-                turns.notifyAll();
+                TimeUnit.NANOSECONDS.timedWait(limiter, Math.max(wait, KILO * KILO));
+                wait = limiter.serve(legs.nanos());
+                limiter.notifyAll();
             }
         }
     }
 
-    /** Circuits it relays now. */
+    /** Returns the circuits being relayed. */
     public Set<Joint> joints() {
         return joints;
     }
 
-    /** Bytes it has relayed towards exits. */
+    /** Returns the bytes relayed towards exits. */
     public long bytesThere() {
         return there.sum();
     }
 
-    /** Bytes it has relayed from exits. */
+    /** Returns the bytes relayed from exits. */
     public long bytesBack() {
         return back.sum();
     }
 
-    /** Ends what it may not relay any more. */
+    /** Closes the circuits that the rules no longer permit. */
     public void lookAfter() {
         for (Joint joint : joints) {
             if (!permission.relaysFor(joint.entry) || permission.denies(joint.exit)) {

@@ -1,23 +1,27 @@
 package egoist.node.stream.relay;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Places for relayed circuits: so many in all, and a quarter of them for one entry.
+ * Limits the number of relayed circuits. One entry may use a quarter of the limit.
  *
  * @param <K> an entry
  */
 final class RelayPermits<K> {
     private static final int SHARE = 4;
 
+    @GuardedBy("this")
     private final Map<K, Integer> taken = new HashMap<>();
+
+    @GuardedBy("this")
     private int all;
 
-    /** @param most in all */
-    synchronized boolean take(K entry, int most) {
+    /** Takes a permit. Returns false if the total limit or the entry's share is reached. */
+    synchronized boolean take(K entry, int limit) {
         int own = taken.getOrDefault(entry, 0);
-        if (all >= most || own >= Math.max(1, most / SHARE)) {
+        if (all >= limit || own >= Math.max(1, limit / SHARE)) {
             return false;
         }
         taken.put(entry, own + 1);
@@ -25,7 +29,7 @@ final class RelayPermits<K> {
         return true;
     }
 
-    synchronized void giveBack(K entry) {
+    synchronized void release(K entry) {
         taken.computeIfPresent(entry, (key, own) -> own == 1 ? null : own - 1);
         all--;
     }

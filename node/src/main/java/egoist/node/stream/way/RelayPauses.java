@@ -1,28 +1,32 @@
 package egoist.node.stream.way;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.identity.GlobalId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Which relays are left alone for a while, and why. */
+/** The relays that are avoided for a while. */
 public final class RelayPauses {
     private static final long BROKEN_AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);
     private static final long AT_ONCE_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
 
+    @GuardedBy("this")
     private final Map<GlobalId, Long> until = new HashMap<>();
+
+    @GuardedBy("this")
     private final Map<GlobalId, Long> broke = new HashMap<>();
 
-    /** What a relay did. */
+    /** Why a relay is avoided. */
     public enum Cause {
-        /** It carries as much as it may. */
+        /** The relay has reached its limit. */
         BUSY(30),
-        /** It does not reach the exit, or is not reached. */
+        /** The relay is unreachable, or cannot reach the exit. */
         NO_WAY(30),
-        /** It does not relay for this node. */
+        /** The member does not relay for this node. */
         NOT_RELAYING(600),
-        /** The way over it is not as short as it and the exit said. */
+        /** The measured route is longer than the reported round trips predict. */
         LONGER_THAN_PROMISED(600);
 
         private final long seconds;
@@ -36,13 +40,13 @@ public final class RelayPauses {
         pause(relay, TimeUnit.SECONDS.toNanos(cause.seconds), nowNanos);
     }
 
-    private void pause(GlobalId relay, long nanos, long nowNanos) {
+    private synchronized void pause(GlobalId relay, long nanos, long nowNanos) {
         until.merge(relay, nowNanos + nanos, (a, b) -> a - b > 0 ? a : b);
     }
 
     /**
-     * A circuit over it broke while it carried a stream: once may happen, twice in ten minutes costs it an hour. All circuits of a relay
-     * that ends break at once, which counts as once.
+     * Records a circuit that broke while it carried a stream. A second failure within ten minutes pauses the relay for an hour.
+     * Failures within a few seconds count as one, because all circuits of a relay break together.
      */
     public synchronized void broke(GlobalId relay, long nowNanos) {
         Long before = broke.get(relay);

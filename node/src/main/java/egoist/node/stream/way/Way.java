@@ -4,7 +4,7 @@ import egoist.node.identity.GlobalId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of a circuit from entry to exit.
+ * The route of a circuit from entry to exit: direct, or over one relay.
  *
  * @param relay the member between them, or null
  */

@@ -1,5 +1,6 @@
 package egoist.node.stream.way;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.identity.GlobalId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,52 +16,72 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to one exit. A relay is tried if what it and the exit say promises a tenth and 5 ms, and taken if the round trip through it is
- * that much shorter three times in a row. The direct way is always one of those to choose from.
+ * Chooses the route to one exit. A relay is measured if the reported round trips promise a gain of 10 % and 5 ms, and is chosen
+ * when three measurements in a row confirm that. The direct route is always a candidate.
  */
 public final class WayChoice {
-    /** Shorter by this is worth a change: a tenth, and 5 ms. */
+    /** A route must be shorter by 10 % and 5 ms to be worth a change. */
     private static final double SHARE = 0.9;
 
-    private static final long LEAST_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long MIN_GAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int PROOFS = 3;
-    private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(30);
-    /** What a relay adds itself. */
+    private static final long MIN_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** The delay that a relay adds. */
     public static final long RELAY_MICROS = 500;
 
     private static final long RELAY_NANOS = TimeUnit.MICROSECONDS.toNanos(RELAY_MICROS);
 
+    @GuardedBy("this")
     private final Map<Way, Long> measured = new HashMap<>();
-    /** Of the way in use, the newest last. Other work on this machine only adds to a round trip, so the least of them counts. */
+    /** Recent round trips of the current route. Load on this machine only lengthens them, so the minimum counts. */
+    @GuardedBy("this")
     private final Deque<Long> inUse = new ArrayDeque<>();
 
+    @GuardedBy("this")
     private Map<GlobalId, Long> promised = Map.of();
+
+    @GuardedBy("this")
     private Way current = Way.DIRECT;
+
+    @GuardedBy("this")
     private long changedNanos;
+
+    @GuardedBy("this")
     private boolean changed;
+
+    @GuardedBy("this")
     private @Nullable GlobalId tried;
+
+    @GuardedBy("this")
     private int proofs;
+
+    @GuardedBy("this")
     private int misses;
-    private long leastOfTried = Long.MAX_VALUE;
+
+    @GuardedBy("this")
+    private long minOfTried = Long.MAX_VALUE;
+
+    @GuardedBy("this")
     private int idle;
 
     /** Whether one round trip is so much shorter than another that it is worth a change. */
     public static boolean isWorthIt(long nanos, long thanNanos) {
-        return nanos <= SHARE * thanNanos && thanNanos - nanos >= LEAST_NANOS;
+        return nanos <= SHARE * thanNanos && thanNanos - nanos >= MIN_GAIN_NANOS;
     }
 
-    /** What relays and the exit say: the sum of the round trips from here to the relay and from there to the exit. */
+    /** Sets the predicted round trip over each relay: from here to the relay plus from the relay to the exit. */
     public synchronized void promise(Map<GlobalId, Long> roundTripNanos) {
         promised = Map.copyOf(roundTripNanos);
     }
 
     /**
-     * The relay to keep a circuit over beside the way in use: the one that promises most, as long as it may be asked. The one that was
-     * tried before stays if another is hardly better, because that would take a new circuit. Null if there is none.
+     * Returns the relay to measure besides the current route, or null: the permitted one with the best prediction. The previous
+     * candidate stays unless another is clearly better, because a change needs a new circuit.
      */
-    public synchronized @Nullable GlobalId candidate(Predicate<GlobalId> mayBeAsked) {
+    public synchronized @Nullable GlobalId candidate(Predicate<GlobalId> permitted) {
         Map<GlobalId, Long> offered = new HashMap<>(promised);
-        offered.keySet().removeIf(relay -> relay.equals(current.relay()) || !mayBeAsked.test(relay));
+        offered.remove(current.relay());
+        offered.keySet().removeIf(relay -> !permitted.test(relay));
         Map.Entry<GlobalId, Long> best = offered.entrySet().stream()
                 .min(Map.Entry.<GlobalId, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
                 .orElse(null);
@@ -73,38 +94,38 @@ public final class WayChoice {
         return tried;
     }
 
-    private boolean isBetter(long promise, long before) {
+    private synchronized boolean isBetter(long promise, long before) {
         return isWorthIt(promise, before) || (isPromising(promise) && !isPromising(before));
     }
 
-    private void tryOut(@Nullable GlobalId relay) {
+    private synchronized void tryOut(@Nullable GlobalId relay) {
         tried = relay;
         proofs = 0;
         misses = 0;
-        leastOfTried = Long.MAX_VALUE;
+        minOfTried = Long.MAX_VALUE;
     }
 
-    /** Whether the relay tried beside the way in use may turn out to be better, so that it is worth many pings. */
+    /** Whether the candidate may prove better than the current route, and should be measured often. */
     public synchronized boolean isProving() {
         Long promise = tried == null ? null : promised.get(tried);
         return promise != null && misses < PROOFS && isPromising(promise);
     }
 
-    private boolean isPromising(long promise) {
+    private synchronized boolean isPromising(long promise) {
         Long now = measured.get(current);
         return now == null || isWorthIt(promise + RELAY_NANOS, now);
     }
 
-    /** What came of a measurement. */
+    /** The effect of a measurement. */
     public enum Outcome {
         NOTHING,
-        /** New streams take another way from now on. */
+        /** New streams take another route from now on. */
         CHANGED,
-        /** The relay that was measured promised more than it keeps. */
+        /** The measured route is longer than predicted. */
         BROKEN_PROMISE
     }
 
-    /** A round trip was measured through a circuit that goes that way. */
+    /** Records a round trip measured through a circuit on that route. */
     public synchronized Outcome measured(Way way, long roundTripNanos, long nowNanos) {
         measured.put(way, roundTripNanos);
         if (way.equals(current)) {
@@ -124,9 +145,9 @@ public final class WayChoice {
         return idle >= PROOFS && mayChange(nowNanos) ? change(Way.DIRECT, nowNanos) : Outcome.NOTHING;
     }
 
-    private Outcome challenged(Way way, long roundTripNanos, long leastInUse, long nowNanos) {
-        leastOfTried = Math.min(leastOfTried, roundTripNanos);
-        if (isWorthIt(roundTripNanos, leastInUse)) {
+    private synchronized Outcome challenged(Way way, long roundTripNanos, long minInUse, long nowNanos) {
+        minOfTried = Math.min(minOfTried, roundTripNanos);
+        if (isWorthIt(roundTripNanos, minInUse)) {
             misses = 0;
             proofs++;
             return proofs >= PROOFS && mayChange(nowNanos) ? change(way, nowNanos) : Outcome.NOTHING;
@@ -134,19 +155,19 @@ public final class WayChoice {
         boolean promisedMore = isProving();
         proofs = 0;
         misses++;
-        if (misses == PROOFS && isWorthIt(leastOfTried, leastInUse)) {
-            misses = 0; // it can keep its promise; this machine is busy, or the relay
-            leastOfTried = Long.MAX_VALUE;
+        if (misses == PROOFS && isWorthIt(minOfTried, minInUse)) {
+            misses = 0; // one measurement was good, so the others may be due to load
+            minOfTried = Long.MAX_VALUE;
             return Outcome.NOTHING;
         }
         return promisedMore && misses == PROOFS ? Outcome.BROKEN_PROMISE : Outcome.NOTHING;
     }
 
-    private boolean mayChange(long nowNanos) {
-        return !changed || nowNanos - changedNanos >= REST_NANOS;
+    private synchronized boolean mayChange(long nowNanos) {
+        return !changed || nowNanos - changedNanos >= MIN_INTERVAL_NANOS;
     }
 
-    private Outcome change(Way to, long nowNanos) {
+    private synchronized Outcome change(Way to, long nowNanos) {
         current = to;
         changed = true;
         changedNanos = nowNanos;
@@ -160,7 +181,7 @@ public final class WayChoice {
         return Outcome.CHANGED;
     }
 
-    /** That way does not answer: if it was in use, the best of the others is from now on. */
+    /** Records that a route does not answer. If it was the current one, the best other route replaces it. */
     public synchronized Outcome failed(Way way, long nowNanos) {
         measured.remove(way);
         if (!way.equals(current)) {
@@ -174,17 +195,17 @@ public final class WayChoice {
         return next.equals(way) ? Outcome.NOTHING : change(next, nowNanos);
     }
 
-    /** The way new streams take. */
+    /** Returns the route of new streams. */
     public synchronized Way current() {
         return current;
     }
 
-    /** When that changed last; empty for never. */
+    /** Returns when the route last changed; empty if it never did. */
     public synchronized OptionalLong changedNanos() {
         return changed ? OptionalLong.of(changedNanos) : OptionalLong.empty();
     }
 
-    /** All ways that may work, in the order in which a stream tries them. */
+    /** Returns the routes that may work, in the order in which a stream tries them. */
     public synchronized List<Way> inOrder() {
         List<Way> order = new ArrayList<>();
         order.add(current);
@@ -199,7 +220,7 @@ public final class WayChoice {
         return order;
     }
 
-    /** The newest round trip that way, or -1. */
+    /** Returns the latest round trip of that route, or -1. */
     public synchronized long roundTripNanos(Way way) {
         return measured.getOrDefault(way, -1L);
     }

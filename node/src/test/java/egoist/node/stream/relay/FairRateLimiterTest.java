@@ -17,9 +17,9 @@ class FairRateLimiterTest {
         FairRateLimiter<String> turns = new FairRateLimiter<>(PIECE, PIECE, 0);
         List<FairRateLimiter.Piece> greedy = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            greedy.add(turns.bring("greedy", PIECE));
+            greedy.add(turns.enqueue("greedy", PIECE));
         }
-        FairRateLimiter.Piece modest = turns.bring("modest", PIECE);
+        FairRateLimiter.Piece modest = turns.enqueue("modest", PIECE);
         turns.serve(0);
         assertTrue(greedy.get(0).isServed());
         assertFalse(modest.isServed());
@@ -35,7 +35,7 @@ class FairRateLimiterTest {
         FairRateLimiter<String> turns = new FairRateLimiter<>(PIECE, 2 * PIECE, 0);
         List<FairRateLimiter.Piece> all = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
-            all.add(turns.bring("one", PIECE));
+            all.add(turns.enqueue("one", PIECE));
         }
         for (int second = 0; second <= 20; second++) {
             turns.serve(TimeUnit.SECONDS.toNanos(second));
@@ -52,7 +52,7 @@ class FairRateLimiterTest {
         assertTrue(places.take("a", 8));
         assertFalse(places.take("a", 8));
         assertTrue(places.take("b", 8));
-        places.giveBack("a");
+        places.release("a");
         assertTrue(places.take("a", 8));
         assertFalse(places.take("c", 3), "as many as there may be");
         assertEquals(3, places.taken());

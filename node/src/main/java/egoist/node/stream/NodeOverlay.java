@@ -1,0 +1,186 @@
+package egoist.node.stream;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.internal.Overlay;
+import egoist.node.stream.way.RelayPauses;
+import egoist.node.stream.way.Way;
+import egoist.node.transport.Leg;
+import egoist.node.transport.LegRefused;
+import egoist.node.transport.Legs;
+import egoist.node.view.NodeEvent;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import javax.net.ssl.SSLSocket;
+
+/** Gives the stream core access to the running node. Whatever can block runs outside the core's lock. */
+final class NodeOverlay implements Overlay {
+    /** Time for which the list of relays is reused. Computing it reads the record of every member. */
+    private static final long RELAYS_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private static final long BYTES_PER_KBIT = 125;
+
+    private final StreamGround ground;
+    private final StreamRegistry registry;
+    private final CoreLock core;
+    private final WriterPool writers;
+    private final Predicate<GlobalId> excluded;
+    private List<GlobalId> relays = List.of();
+    private long relaysNanos;
+    private volatile boolean closed;
+
+    NodeOverlay(
+            StreamGround ground,
+            StreamRegistry registry,
+            CoreLock core,
+            WriterPool writers,
+            Predicate<GlobalId> excluded) {
+        this.ground = ground;
+        this.registry = registry;
+        this.core = core;
+        this.writers = writers;
+        this.excluded = excluded;
+        this.relaysNanos = ground.legs().nanos() - RELAYS_NANOS;
+    }
+
+    @Override
+    public long nanos() {
+        return ground.legs().nanos();
+    }
+
+    @Override
+    public long routeWaitNanos() {
+        return registry.rules().limits().routeWait().toNanos();
+    }
+
+    @Override
+    public List<GlobalId> relays() {
+        long now = nanos();
+        if (now - relaysNanos >= RELAYS_NANOS) {
+            relays = ground.legs().relays();
+            relaysNanos = now;
+        }
+        return relays;
+    }
+
+    @Override
+    public long relayRate(GlobalId member) {
+        return BYTES_PER_KBIT * ground.legs().relayKbits(member);
+    }
+
+    @Override
+    public boolean denies(GlobalId member) {
+        return ground.denies(member);
+    }
+
+    @Override
+    public boolean excludes(GlobalId member) {
+        return excluded.test(member);
+    }
+
+    @Override
+    public long incarnation(GlobalId member) {
+        return ground.legs().incarnation(member);
+    }
+
+    @Override
+    public long roundTripMicros(GlobalId member) {
+        return ground.distances().roundTripMicros(member);
+    }
+
+    @Override
+    public void askRoundTrips(GlobalId member, List<GlobalId> about, Consumer<Map<GlobalId, Long>> answer) {
+        core.defer(() -> ground.distances().ask(member, about, micros -> core.run(() -> answer.accept(micros))));
+    }
+
+    @Override
+    public void routeChanged(GlobalId exit, Way route, long roundTripNanos, long directNanos) {
+        core.defer(() -> {
+            String name = route.relay() == null ? "the direct way" : "the way over " + ground.label(route.relay());
+            String text = "new streams take " + name + ", " + millis(roundTripNanos) + " there and back"
+                    + (route.isDirect() ? "" : "; the direct way takes " + millis(directNanos));
+            String reason = route.isDirect() ? "direct" : "relayed";
+            ground.reporter().happened(new NodeEvent(NodeEvent.Kind.WAY, exit.toString(), reason, text));
+        });
+    }
+
+    private static String millis(long nanos) {
+        return nanos < 0 ? "an unknown time" : String.format(Locale.ROOT, "%.1f ms", nanos / 1e6);
+    }
+
+    SocketCircuit circuit(Leg leg, SSLSocket tls) {
+        return new SocketCircuit(core, writers, leg, tls);
+    }
+
+    @Override
+    public void dial(GlobalId exit, Way route, Dial callback) {
+        core.defer(() -> {
+            if (closed || !ground.threads().begin("circuit", () -> connect(exit, route, callback))) {
+                String text = closed ? "this node is stopping" : "this machine has no thread left";
+                core.run(() ->
+                        callback.failed(new DialFailure(DialFailure.Kind.REJECTED, RelayPauses.Cause.NO_WAY, text)));
+            }
+        });
+    }
+
+    /** Creates a circuit, and reads from it until it ends. */
+    private void connect(GlobalId exit, Way route, Dial callback) {
+        GlobalId relay = route.relay();
+        Leg leg = null;
+        SSLSocket tls;
+        try {
+            leg = relay == null
+                    ? ground.legs().call(exit, Leg.Errand.CALL, ground.self())
+                    : ground.legs().call(relay, Leg.Errand.OPEN, exit);
+            tls = new CircuitHandshake(ground).toExit(leg, exit);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            if (leg != null) {
+                leg.close();
+            }
+            DialFailure failure = classify(e instanceof IOException io ? io : new IOException(e));
+            core.run(() -> callback.failed(failure));
+            return;
+        }
+        boolean resumable = CircuitHandshake.isResumable(tls);
+        SocketCircuit circuit = circuit(leg, tls);
+        circuit.run(() -> {
+            if (closed) {
+                circuit.close();
+            }
+            return callback.connected(circuit, resumable);
+        });
+    }
+
+    private static DialFailure classify(IOException e) {
+        LegRefused.Reason refused = LegRefused.in(e);
+        RelayPauses.Cause pause = refused == null
+                ? RelayPauses.Cause.NO_WAY
+                : switch (refused) {
+                    case BUSY -> RelayPauses.Cause.BUSY;
+                    case NO_WAY -> RelayPauses.Cause.NO_WAY;
+                    case NOT_RELAYING -> RelayPauses.Cause.NOT_RELAYING;
+                };
+        DialFailure.Kind kind = Legs.isNotListening(e)
+                ? DialFailure.Kind.NOT_LISTENING
+                : Legs.willRepeat(e) ? DialFailure.Kind.REJECTED : DialFailure.Kind.TRANSIENT;
+        return new DialFailure(kind, pause, String.valueOf(e.getMessage()));
+    }
+
+    @Override
+    public void probe(GlobalId member, Runnable ifRefused) {
+        core.defer(() -> ground.threads().begin("stream probe", () -> {
+            if (ground.legs().refusesConnections(member)) {
+                core.run(ifRefused);
+            }
+        }));
+    }
+
+    /** Creates no more circuits. */
+    void close() {
+        closed = true;
+    }
+}

@@ -1,0 +1,298 @@
+package egoist.node.stream;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import egoist.node.stream.internal.Application;
+import egoist.node.stream.internal.FrameType;
+import egoist.node.stream.internal.Outcome;
+import egoist.node.stream.internal.StreamEnd;
+import egoist.node.stream.internal.StreamMemory;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketOption;
+import java.net.SocketTimeoutException;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import jdk.net.ExtendedSocketOptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects a {@link StreamEnd} to the socket of a local client or service. The stream's own thread reads the socket in {@link
+ * #pump}, and the readers of circuits write to it.
+ */
+abstract class SocketApplication implements Application {
+    /** With these values a vanished application is noticed after 15 minutes, about when TCP would give up on unsent data. */
+    private static final int KEEP_ALIVE_SECONDS = 60;
+
+    private static final int KEEP_ALIVE_PROBES = 14;
+    /** Silence after which a stream gives up its large buffers. A keep-alive has shrunk the circuit's buffers by then. */
+    private static final int BULK_IDLE_MILLIS = 6000;
+    /** A read of fewer bytes ends a bulk transfer. */
+    private static final int BULK_END_BYTES = 256;
+
+    private static final long WRITE_RESULT_MILLIS = 1000;
+
+    final CoreLock core;
+    private final StreamMemory memory;
+    private final Semaphore changed = new Semaphore(0);
+    private final CountDownLatch done = new CountDownLatch(1);
+    private final ReentrantLock writing = new ReentrantLock();
+    private volatile Socket socket;
+    private volatile boolean opened;
+    private volatile boolean endedNormally;
+    private volatile @Nullable Outcome outcome;
+    private volatile boolean resetSeenByWriter;
+
+    @GuardedBy("writing")
+    private boolean greeted;
+
+    // Used by the pump only.
+    private boolean bulk;
+    private byte @Nullable [] buffer;
+
+    SocketApplication(CoreLock core, StreamMemory memory, Socket socket) {
+        this.core = core;
+        this.memory = memory;
+        this.socket = socket;
+    }
+
+    /** Called once when the service is connected, before any data are written to the socket. */
+    abstract void greet() throws IOException;
+
+    /** Sets the options of an application's socket. With a linger time of 0, even the death of this process resets it. */
+    static void configure(Socket socket) throws IOException {
+        socket.setSoLinger(true, 0);
+        socket.setTcpNoDelay(true);
+        socket.setKeepAlive(true);
+        setIfSupported(socket, ExtendedSocketOptions.TCP_KEEPIDLE, KEEP_ALIVE_SECONDS);
+        setIfSupported(socket, ExtendedSocketOptions.TCP_KEEPINTERVAL, KEEP_ALIVE_SECONDS);
+        setIfSupported(socket, ExtendedSocketOptions.TCP_KEEPCOUNT, KEEP_ALIVE_PROBES);
+    }
+
+    private static void setIfSupported(Socket socket, SocketOption<Integer> option, int value) throws IOException {
+        if (socket.supportedOptions().contains(option)) {
+            socket.setOption(option, value);
+        }
+    }
+
+    /** Closes a socket, with a reset unless it has ended normally. Has no effect on a closed one. */
+    static void close(Socket socket, boolean normally) {
+        try (socket) {
+            socket.setSoLinger(!normally, 0);
+        } catch (IOException e) {
+            // It is closed already.
+        }
+    }
+
+    Socket socket() {
+        return socket;
+    }
+
+    /** Replaces the socket before the stream is open. */
+    void use(Socket next) {
+        socket = next;
+    }
+
+    // From the application.
+
+    /** Sends the application's data until they end, and then waits for the end of the stream. */
+    Outcome pump(StreamEnd stream) {
+        try {
+            while (awaitDemand(stream)) {
+                read(stream);
+            }
+        } catch (IOException e) {
+            act(stream, () -> stream.abort(Outcome.RESET));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            core.run(() -> stream.abort(Outcome.STOPPED));
+        } finally {
+            buffer = null;
+            if (bulk) {
+                core.run(memory::endBulk);
+            }
+        }
+        return awaitOutcome();
+    }
+
+    /** Runs an action on the stream and writes the frames that result from it. */
+    void act(StreamEnd stream, Runnable action) {
+        SocketCircuit circuit = core.runAsWriter(action);
+        if (circuit != null) {
+            circuit.write(stream);
+        }
+    }
+
+    private boolean awaitDemand(StreamEnd stream) throws InterruptedException {
+        while (true) {
+            changed.drainPermits();
+            if (core.call(stream::wantsData)) {
+                return true;
+            }
+            if (!core.call(stream::isSending)) {
+                return false;
+            }
+            changed.acquire();
+        }
+    }
+
+    private void read(StreamEnd stream) throws IOException, InterruptedException {
+        if (buffer == null) {
+            buffer = bulk ? core.call(memory::largeBuffer) : new byte[FrameType.MAX_BODY];
+        }
+        byte[] bytes = buffer;
+        int length;
+        try {
+            length = socket.getInputStream().read(bytes);
+        } catch (SocketTimeoutException e) {
+            setBulk(false);
+            return;
+        }
+        if (length < 0) {
+            checkEndIsGenuine();
+            act(stream, stream::sendEnd);
+            return;
+        }
+        boolean handOver = length > bytes.length / 2;
+        byte[] data = handOver ? bytes : Arrays.copyOf(bytes, length);
+        buffer = handOver ? null : bytes;
+        act(stream, () -> stream.send(data, length));
+        if (bulk ? length < BULK_END_BYTES : length == bytes.length) {
+            setBulk(!bulk);
+        }
+    }
+
+    private void setBulk(boolean wanted) throws IOException {
+        if (bulk) {
+            core.run(memory::endBulk);
+        }
+        bulk = wanted && core.call(memory::beginBulk);
+        buffer = null;
+        socket.setSoTimeout(bulk ? BULK_IDLE_MILLIS : 0);
+    }
+
+    /**
+     * Throws if the end of input is really a reset. The system reports a reset once: if a write gets the error, reads see a normal
+     * end. A write in progress is therefore awaited, unless it is blocked, which shows that there was no reset.
+     */
+    private void checkEndIsGenuine() throws IOException, InterruptedException {
+        if (writing.tryLock(WRITE_RESULT_MILLIS, TimeUnit.MILLISECONDS)) {
+            writing.unlock();
+        }
+        if (resetSeenByWriter) {
+            throw new IOException("connection reset");
+        }
+    }
+
+    /** Waits until the stream is open or over, and returns whether it was opened. */
+    boolean awaitOpen() throws InterruptedException {
+        while (!opened && outcome == null) {
+            changed.acquire();
+        }
+        return opened;
+    }
+
+    Outcome awaitOutcome() {
+        try {
+            done.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return Objects.requireNonNullElse(outcome, Outcome.STOPPED);
+    }
+
+    boolean wasOpened() {
+        return opened;
+    }
+
+    boolean endedNormally() {
+        return endedNormally;
+    }
+
+    boolean isFinished() {
+        return outcome != null;
+    }
+
+    // To the application.
+
+    /** Writes data, which blocks while the application does not read. Returns false if the application is gone. */
+    boolean deliver(byte[] bytes, int offset, int length) {
+        return write(() -> socket.getOutputStream().write(bytes, offset, length));
+    }
+
+    boolean deliverEnd() {
+        return write(() -> socket.shutdownOutput());
+    }
+
+    /** Writes the greeting unless a delivery has done so or is doing so. */
+    void deliverGreeting() {
+        if (writing.tryLock()) {
+            try {
+                write(() -> {});
+            } finally {
+                writing.unlock();
+            }
+        }
+    }
+
+    private interface Write {
+        void run() throws IOException;
+    }
+
+    private boolean write(Write action) {
+        writing.lock();
+        try {
+            if (!greeted) {
+                greeted = true;
+                greet();
+            }
+            action.run();
+            return true;
+        } catch (IOException e) {
+            // EPIPE means that the application had ended its output normally before it went away.
+            resetSeenByWriter = !String.valueOf(e.getMessage()).startsWith("Broken pipe");
+            return false;
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    // Called by the core.
+
+    @Override
+    public void opened() {
+        opened = true;
+        wake();
+    }
+
+    @Override
+    public void wake() {
+        changed.release();
+    }
+
+    @Override
+    public void close() {
+        endedNormally = true;
+        core.defer(() -> close(socket, true));
+    }
+
+    @Override
+    public void abort() {
+        core.defer(() -> close(socket, false));
+    }
+
+    @Override
+    public boolean isClosed() {
+        return socket.isClosed();
+    }
+
+    @Override
+    public void finished(Outcome how) {
+        outcome = how;
+        done.countDown();
+        wake();
+    }
+}

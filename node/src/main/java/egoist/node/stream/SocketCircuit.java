@@ -1,0 +1,166 @@
+package egoist.node.stream;
+
+import egoist.node.stream.internal.CircuitEnd;
+import egoist.node.stream.internal.FrameType;
+import egoist.node.stream.internal.Input;
+import egoist.node.stream.internal.Output;
+import egoist.node.stream.internal.StreamEnd;
+import egoist.node.transport.Leg;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects a {@link CircuitEnd} to its TLS socket. One thread reads for the life of the circuit and never writes to the network.
+ * Any one thread at a time is the writer.
+ */
+final class SocketCircuit implements CircuitEnd.Io {
+    /** Size of the buffers of a circuit that carries no bulk data. */
+    private static final int SMALL_BUFFER = 256;
+
+    private final CoreLock core;
+    private final WriterPool writers;
+    private final Leg leg;
+    private final SSLSocket tls;
+    private final Semaphore inputReady = new Semaphore(0);
+    /** Set under the core's lock before any writer runs. */
+    private @Nullable CircuitEnd end;
+    /** Used by the writer only. */
+    private byte[] frame = new byte[SMALL_BUFFER];
+
+    SocketCircuit(CoreLock core, WriterPool writers, Leg leg, SSLSocket tls) {
+        this.core = core;
+        this.writers = writers;
+        this.leg = leg;
+        this.tls = tls;
+        leg.holdOutput();
+    }
+
+    /**
+     * Reads frames until the circuit closes.
+     *
+     * @param register adds this circuit to the core
+     */
+    void run(Supplier<CircuitEnd> register) {
+        core.run(() -> end = register.get());
+        try {
+            read();
+        } catch (IOException e) {
+            // The stream is resumed or reset, as after any other end of its circuit.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            core.run(end()::close);
+        }
+    }
+
+    private CircuitEnd end() {
+        return Objects.requireNonNull(end);
+    }
+
+    private void read() throws IOException, InterruptedException {
+        DataInputStream in = new DataInputStream(tls.getInputStream());
+        byte[] body = new byte[SMALL_BUFFER];
+        while (true) {
+            in.readFully(body, 0, FrameType.HEADER);
+            FrameType type = FrameType.of(body[0]);
+            int length = (body[1] & 0xFF) << 8 | (body[2] & 0xFF);
+            if (type == null || length > FrameType.MAX_BODY) {
+                throw new IOException("malformed frame");
+            }
+            body = fit(body, type, length);
+            in.readFully(body, 0, length);
+            process(type, body, length);
+        }
+    }
+
+    /** Returns a buffer for that many bytes. A ping shows that the circuit is quiet, so a large buffer is dropped then. */
+    private static byte[] fit(byte[] buffer, FrameType type, int length) {
+        if (length > buffer.length) {
+            return new byte[FrameType.HEADER + FrameType.MAX_BODY];
+        }
+        boolean quiet = (type == FrameType.PING || type == FrameType.PONG) && length <= SMALL_BUFFER;
+        return quiet && buffer.length > SMALL_BUFFER ? new byte[SMALL_BUFFER] : buffer;
+    }
+
+    private void process(FrameType type, byte[] body, int length) throws InterruptedException {
+        Supplier<Input> receive = () -> end().receive(type, body, length);
+        Input input = core.call(receive);
+        while (input.blocked()) {
+            inputReady.acquire();
+            input = core.call(receive);
+        }
+        StreamEnd stream = input.deliverTo();
+        if (stream != null) {
+            SocketApplication application = (SocketApplication) stream.application();
+            boolean written = type == FrameType.END
+                    ? application.deliverEnd()
+                    : application.deliver(body, input.skip(), length - input.skip());
+            core.run(() -> stream.delivered(written));
+        }
+    }
+
+    /**
+     * Writes until the core has nothing more to send.
+     *
+     * @param own the calling thread's stream, or null; the thread does not write for other streams, which might stall it
+     */
+    void write(@Nullable StreamEnd own) {
+        Supplier<@Nullable Output> next = () -> {
+            if (own != null && end().carriesOtherThan(own)) {
+                writeInBackground();
+                return null;
+            }
+            return end().nextOutput();
+        };
+        try {
+            for (Output output = core.call(next); output != null; output = core.call(next)) {
+                encrypt(output);
+                leg.flushOutput();
+            }
+        } catch (IOException e) {
+            core.run(end()::close);
+        }
+    }
+
+    private void encrypt(Output output) throws IOException {
+        OutputStream out = tls.getOutputStream();
+        frame = fit(frame, output.type(), FrameType.HEADER + Math.min(output.length(), FrameType.MAX_BODY));
+        int done = 0;
+        do {
+            int length = Math.min(FrameType.MAX_BODY, output.length() - done);
+            frame[0] = (byte) output.type().ordinal();
+            frame[1] = (byte) (length >> 8);
+            frame[2] = (byte) length;
+            System.arraycopy(output.bytes(), output.offset() + done, frame, FrameType.HEADER, length);
+            out.write(frame, 0, FrameType.HEADER + length);
+            done += length;
+        } while (done < output.length());
+    }
+
+    @Override
+    public void outputReady() {
+        if (!core.assignWriter(this)) {
+            writeInBackground();
+        }
+    }
+
+    private void writeInBackground() {
+        core.defer(() -> writers.execute(() -> write(null)));
+    }
+
+    @Override
+    public void inputReady() {
+        inputReady.release();
+    }
+
+    @Override
+    public void close() {
+        core.defer(leg::close); // not the TLS socket, which would try to send an alert
+    }
+}

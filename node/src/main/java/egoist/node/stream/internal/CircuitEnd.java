@@ -1,0 +1,320 @@
+package egoist.node.stream.internal;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.way.Way;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One end of a circuit, the encrypted connection between an entry and an exit. A circuit is idle, attached to one stream, or
+ * closing: its stream has left, and it becomes idle again once both ends have sent their last frame.
+ */
+public final class CircuitEnd {
+    /** Interval of keep-alives while in use. Nodes of version 1 reset a stream after 15 s without one. */
+    static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** Silence after which a circuit without a stream is closed. */
+    private static final long IDLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+    /** Only a peer that sends requests without reading the answers reaches this. */
+    private static final int MAX_QUEUED = 64;
+
+    private final Overlay overlay;
+    private final GlobalId peer;
+    private final Way route;
+    private final boolean resumable;
+    private final Io io;
+    private final Owner owner;
+    private final Deque<Output> queued = new ArrayDeque<>();
+    private @Nullable Attachment attachment;
+    private ReplayBuffer.@Nullable Chunk chunkInWrite;
+    private boolean inUse;
+    private boolean lastSent;
+    private boolean lastHeard;
+    private boolean writing;
+    private boolean blocked;
+    private boolean closed;
+    private long heardNanos;
+    private long sentNanos;
+    private long usedNanos;
+
+    /** The connection below a circuit. No method may block. */
+    public interface Io {
+        /** Requests a writer, which must call {@link #nextOutput} until it returns null. There is one writer at a time. */
+        void outputReady();
+
+        /** A blocked frame may be passed to {@link #receive} again. */
+        void inputReady();
+
+        /** Closes the connection, which ends blocked reads and writes. */
+        void close();
+    }
+
+    /** The pool of an entry, or the table of an exit. */
+    interface Owner {
+        /** The peer opens or resumes a stream. The owner attaches, releases or closes the circuit. */
+        default void requested(CircuitEnd circuit, FrameType type, int service, long number) {
+            circuit.close();
+        }
+
+        default void idle(CircuitEnd circuit) {}
+
+        default void measured(CircuitEnd circuit, long roundTripNanos) {}
+
+        void closed(CircuitEnd circuit);
+    }
+
+    CircuitEnd(Overlay overlay, GlobalId peer, Way route, boolean resumable, Io io, Owner owner) {
+        this.overlay = overlay;
+        this.peer = peer;
+        this.route = route;
+        this.resumable = resumable;
+        this.io = io;
+        this.owner = owner;
+        heardNanos = overlay.nanos();
+        sentNanos = heardNanos;
+        usedNanos = heardNanos;
+    }
+
+    // Reading.
+
+    /** Processes a frame. A malformed one closes the circuit. */
+    public Input receive(FrameType type, byte[] bytes, int length) {
+        if (closed) {
+            return Input.CONSUMED;
+        }
+        heardNanos = overlay.nanos();
+        ByteBuffer body = ByteBuffer.wrap(bytes, 0, length);
+        try {
+            switch (type) {
+                case OPEN, RESUME -> requested(type, body.getShort() & 0xFFFF, body.getLong());
+                case PING -> pinged(Arrays.copyOf(bytes, length));
+                case PONG -> {
+                    if (length == Long.BYTES) {
+                        owner.measured(this, heardNanos - body.getLong());
+                    }
+                }
+                default -> {
+                    return receiveForStream(type, body);
+                }
+            }
+        } catch (BufferUnderflowException e) {
+            close();
+        }
+        return Input.CONSUMED;
+    }
+
+    private void requested(FrameType type, int service, long number) {
+        if (inUse) {
+            close();
+        } else {
+            beginUse();
+            owner.requested(this, type, service, number);
+        }
+    }
+
+    private void pinged(byte[] body) {
+        if (attachment != null) {
+            attachment.stream.keepAlive(attachment, body.length == 0);
+        } else if (!inUse && body.length <= Long.BYTES) {
+            if (body.length == 0) {
+                markUsed(); // a peer of version 1 is still delivering the last stream's data
+            }
+            send(Output.of(FrameType.PONG, body));
+        }
+    }
+
+    private Input receiveForStream(FrameType type, ByteBuffer body) {
+        Input input = attachment == null ? Input.CONSUMED : attachment.stream.receive(attachment, type, body);
+        blocked = input.blocked();
+        if (!blocked && inUse && type.isLast(resumable)) {
+            lastHeard = true;
+            idleIfDone();
+        }
+        return input;
+    }
+
+    /** Lets the reader try its blocked frame again. */
+    void unblock() {
+        if (blocked) {
+            blocked = false;
+            io.inputReady();
+        }
+    }
+
+    // Writing.
+
+    /** Returns the next frame to write, or null if the writer is done. The previous one must have been written. */
+    public @Nullable Output nextOutput() {
+        if (chunkInWrite != null) {
+            chunkInWrite.endWrite();
+            chunkInWrite = null;
+        }
+        Output next = queued.poll();
+        Attachment sender = attachment;
+        if (next == null && sender != null && !lastSent) {
+            next = sender.stream.nextOutput(sender);
+            if (next != null && next.type().isLast(resumable)) {
+                lastSent = true;
+                sender.stream.sentLast(next.type());
+            }
+        }
+        writing = next != null;
+        sentNanos = writing ? overlay.nanos() : sentNanos;
+        return next;
+    }
+
+    /** Queues a control frame, which goes before the stream's unsent data. */
+    void send(Output frame) {
+        if (queued.size() >= MAX_QUEUED) {
+            close();
+        } else if (!closed) {
+            queued.add(frame);
+            requestWriter();
+        }
+    }
+
+    /** Queues an acknowledgement in place of an unsent older one, so that they do not pile up behind a blocked writer. */
+    void sendAck(long received) {
+        queued.removeIf(frame -> frame.type() == FrameType.ACK);
+        send(Output.of(FrameType.ACK, received));
+    }
+
+    void requestWriter() {
+        if (!writing && !closed) {
+            writing = true;
+            io.outputReady();
+        }
+    }
+
+    Output write(ReplayBuffer.Chunk chunk, long position) {
+        chunkInWrite = chunk;
+        return chunk.beginWrite(position);
+    }
+
+    boolean isWritingData() {
+        return chunkInWrite != null;
+    }
+
+    /** Measures the round trip of an idle circuit. */
+    void ping() {
+        send(Output.of(FrameType.PING, overlay.nanos()));
+    }
+
+    // Streams.
+
+    private void beginUse() {
+        inUse = true;
+        lastSent = false;
+        lastHeard = false;
+    }
+
+    Attachment attach(StreamEnd stream) {
+        beginUse();
+        Attachment attached = new Attachment(stream, this);
+        attachment = attached;
+        return attached;
+    }
+
+    /** Detaches the stream, and sends that frame unless a last frame was sent already. */
+    void release(Output last) {
+        attachment = null;
+        markUsed();
+        heardNanos = usedNanos;
+        unblock();
+        if (!lastSent) {
+            lastSent = true;
+            send(last);
+        }
+        idleIfDone();
+    }
+
+    private void idleIfDone() {
+        if (inUse && attachment == null && lastSent && lastHeard && !closed) {
+            inUse = false;
+            owner.idle(this);
+        }
+    }
+
+    /** Closes the circuit. The reader and the writer also call this when the connection fails. */
+    public void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        queued.clear();
+        io.close();
+        unblock();
+        owner.closed(this);
+        Attachment lost = attachment;
+        attachment = null;
+        if (lost != null) {
+            lost.stream.circuitClosed(lost);
+        }
+    }
+
+    /** Sends keep-alives. Closes the circuit if a denied node takes part in it, or if it is silent without a stream. */
+    void maintain(long now) {
+        GlobalId relay = route.relay();
+        // A stream with a denied peer finishes by itself first, which informs the peer.
+        boolean denied = (attachment == null && overlay.denies(peer)) || (relay != null && overlay.denies(relay));
+        if (denied || (attachment == null && now - heardNanos > IDLE_TIMEOUT_NANOS)) {
+            close();
+        } else if (inUse && !writing && now - sentNanos >= KEEP_ALIVE_NANOS) {
+            send(Output.of(FrameType.PING));
+        }
+    }
+
+    /** Whether the circuit is attached to a stream other than that one. */
+    public boolean carriesOtherThan(StreamEnd stream) {
+        return attachment != null && attachment.stream != stream;
+    }
+
+    GlobalId peer() {
+        return peer;
+    }
+
+    Way route() {
+        return route;
+    }
+
+    boolean isResumable() {
+        return resumable;
+    }
+
+    boolean isAttached() {
+        return attachment != null;
+    }
+
+    boolean isInUse() {
+        return inUse;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    boolean hasSentLast() {
+        return lastSent;
+    }
+
+    long heardNanos() {
+        return heardNanos;
+    }
+
+    long sentNanos() {
+        return sentNanos;
+    }
+
+    /** Returns when the circuit was last useful, which decides how long it is kept. */
+    long usedNanos() {
+        return usedNanos;
+    }
+
+    void markUsed() {
+        usedNanos = overlay.nanos();
+    }
+}

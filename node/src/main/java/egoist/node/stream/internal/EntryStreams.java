@@ -1,0 +1,80 @@
+package egoist.node.stream.internal;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.way.WayChoice;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The streams that start at this node, with their circuits and routes. */
+public final class EntryStreams {
+    private final Overlay overlay;
+    private final StreamMemory memory;
+    private final RouteSelector selector;
+    private final CircuitPool pool;
+    private final RateLimitWatch rateLimits;
+    private final Set<EntryStream> streams = new LinkedHashSet<>();
+
+    public EntryStreams(Overlay overlay, StreamMemory memory) {
+        this.overlay = overlay;
+        this.memory = memory;
+        this.selector = new RouteSelector(overlay);
+        this.pool = new CircuitPool(overlay, selector);
+        this.rateLimits = new RateLimitWatch(overlay);
+    }
+
+    /** Opens a stream. Its application learns the result later. */
+    public EntryStream open(EntryStream.Request request, Application client) {
+        EntryStream stream = new EntryStream(this, overlay, memory, request, client);
+        streams.add(stream);
+        stream.updateSearch(overlay.nanos());
+        return stream;
+    }
+
+    void forget(EntryStream stream) {
+        streams.remove(stream);
+    }
+
+    RouteSelector selector() {
+        return selector;
+    }
+
+    CircuitPool pool() {
+        return pool;
+    }
+
+    /** Runs the timers. Call it several times a second. */
+    public void maintain() {
+        long now = overlay.nanos();
+        pool.maintain(now);
+        for (EntryStream stream : List.copyOf(streams)) {
+            selector.markInUse(stream.peer, now);
+            stream.maintain(now);
+        }
+        rateLimits.maintain(streams, now);
+        selector.maintain(pool, now);
+    }
+
+    /** Returns the choice of route for each exit in use. */
+    public Map<GlobalId, WayChoice> choices() {
+        return selector.choices();
+    }
+
+    public int circuits() {
+        return pool.size();
+    }
+
+    public int circuitsInUse() {
+        return pool.inUse();
+    }
+
+    /** Ends all streams and informs their other ends. */
+    public void finishAll(Outcome reason) {
+        List.copyOf(streams).forEach(stream -> stream.finish(reason));
+    }
+
+    public void closeCircuits() {
+        pool.closeAll();
+    }
+}

@@ -1,0 +1,151 @@
+package egoist.node.stream.internal;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.circuit.Refusal;
+import egoist.node.stream.way.Way;
+import egoist.node.transport.SeenNumbers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntSupplier;
+
+/** The circuits and streams that end at this node. */
+public final class ExitStreams {
+    /** A request that an outage delayed must not start its stream a second time. TCP gives up on it within this time. */
+    private static final Duration NUMBER_MEMORY = Duration.ofMinutes(20);
+    /** Idle circuits that are always allowed, so that members can measure routes and receive refusals. */
+    private static final int MIN_IDLE = 8;
+    /** One member's idle circuits may take this fraction of the limit on streams. */
+    private static final int IDLE_SHARE = 4;
+
+    private final Overlay overlay;
+    private final StreamMemory memory;
+    private final Services services;
+    private final IntSupplier maxStreams;
+    private final SeenNumbers seen;
+    private final Set<CircuitEnd> circuits = new LinkedHashSet<>();
+    private final Map<Key, ExitStream> streams = new LinkedHashMap<>();
+    private final Set<GlobalId> toProbe = new HashSet<>();
+    private final CircuitEnd.Owner owner = new Requests();
+
+    /** The entry's id is proved by TLS, so no other node can resume its streams. */
+    private record Key(GlobalId entry, long number) {}
+
+    /** Connects streams to local services. */
+    public interface Services {
+        /** Returns a connection that is not made yet. */
+        Service create(GlobalId entry, int service);
+    }
+
+    /** The connection to a service. */
+    public interface Service extends Application {
+        /** Starts to connect. {@link ExitStream#accept} or {@link ExitStream#refuse} must follow. */
+        void connect(ExitStream stream);
+    }
+
+    public ExitStreams(Overlay overlay, StreamMemory memory, Services services, IntSupplier maxStreams) {
+        this.overlay = overlay;
+        this.memory = memory;
+        this.services = services;
+        this.maxStreams = maxStreams;
+        this.seen = new SeenNumbers(NUMBER_MEMORY, overlay::nanos);
+    }
+
+    /** Adds a circuit whose entry has proved its identity. */
+    public CircuitEnd add(GlobalId entry, Way route, boolean resumable, CircuitEnd.Io io) {
+        CircuitEnd circuit = new CircuitEnd(overlay, entry, route, resumable, io, owner);
+        circuits.add(circuit);
+        return circuit;
+    }
+
+    private final class Requests implements CircuitEnd.Owner {
+        @Override
+        public void requested(CircuitEnd circuit, FrameType type, int service, long number) {
+            GlobalId entry = circuit.peer();
+            if (overlay.denies(entry)) {
+                circuit.release(Output.LOST);
+                return;
+            }
+            ExitStream known = streams.get(new Key(entry, number));
+            if (known != null && known.resumable && circuit.isResumable()) {
+                known.offer(circuit);
+            } else if (type == FrameType.RESUME) {
+                circuit.release(Output.RESET);
+            } else if (known != null || !seen.isNew(entry, number)) {
+                circuit.release(Output.of(FrameType.REFUSED, new Refusal(Refusal.Reason.REPEATED, "").encode()));
+            } else {
+                Service connection = services.create(entry, service);
+                ExitStream stream = new ExitStream(ExitStreams.this, overlay, memory, entry, number, connection);
+                streams.put(new Key(entry, number), stream);
+                stream.begin(circuit);
+                connection.connect(stream);
+            }
+        }
+
+        @Override
+        public void closed(CircuitEnd circuit) {
+            circuits.remove(circuit);
+        }
+    }
+
+    void forget(GlobalId entry, long number) {
+        streams.remove(new Key(entry, number));
+    }
+
+    /** Checks whether an entry still runs, once for all of its streams. */
+    void probe(GlobalId entry) {
+        toProbe.add(entry);
+    }
+
+    /** Runs the timers. Call it several times a second. */
+    public void maintain() {
+        long now = overlay.nanos();
+        List.copyOf(circuits).forEach(circuit -> circuit.maintain(now));
+        List.copyOf(streams.values()).forEach(stream -> stream.maintain(now));
+        for (GlobalId entry : toProbe) {
+            overlay.probe(
+                    entry,
+                    () -> List.copyOf(streams.values()).stream()
+                            .filter(stream -> stream.peer.equals(entry))
+                            .forEach(ExitStream::entryStopped));
+        }
+        toProbe.clear();
+        limitIdleCircuits();
+    }
+
+    /** Closes idle circuits over excluded relays, and the least recently used ones beyond the limits. */
+    private void limitIdleCircuits() {
+        List<CircuitEnd> idle = new ArrayList<>(circuits);
+        idle.removeIf(CircuitEnd::isAttached);
+        idle.sort(Comparator.comparingLong(CircuitEnd::usedNanos).reversed());
+        int perMember = Math.max(MIN_IDLE, maxStreams.getAsInt() / IDLE_SHARE);
+        int room = Math.max(0, memory.capacity() - streams.size()) + MIN_IDLE;
+        Map<GlobalId, Integer> counts = new LinkedHashMap<>();
+        for (CircuitEnd circuit : idle) {
+            GlobalId relay = circuit.route().relay();
+            boolean excluded = relay != null && !circuit.isInUse() && overlay.excludes(relay);
+            if (excluded || counts.merge(circuit.peer(), 1, Integer::sum) > perMember || room-- <= 0) {
+                circuit.close();
+            }
+        }
+    }
+
+    public int circuits() {
+        return circuits.size();
+    }
+
+    /** Ends all streams and informs their other ends. */
+    public void finishAll(Outcome reason) {
+        List.copyOf(streams.values()).forEach(stream -> stream.finish(reason));
+    }
+
+    public void closeCircuits() {
+        List.copyOf(circuits).forEach(CircuitEnd::close);
+    }
+}

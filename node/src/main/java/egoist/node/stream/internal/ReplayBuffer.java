@@ -1,0 +1,112 @@
+package egoist.node.stream.internal;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+
+/**
+ * The last bytes that an application sent, kept so that they can be sent again on another circuit. It is a ring: when memory is
+ * short the oldest bytes are dropped, so it never slows the sender.
+ */
+final class ReplayBuffer {
+    /** Heap that a chunk takes besides its bytes. */
+    private static final int CHUNK_OVERHEAD = 64;
+
+    private final StreamMemory memory;
+    private final Deque<Chunk> chunks = new ArrayDeque<>();
+    private long heldBytes;
+    private long end;
+
+    /** The result of one read from the application. */
+    static final class Chunk {
+        private final byte[] bytes;
+        private final long start;
+        private final int length;
+        /** Writes in progress, which run outside the lock. The array must not be reused during one. */
+        private int writers;
+
+        private Chunk(byte[] bytes, long start, int length) {
+            this.bytes = bytes;
+            this.start = start;
+            this.length = length;
+        }
+
+        long end() {
+            return start + length;
+        }
+
+        /** Returns the data from that position on. {@link #endWrite} must follow when they are written. */
+        Output beginWrite(long position) {
+            writers++;
+            int skip = (int) (position - start);
+            return new Output(FrameType.DATA, bytes, skip, length - skip);
+        }
+
+        void endWrite() {
+            writers--;
+        }
+    }
+
+    ReplayBuffer(StreamMemory memory) {
+        this.memory = memory;
+    }
+
+    /** Returns the position of the oldest byte that is kept. */
+    long start() {
+        return chunks.isEmpty() ? end : chunks.getFirst().start;
+    }
+
+    /** Returns the number of bytes appended so far. */
+    long end() {
+        return end;
+    }
+
+    /** Appends data and takes ownership of the array. */
+    void append(byte[] bytes, int length) {
+        chunks.addLast(new Chunk(bytes, end, length));
+        end += length;
+        charge(bytes.length + CHUNK_OVERHEAD);
+    }
+
+    /** Returns the chunk that contains a position between {@link #start} and {@link #end}. */
+    Chunk at(long position) {
+        for (Iterator<Chunk> newestFirst = chunks.descendingIterator(); newestFirst.hasNext(); ) {
+            Chunk chunk = newestFirst.next();
+            if (chunk.start <= position) {
+                return chunk;
+            }
+        }
+        throw new IllegalStateException("position " + position + " is no longer kept");
+    }
+
+    /** Drops the chunks that end at or before that position. */
+    void dropBefore(long position) {
+        while (startsBefore(position)) {
+            dropOldest();
+        }
+    }
+
+    /** Drops chunks before that position while the memory budget is exceeded. */
+    void shrink(long position) {
+        while (startsBefore(position) && !memory.allows(heldBytes)) {
+            dropOldest();
+        }
+    }
+
+    private boolean startsBefore(long position) {
+        return !chunks.isEmpty() && chunks.getFirst().end() <= position;
+    }
+
+    private void dropOldest() {
+        Chunk chunk = chunks.removeFirst();
+        charge(-(chunk.bytes.length + CHUNK_OVERHEAD));
+        if (chunk.writers == 0) {
+            memory.recycle(chunk.bytes);
+        }
+    }
+
+    private void charge(long bytes) {
+        heldBytes += bytes;
+        memory.charge(bytes);
+    }
+}

@@ -1,0 +1,70 @@
+package egoist.node.stream.internal;
+
+import egoist.node.stream.way.Way;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The order in which one stream tries the routes to its exit. If a route does not answer in time, the next is tried in parallel.
+ * Then each is tried again with growing pauses, because a first handshake may fail on a busy machine.
+ */
+final class RouteAttempts {
+    /** Shortest time before a route is tried again. */
+    private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Deque<Try> fresh;
+    private final Deque<Try> tried = new ArrayDeque<>();
+    private long nextNanos;
+
+    /**
+     * A route to try.
+     *
+     * @param timeoutNanos time after which the next route is tried as well
+     */
+    record Try(Way route, long timeoutNanos) {}
+
+    /** @param routes the best first */
+    RouteAttempts(List<Try> routes, long nowNanos) {
+        this.fresh = new ArrayDeque<>(routes);
+        this.nextNanos = nowNanos;
+    }
+
+    /**
+     * Returns the route to try now, or null.
+     *
+     * @param idle whether all former ones have failed, so that a new one need not wait
+     */
+    @Nullable
+    Way next(long nowNanos, boolean idle) {
+        boolean due = nowNanos - nextNanos >= 0;
+        Try next = due || idle ? fresh.poll() : null;
+        next = next == null && due ? tried.poll() : next;
+        if (next == null) {
+            return null;
+        }
+        long timeout = next.timeoutNanos;
+        nextNanos = nowNanos + (fresh.isEmpty() ? Math.max(timeout, AGAIN_NANOS) : timeout);
+        exclude(next.route);
+        tried.addLast(new Try(next.route, Math.max(2 * timeout, AGAIN_NANOS)));
+        return next.route;
+    }
+
+    /** Makes a route the next one to try, because only one of its circuits broke. */
+    void atOnce(Way route) {
+        exclude(route);
+        fresh.addFirst(new Try(route, AGAIN_NANOS));
+    }
+
+    /** Removes a route that would fail again. */
+    void exclude(Way route) {
+        fresh.removeIf(one -> one.route.equals(route));
+        tried.removeIf(one -> one.route.equals(route));
+    }
+
+    boolean isEmpty() {
+        return fresh.isEmpty() && tried.isEmpty();
+    }
+}

@@ -1,0 +1,120 @@
+package egoist.node.stream.internal;
+
+import egoist.node.stream.way.Way;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One stream's search for a circuit. It requests circuits from the pool in the order and at the times of {@link RouteAttempts}. */
+final class RouteSearch implements CircuitPool.Waiter {
+    /** Time after which the list of routes is renewed, which also bounds the pauses between attempts. */
+    private static final long RENEW_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** The same when all routes have been rejected. */
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final int MAX_IMMEDIATE_RETRIES = 4;
+
+    private final EntryStream stream;
+    private final CircuitPool pool;
+    private final Supplier<List<RouteAttempts.Try>> routes;
+    private final Set<Way> requested = new HashSet<>();
+    /** When each route came under suspicion. Idle circuits that have been silent since then are probably dead too. */
+    private final Map<Way, Long> suspectNanos = new HashMap<>();
+
+    private final Set<Way> unanswered = new HashSet<>();
+    private RouteAttempts attempts;
+    private @Nullable Way first;
+    private long renewedNanos;
+    private int immediateRetries;
+    private boolean cancelled;
+
+    /** @param failed a route that has just been lost, or null */
+    RouteSearch(
+            EntryStream stream,
+            CircuitPool pool,
+            Supplier<List<RouteAttempts.Try>> routes,
+            @Nullable Way failed,
+            long now) {
+        this.stream = stream;
+        this.pool = pool;
+        this.routes = routes;
+        this.attempts = new RouteAttempts(routes.get(), now);
+        this.renewedNanos = now;
+        if (failed != null) {
+            suspectNanos.put(failed, now);
+        }
+    }
+
+    /** Starts the attempts that are due. */
+    void advance(long now) {
+        if (now - renewedNanos >= (attempts.isEmpty() && stream.open ? RETRY_NANOS : RENEW_NANOS)) {
+            attempts = new RouteAttempts(routes.get(), now);
+            renewedNanos = now;
+        }
+        Way route = cancelled ? null : attempts.next(now, isIdle());
+        if (route == null || !requested.add(route)) {
+            return;
+        }
+        first = first == null ? route : first;
+        Long suspect = suspectNanos.put(route, now);
+        if (suspect != null) {
+            unanswered.add(route);
+        }
+        pool.request(stream.peer, route, this, suspect);
+    }
+
+    private boolean isIdle() {
+        return requested.isEmpty() && stream.candidates().isEmpty();
+    }
+
+    /** Whether every route has been rejected. */
+    boolean isExhausted() {
+        return attempts.isEmpty() && requested.isEmpty();
+    }
+
+    @Override
+    public void granted(CircuitEnd circuit) {
+        requested.remove(circuit.route());
+        stream.ask(circuit);
+    }
+
+    @Override
+    public void failed(Way route, Overlay.DialFailure failure) {
+        requested.remove(route);
+        if (failure.kind() != Overlay.DialFailure.Kind.TRANSIENT) {
+            attempts.exclude(route);
+        }
+        if (!cancelled) {
+            stream.dialFailed(route, failure);
+        }
+    }
+
+    /** A circuit closed before it answered. It may just have been old, so its route gets another chance at once. */
+    void circuitBroke(Way route) {
+        if (immediateRetries++ < MAX_IMMEDIATE_RETRIES) {
+            attempts.atOnce(route);
+        }
+    }
+
+    /** Lets later streams avoid the route and the idle circuits that delayed this one. */
+    void succeeded(Way winner, RouteSelector selector) {
+        if (first != null && !first.equals(winner)) {
+            selector.wasSlow(stream.peer, first);
+            unanswered.add(first);
+        }
+        for (Way route : unanswered) {
+            pool.closeSilent(stream.peer, route, suspectNanos.getOrDefault(route, renewedNanos));
+        }
+    }
+
+    void cancel() {
+        cancelled = true;
+        requested.forEach(route -> pool.cancel(stream.peer, route, this));
+        requested.clear();
+    }
+}

@@ -1,0 +1,282 @@
+package egoist.node.stream.internal;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.way.RelayPauses;
+import egoist.node.stream.way.Way;
+import egoist.node.stream.way.WayChoice;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Ranks the routes to each exit in use. It measures three of them: the one that new streams take, the direct one, and the most
+ * promising other relay.
+ */
+final class RouteSelector implements CircuitPool.Listener {
+    private static final long IN_USE_NANOS = TimeUnit.MINUTES.toNanos(5);
+    /** First interval between requests for the exit's round trips. It doubles, because a request may need a new connection. */
+    private static final long ASK_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private static final long MAX_ASK_NANOS = TimeUnit.MINUTES.toNanos(5);
+    private static final long ASK_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(20);
+    /** Interval of pings while a relay may prove to be better. */
+    private static final long TRIAL_PING_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long HEAD_START_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long UNKNOWN_ROUND_TRIPS_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** Round trips until a new circuit answers: TCP, TLS and the service. */
+    private static final int SETUP_ROUND_TRIPS = 4;
+
+    private static final int MAX_ASKED = 256;
+    private static final int MAX_MEASURED_RELAYS = 3;
+    /** Unmeasured relays that are tried when the other routes fail. */
+    private static final int FALLBACK_RELAYS = 2;
+
+    private final Overlay overlay;
+    private final RelayPauses pauses = new RelayPauses();
+    private final Map<GlobalId, Exit> exits = new TreeMap<>();
+
+    /** An exit in use. */
+    private static final class Exit {
+        private final WayChoice choice = new WayChoice();
+        private final Map<Way, Long> pingedNanos = new HashMap<>();
+        /** Relays whose route is longer than promised. The exit may be at fault, so they remain candidates for other exits. */
+        private final RelayPauses longer = new RelayPauses();
+        /** Relays that the exit has excluded. */
+        private final RelayPauses excluded = new RelayPauses();
+
+        private long usedNanos;
+        private boolean reachedDirectly;
+        private boolean answered;
+        private long askedNanos;
+        private long askIntervalNanos = ASK_NANOS;
+
+        private Exit(long now) {
+            usedNanos = now;
+            askedNanos = now - ASK_NANOS;
+        }
+    }
+
+    RouteSelector(Overlay overlay) {
+        this.overlay = overlay;
+    }
+
+    private Exit exit(GlobalId id) {
+        return exits.computeIfAbsent(id, key -> new Exit(overlay.nanos()));
+    }
+
+    void markInUse(GlobalId exit, long now) {
+        exit(exit).usedNanos = now;
+    }
+
+    /**
+     * Returns the routes to try, the best first. The direct route is always among them. Relays that failed recently come last, and
+     * are tried only because a stream would otherwise fail.
+     */
+    List<RouteAttempts.Try> routes(GlobalId id) {
+        long now = overlay.nanos();
+        markInUse(id, now);
+        Set<Way> order = new LinkedHashSet<>();
+        int relays = 0;
+        for (Way route : exit(id).choice.inOrder()) {
+            if (route.isDirect() || (isPreferable(id, route, now) && relays++ < MAX_MEASURED_RELAYS)) {
+                order.add(route);
+            }
+        }
+        List<Way> others = relaysByDistance(id).stream()
+                .map(Way::new)
+                .filter(route -> !order.contains(route))
+                .toList();
+        others.stream()
+                .filter(route -> isPreferable(id, route, now))
+                .limit(FALLBACK_RELAYS)
+                .forEach(order::add);
+        others.stream()
+                .filter(route -> isPaused(route, now) && isAllowed(id, route))
+                .limit(FALLBACK_RELAYS)
+                .forEach(order::add);
+        return order.stream().map(route -> attempt(id, route)).toList();
+    }
+
+    /** Returns a route with the time that it gets before the next one is tried too. */
+    RouteAttempts.Try attempt(GlobalId id, Way route) {
+        long nanos = exit(id).choice.roundTripNanos(route);
+        if (nanos < 0) {
+            long micros = route.isDirect() ? overlay.roundTripMicros(id) : -1;
+            nanos = micros < 0 ? UNKNOWN_ROUND_TRIPS_NANOS : TimeUnit.MICROSECONDS.toNanos(SETUP_ROUND_TRIPS * micros);
+        }
+        return new RouteAttempts.Try(route, HEAD_START_NANOS + nanos);
+    }
+
+    /** Whether the operators of all three nodes allow that route. */
+    boolean isAllowed(GlobalId id, Way route) {
+        GlobalId relay = route.relay();
+        return relay == null
+                || (overlay.relayRate(relay) > 0
+                        && !overlay.denies(relay)
+                        && !overlay.excludes(relay)
+                        && !exit(id).excluded.isPaused(relay, overlay.nanos()));
+    }
+
+    private boolean isPaused(Way route, long now) {
+        return route.relay() != null && pauses.isPaused(route.relay(), now);
+    }
+
+    private boolean isPreferable(GlobalId id, Way route, long now) {
+        return !isPaused(route, now) && isAllowed(id, route);
+    }
+
+    /** Returns the members that relay, the nearest first and those at an unknown distance last. */
+    private List<GlobalId> relaysByDistance(GlobalId exit) {
+        Map<GlobalId, Long> distances = new TreeMap<>();
+        for (GlobalId relay : overlay.relays()) {
+            long micros = overlay.roundTripMicros(relay);
+            distances.put(relay, micros < 0 ? Long.MAX_VALUE : micros);
+        }
+        distances.remove(exit);
+        List<GlobalId> relays = new ArrayList<>(distances.keySet());
+        relays.sort(Comparator.comparing(distances::get));
+        return relays;
+    }
+
+    /** Whether a direct circuit to that exit has worked, so that a refused connection means that it has stopped. */
+    boolean wasReachedDirectly(GlobalId id) {
+        return exit(id).reachedDirectly;
+    }
+
+    // Reports from streams and circuits.
+
+    /** The exit has excluded that route's relay. */
+    void avoid(GlobalId id, Way route) {
+        if (route.relay() != null) {
+            exit(id).excluded.pause(route.relay(), RelayPauses.Cause.NOT_RELAYING, overlay.nanos());
+        }
+    }
+
+    /** A route that was tried later answered first. */
+    void wasSlow(GlobalId id, Way route) {
+        pauseAndDemote(id, route, RelayPauses.Cause.NO_WAY);
+    }
+
+    /** A circuit broke while it carried a stream. */
+    void broke(GlobalId id, Way route) {
+        if (route.relay() != null) {
+            pauses.broke(route.relay(), overlay.nanos());
+        }
+        demote(id, route);
+    }
+
+    @Override
+    public void connected(GlobalId id, Way route) {
+        exit(id).reachedDirectly |= route.isDirect();
+    }
+
+    @Override
+    public void dialFailed(GlobalId id, Way route, Overlay.DialFailure failure) {
+        pauseAndDemote(id, route, failure.relayPause());
+    }
+
+    private void pauseAndDemote(GlobalId id, Way route, RelayPauses.Cause cause) {
+        if (route.relay() != null) {
+            pauses.pause(route.relay(), cause, overlay.nanos());
+        }
+        demote(id, route);
+    }
+
+    private void demote(GlobalId id, Way route) {
+        Exit exit = exits.get(id);
+        if (exit != null) {
+            report(id, exit, exit.choice.failed(route, overlay.nanos()));
+        }
+    }
+
+    @Override
+    public void measured(GlobalId id, Way route, long roundTripNanos) {
+        Exit exit = exits.get(id);
+        if (exit != null && isAllowed(id, route)) {
+            long now = overlay.nanos();
+            WayChoice.Outcome outcome = exit.choice.measured(route, roundTripNanos, now);
+            if (outcome == WayChoice.Outcome.BROKEN_PROMISE && route.relay() != null) {
+                exit.longer.pause(route.relay(), RelayPauses.Cause.LONGER_THAN_PROMISED, now);
+            }
+            report(id, exit, outcome);
+        }
+    }
+
+    private void report(GlobalId id, Exit exit, WayChoice.Outcome outcome) {
+        if (outcome == WayChoice.Outcome.CHANGED) {
+            Way route = exit.choice.current();
+            overlay.routeChanged(id, route, exit.choice.roundTripNanos(route), exit.choice.roundTripNanos(Way.DIRECT));
+        }
+    }
+
+    // Periodic work.
+
+    /** Forgets unused exits, and measures the routes to the others. */
+    void maintain(CircuitPool pool, long now) {
+        new TreeMap<>(exits).forEach((id, exit) -> {
+            if (now - exit.usedNanos > IN_USE_NANOS) {
+                exits.remove(id);
+                pool.closeIdle(id);
+                return;
+            }
+            if (!isAllowed(id, exit.choice.current())) {
+                demote(id, exit.choice.current());
+            }
+            askRoundTrips(id, exit, now);
+            GlobalId candidate = exit.choice.candidate(
+                    relay -> !exit.longer.isPaused(relay, now) && isPreferable(id, new Way(relay), now));
+            long interval = exit.choice.isProving() ? TRIAL_PING_NANOS : PING_NANOS;
+            for (Way route : List.of(Way.DIRECT, exit.choice.current(), new Way(candidate))) {
+                Long before = exit.pingedNanos.get(route);
+                if (before == null || now - before >= interval) {
+                    exit.pingedNanos.put(route, now);
+                    pool.measure(id, route);
+                }
+            }
+        });
+    }
+
+    /** Asks the exit for its round trips to the relays that are nearer to this node than the exit is. */
+    private void askRoundTrips(GlobalId id, Exit exit, long now) {
+        if (now - exit.askedNanos < (exit.answered ? exit.askIntervalNanos : ASK_AGAIN_NANOS)) {
+            return;
+        }
+        if (exit.answered) {
+            exit.askIntervalNanos = Math.min(2 * exit.askIntervalNanos, MAX_ASK_NANOS);
+        }
+        exit.askedNanos = now;
+        long direct = overlay.roundTripMicros(id);
+        List<GlobalId> nearer = relaysByDistance(id).stream()
+                .filter(relay -> {
+                    long micros = overlay.roundTripMicros(relay);
+                    return micros >= 0 && (direct < 0 || micros < direct);
+                })
+                .limit(MAX_ASKED)
+                .toList();
+        overlay.askRoundTrips(id, nearer, answer -> {
+            Map<GlobalId, Long> sums = new HashMap<>();
+            answer.forEach((relay, micros) -> {
+                long own = overlay.roundTripMicros(relay);
+                if (own >= 0) {
+                    sums.put(relay, TimeUnit.MICROSECONDS.toNanos(own + micros));
+                }
+            });
+            exit.answered = true;
+            exit.choice.promise(sums);
+        });
+    }
+
+    Map<GlobalId, WayChoice> choices() {
+        Map<GlobalId, WayChoice> all = new TreeMap<>();
+        exits.forEach((id, exit) -> all.put(id, exit.choice));
+        return all;
+    }
+}

@@ -1,0 +1,477 @@
+package egoist.node.stream.internal;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.way.Way;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One end of a stream: the data path that entry and exit have in common.
+ *
+ * <p>Every byte has a position. When the stream changes circuits, each end continues at the oldest position that it still has and
+ * that is not acknowledged. The receiver discards duplicates, and takes any bytes before that position from the older circuits. If
+ * none of those is left, the stream is lost. Planned moves and recoveries thus work in the same way.
+ */
+public abstract class StreamEnd {
+    /** Silence after which the route counts as lost. It exceeds the keep-alive interval. */
+    static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(8);
+
+    private static final long ACK_BYTES = 1 << 20;
+    private static final long ACK_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** Version 1 has no reset after an end. Closing the circuit replaces it, after this time for a last answer to arrive. */
+    private static final long LATE_RESET_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final int MAX_ATTACHMENTS = 8;
+
+    final Overlay overlay;
+    final GlobalId peer;
+    /** The oldest first. Those before {@link #current} are former routes, those after it are candidates. */
+    final List<Attachment> attachments = new ArrayList<>();
+
+    private final Application application;
+    private final ReplayBuffer replay;
+    /** The circuit on which this end sends; null while the stream has no route. */
+    @Nullable
+    Attachment current;
+
+    boolean open;
+    boolean resumable;
+    boolean finished;
+    /** When the peer was last known to be reachable. */
+    long heardNanos;
+
+    private long acknowledged;
+    private boolean ended;
+    private long received;
+    private long ackSent;
+    private long ackSentNanos;
+    private boolean delivering;
+    private boolean endReceived;
+    private boolean discarding;
+    private boolean applicationClosed;
+    private @Nullable Outcome aborted;
+    private long abortedNanos;
+    private volatile long sentBytes;
+    private volatile long receivedBytes;
+    private volatile Way route = Way.DIRECT;
+
+    StreamEnd(Overlay overlay, StreamMemory memory, GlobalId peer, Application application) {
+        this.overlay = overlay;
+        this.peer = peer;
+        this.application = application;
+        this.replay = new ReplayBuffer(memory);
+        this.heardNanos = overlay.nanos();
+    }
+
+    /** Handles a frame that opens or moves the stream. Returns false for other frames. */
+    abstract boolean negotiate(Attachment from, FrameType type, ByteBuffer body);
+
+    /** Called after a circuit of the unfinished stream has closed and was removed. */
+    abstract void detached(Attachment closed, boolean wasCurrent);
+
+    /** Removes the finished stream from its table. */
+    abstract void forget();
+
+    // From the application.
+
+    /** Whether the application's next data should be read: everything before has been written to a circuit. */
+    public boolean wantsData() {
+        Attachment out = current;
+        boolean written = out != null && out.outPosition == replay.end() && !out.circuit.isWritingData();
+        return isSending() && (open ? written : replay.end() == 0);
+    }
+
+    /** Whether more data will be wanted. */
+    public boolean isSending() {
+        return !ended && !applicationClosed;
+    }
+
+    /** Sends data of the application, and takes ownership of the array. */
+    public void send(byte[] bytes, int length) {
+        if (isSending()) {
+            replay.append(bytes, length);
+            sentBytes = replay.end();
+            trimReplay();
+            requestWriters();
+        }
+    }
+
+    /** The application has sent all its data. */
+    public void sendEnd() {
+        if (isSending()) {
+            ended = true;
+            requestWriters();
+            settle();
+        }
+    }
+
+    /** Resets the application's connection at once, and the other application's after the data sent so far. */
+    public void abort(Outcome reason) {
+        if (applicationClosed) {
+            return;
+        }
+        if (!open) {
+            finish(reason);
+            return;
+        }
+        aborted = reason;
+        abortedNanos = overlay.nanos();
+        discarding = true;
+        closeApplication(false);
+        requestWriters();
+        unblockReaders();
+    }
+
+    private void requestWriters() {
+        for (Attachment attachment : attachments) {
+            if (attachment.outPosition != Attachment.UNUSED) {
+                attachment.circuit.requestWriter();
+            }
+        }
+    }
+
+    private void trimReplay() {
+        if (open && current != null) {
+            replay.dropBefore(resumable ? Math.min(acknowledged, current.outPosition) : current.outPosition);
+            replay.shrink(current.outPosition);
+        }
+    }
+
+    @Nullable
+    Output nextOutput(Attachment to) {
+        if (to.outPosition == Attachment.UNUSED) {
+            return null;
+        }
+        if (to.outPosition < replay.end()) {
+            ReplayBuffer.Chunk chunk = replay.at(to.outPosition);
+            Output data = to.circuit.write(chunk, to.outPosition);
+            to.outPosition = chunk.end();
+            return data;
+        }
+        if (!open) {
+            return null;
+        }
+        if (ended && to.outPosition == replay.end()) {
+            to.outPosition++;
+            return Output.of(FrameType.END);
+        }
+        if (applicationClosed) {
+            return aborted == null ? Output.of(FrameType.DONE) : Output.RESET;
+        }
+        application.wake();
+        return null;
+    }
+
+    /** Version 1 has no acknowledgements, so its streams finish when their last frame is written. */
+    void sentLast(FrameType type) {
+        if (!resumable && applicationClosed && (type == FrameType.RESET || endReceived)) {
+            finish(Outcome.CLOSED);
+        }
+    }
+
+    // To the application.
+
+    Input receive(Attachment from, FrameType type, ByteBuffer body) {
+        keepAlive(from, false);
+        if (negotiate(from, type, body)) {
+            return Input.CONSUMED;
+        }
+        if (type == FrameType.ACK) {
+            acknowledge(body.getLong());
+            return Input.CONSUMED;
+        }
+        if (from.inPosition == Attachment.UNUSED) {
+            if (type.isLast(resumable) && from == current) {
+                finish(isComplete() ? Outcome.CLOSED : Outcome.LOST); // the exit finished before it could follow
+            } else if (type.isLast(resumable)) {
+                release(from);
+            }
+            return Input.CONSUMED;
+        }
+        if (!discarding && (!open || delivering || from.inPosition > received)) {
+            return Input.BLOCKED;
+        }
+        switch (type) {
+            case DATA, END -> {
+                return deliver(from, type == FrameType.END, body.remaining());
+            }
+            case DONE -> finish(applicationClosed ? Outcome.CLOSED : Outcome.LOST);
+            case RESET -> finish(body.hasRemaining() ? Outcome.LOST : Outcome.RESET);
+            default -> from.circuit.close();
+        }
+        return Input.CONSUMED;
+    }
+
+    private Input deliver(Attachment from, boolean end, int length) {
+        long duplicate = received - from.inPosition;
+        from.inPosition += end ? 1 : length;
+        if (discarding || endReceived || from.inPosition <= received) {
+            return Input.CONSUMED;
+        }
+        received = from.inPosition;
+        receivedBytes = end ? receivedBytes : received;
+        endReceived = end;
+        delivering = true;
+        if (received - ackSent >= ACK_BYTES) {
+            sendAck();
+        }
+        return new Input(false, this, (int) duplicate);
+    }
+
+    /**
+     * Completes a delivery. After a failure, further input is discarded, but the application's remaining output is still sent: it
+     * may be the answer that explains the failure.
+     */
+    public void delivered(boolean written) {
+        delivering = false;
+        discarding |= !written;
+        heardNanos = current == null ? heardNanos : overlay.nanos();
+        unblockReaders();
+        settle();
+    }
+
+    private void unblockReaders() {
+        for (Attachment attachment : attachments) {
+            attachment.circuit.unblock();
+        }
+    }
+
+    /** Closes the application's connection once both directions have ended. */
+    private void settle() {
+        if (ended && discarding) {
+            abort(Outcome.RESET);
+        } else if (ended && endReceived && !delivering && !applicationClosed) {
+            closeApplication(true);
+            if (!resumable && current != null && current.circuit.hasSentLast()) {
+                finish(Outcome.CLOSED);
+            } else {
+                requestWriters();
+            }
+        }
+    }
+
+    /** Whether both directions have ended normally at this end. */
+    boolean isComplete() {
+        return applicationClosed && aborted == null;
+    }
+
+    boolean isAborted() {
+        return aborted != null;
+    }
+
+    private void closeApplication(boolean normally) {
+        if (!applicationClosed) {
+            applicationClosed = true;
+            if (normally) {
+                application.close();
+            } else {
+                application.abort();
+            }
+            application.wake();
+        }
+    }
+
+    private void sendAck() {
+        if (resumable && current != null && !current.circuit.hasSentLast()) {
+            ackSent = received;
+            ackSentNanos = overlay.nanos();
+            current.circuit.sendAck(received);
+        }
+    }
+
+    void acknowledge(long position) {
+        acknowledged = Math.max(acknowledged, Math.min(position, replay.end() + (ended ? 1 : 0)));
+        trimReplay();
+    }
+
+    long received() {
+        return received;
+    }
+
+    // Circuits.
+
+    /** @param explicit whether the frame was a keep-alive, which the peer sends only while it knows the stream */
+    void keepAlive(Attachment from, boolean explicit) {
+        if (from == current && !hasGap()) {
+            heardNanos = from.circuit.heardNanos();
+        }
+    }
+
+    /** Whether bytes that precede the current circuit's are still missing. */
+    boolean hasGap() {
+        return current != null && current.inStart > received && !discarding;
+    }
+
+    Attachment attach(CircuitEnd circuit) {
+        Attachment attachment = circuit.attach(this);
+        attachments.add(attachment);
+        return attachment;
+    }
+
+    /** Closes the oldest circuit that is not current if the stream has too many. */
+    void limitAttachments() {
+        if (attachments.size() > MAX_ATTACHMENTS) {
+            attachments.get(attachments.get(0) == current ? 1 : 0).circuit.close();
+        }
+    }
+
+    /** Gives up a candidate, whose circuit can then be reused. */
+    void release(Attachment candidate) {
+        attachments.remove(candidate);
+        candidate.circuit.release(Output.RESET);
+    }
+
+    /** Makes that circuit the only one on which this end sends. */
+    void makeCurrent(Attachment next) {
+        for (Attachment other : attachments) {
+            other.outPosition = other == next ? other.outPosition : Attachment.UNUSED;
+        }
+        current = next;
+        route = next.circuit.route();
+        resumable = next.circuit.isResumable();
+        heardNanos = overlay.nanos();
+    }
+
+    /** Continues sending on another circuit. */
+    void moveTo(Attachment next, long generation) {
+        next.sendFrom(Math.max(acknowledged, replay.start()));
+        makeCurrent(next);
+        next.circuit.send(Output.of(FrameType.START, generation, next.outStart, received));
+    }
+
+    /** Reads the positions in a {@link FrameType#START} frame. */
+    void started(Attachment from, ByteBuffer body) {
+        long start = body.getLong();
+        acknowledge(body.getLong());
+        from.receiveFrom(Math.max(0, start));
+    }
+
+    void markOpen() {
+        if (!open) {
+            open = true;
+            application.opened();
+            if (ended) {
+                requestWriters();
+            }
+            unblockReaders();
+        }
+    }
+
+    void circuitClosed(Attachment closed) {
+        attachments.remove(closed);
+        boolean wasCurrent = closed == current;
+        current = wasCurrent ? null : current;
+        if (finished) {
+            return;
+        }
+        if (wasCurrent && !resumable) {
+            finish(Outcome.LOST);
+        } else {
+            detached(closed, wasCurrent);
+            checkFormerRoutes();
+        }
+    }
+
+    /** Closes the former circuits once neither end needs them, and gives up if needed ones are gone. */
+    void checkFormerRoutes() {
+        Attachment now = current;
+        if (now == null || now.inStart == Attachment.UNUSED || finished) {
+            return;
+        }
+        List<Attachment> former = List.copyOf(attachments.subList(0, attachments.indexOf(now)));
+        if (hasGap()) {
+            if (former.stream().noneMatch(older -> older.inPosition <= received)) {
+                finish(Outcome.LOST);
+            }
+        } else if (acknowledged >= now.outStart) {
+            former.forEach(older -> older.circuit.close());
+        }
+    }
+
+    /** Runs the timers. Only the wait for a route can end a stream. */
+    void maintain(long now) {
+        if (application.isClosed()) {
+            abort(Outcome.RESET);
+        }
+        if (overlay.denies(peer)) {
+            finish(Outcome.DENIED);
+        }
+        if (finished || !open) {
+            return;
+        }
+        if (delivering && current != null) {
+            heardNanos = now; // the reader waits for the application and cannot hear the peer
+        }
+        if (received > ackSent && now - ackSentNanos >= ACK_DELAY_NANOS) {
+            sendAck();
+        }
+        trimReplay();
+        checkFormerRoutes();
+        if (now - heardNanos - SILENCE_NANOS > overlay.routeWaitNanos()) {
+            finish(Outcome.LOST);
+        } else if (!resumable && aborted != null && current != null && now - abortedNanos > LATE_RESET_NANOS) {
+            current.circuit.close();
+        }
+    }
+
+    /** Ends the stream without waiting for the peer. */
+    void finish(Outcome reason) {
+        finish(
+                reason,
+                switch (reason) {
+                    case CLOSED -> aborted == null ? Output.of(FrameType.DONE) : Output.RESET;
+                    case LOST, STOPPED, DENIED -> Output.LOST;
+                    default -> Output.RESET;
+                });
+    }
+
+    /** @param last the frame that informs the peer */
+    void finish(Outcome reason, Output last) {
+        if (finished) {
+            return;
+        }
+        finished = true;
+        discarding = true;
+        closeApplication(false);
+        forget();
+        int firstInUse = attachments.indexOf(current);
+        List<Attachment> all = List.copyOf(attachments);
+        attachments.clear();
+        current = null;
+        for (int i = 0; i < all.size(); i++) {
+            CircuitEnd circuit = all.get(i).circuit;
+            // A former circuit may be blocked for good, and one of version 1 cannot be reset after its end.
+            boolean unusable =
+                    i < firstInUse || (!resumable && ended && open && !endReceived && reason != Outcome.RESET);
+            if (unusable) {
+                circuit.close();
+            } else {
+                circuit.release(last);
+            }
+        }
+        replay.dropBefore(Long.MAX_VALUE);
+        application.finished(aborted != null ? aborted : reason);
+    }
+
+    public Application application() {
+        return application;
+    }
+
+    /** Returns the bytes that the local application has sent. Needs no lock. */
+    public long sentBytes() {
+        return sentBytes;
+    }
+
+    /** Returns the bytes passed to the local application. Needs no lock. */
+    public long receivedBytes() {
+        return receivedBytes;
+    }
+
+    /** Returns the latest route. Needs no lock. */
+    public Way route() {
+        return route;
+    }
+}

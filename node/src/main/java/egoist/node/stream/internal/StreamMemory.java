@@ -1,0 +1,94 @@
+package egoist.node.stream.internal;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Divides the heap among streams. Every circuit has a fixed share for its buffers, which bounds the number of streams. Replay
+ * buffers grow into what is left, and a limited number of streams may use large buffers for bulk transfers.
+ */
+public final class StreamMemory {
+    /** Size of a bulk stream's read buffer: four frames. */
+    public static final int LARGE_BUFFER = 4 * FrameType.MAX_BODY;
+
+    private static final long MIB = 1 << 20;
+    /** Frame, TLS and read buffers of a circuit that is stalled in both directions. */
+    private static final long CIRCUIT_BYTES = 128 * 1024;
+    /** The rest of the node, relayed circuits and large buffers. */
+    private static final long RESERVED_BYTES = 48 * MIB;
+
+    private static final long MIN_REPLAY_BYTES = 4 * MIB;
+    /** More than the socket buffers of a relayed circuit can hold. */
+    private static final long MAX_REPLAY_PER_STREAM = 96 * MIB;
+    /** Streams below this size may use the last quarter of the budget, so that downloads cannot crowd out ssh. */
+    private static final long SMALL_REPLAY = 256 * 1024;
+
+    private static final int MAX_BULK_STREAMS = 32;
+    private static final int MAX_SPARE_BUFFERS = 64;
+
+    private final long heapBytes;
+    private final Deque<byte[]> spare = new ArrayDeque<>();
+    private long replayLimit;
+    private long replayBytes;
+    private int bulkStreams;
+
+    public StreamMemory(long heapBytes) {
+        this.heapBytes = heapBytes;
+        maintain(0);
+    }
+
+    private long availableBytes() {
+        return heapBytes - Math.min(RESERVED_BYTES, heapBytes / 2);
+    }
+
+    /** Returns the number of stalled streams that fit into the heap. Needs no lock. */
+    public int capacity() {
+        return (int) Math.min(Integer.MAX_VALUE, Math.max(1, (availableBytes() - MIN_REPLAY_BYTES) / CIRCUIT_BYTES));
+    }
+
+    /** Adapts the replay budget to the number of circuits, and drops unused buffers. */
+    public void maintain(int circuits) {
+        replayLimit = Math.max(0, Math.min(heapBytes / 4, availableBytes() - circuits * CIRCUIT_BYTES));
+        if (bulkStreams == 0) {
+            spare.clear();
+        }
+    }
+
+    /** Whether a replay buffer that holds that many bytes may keep them. */
+    boolean allows(long heldBytes) {
+        return heldBytes <= SMALL_REPLAY
+                ? replayBytes <= replayLimit
+                : replayBytes <= replayLimit / 4 * 3 && heldBytes <= MAX_REPLAY_PER_STREAM;
+    }
+
+    /** @param bytes negative to release them */
+    void charge(long bytes) {
+        replayBytes += bytes;
+    }
+
+    long replayBytes() {
+        return replayBytes;
+    }
+
+    /** Takes a permit to use large buffers. Returns false if there is none. */
+    public boolean beginBulk() {
+        boolean granted = bulkStreams < MAX_BULK_STREAMS;
+        bulkStreams += granted ? 1 : 0;
+        return granted;
+    }
+
+    public void endBulk() {
+        bulkStreams--;
+    }
+
+    /** Returns a large buffer. They are reused because they live long enough to reach the old generation. */
+    public byte[] largeBuffer() {
+        return spare.isEmpty() ? new byte[LARGE_BUFFER] : spare.pop();
+    }
+
+    void recycle(byte[] buffer) {
+        if (buffer.length == LARGE_BUFFER && spare.size() < MAX_SPARE_BUFFERS) {
+            spare.push(buffer);
+        }
+    }
+}

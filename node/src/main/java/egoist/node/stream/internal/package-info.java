@@ -1,0 +1,22 @@
+/**
+ * The stream protocol as state machines without sockets, threads or a clock of their own. Not part of the API.
+ *
+ * <ul>
+ *   <li>Data path: {@code StreamEnd} with its {@code ReplayBuffer}, and {@code CircuitEnd}. An {@code Attachment} joins the two.
+ *       {@code StreamMemory} holds the node's budget.
+ *   <li>Entry: {@code EntryStreams} owns the {@code EntryStream}s. A stream's {@code RouteSearch} gets routes from {@code
+ *       RouteSelector}, their timing from {@code RouteAttempts}, and circuits from {@code CircuitPool}. {@code RateLimitWatch}
+ *       moves bulk streams.
+ *   <li>Exit: {@code ExitStreams} owns the {@code ExitStream}s and limits idle circuits.
+ *   <li>Ports to the outside: {@code Overlay}, {@code Application} and {@code CircuitEnd.Io}.
+ * </ul>
+ *
+ * <p>No class here is thread-safe, and no method blocks. The caller holds one lock for the whole package.
+ *
+ * <p>Invariants: an application gets each position once and in order; it sees a normal end only after all of the other
+ * application's data; and no timer but the wait for a route ends an open stream.
+ */
+@NullMarked
+package egoist.node.stream.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,354 @@
+package egoist.node.stream.internal;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.way.RelayPauses;
+import egoist.node.stream.way.Way;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** An entry, an exit and two relays in virtual time. The real stream core runs in the entry and the exit. */
+final class ModelNetwork {
+    static final GlobalId ENTRY = new GlobalId(1, 1);
+    static final GlobalId EXIT = new GlobalId(2, 2);
+    static final Way NEAR = new Way(new GlobalId(3, 3));
+    static final Way FAR = new Way(new GlobalId(4, 4));
+    static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    static final long AMPLE_HEAP = 1L << 30;
+    /** Leaves nothing for replay buffers. */
+    static final long NO_HEAP = 1;
+
+    private static final int STEPS_PER_TICK = 5;
+    private static final int STEPS_PER_SECOND = 20;
+    private static final int APP_BUFFER = 64_000;
+    private static final int CIRCUIT_BUFFER = 200_000;
+    /** One way, in steps. */
+    private static final Map<Way, Integer> DELAYS = Map.of(Way.DIRECT, 3, NEAR, 1, FAR, 2);
+
+    final Node entry;
+    final Node exit;
+    final EntryStreams entries;
+    final ExitStreams exits;
+    /** Routes on which packets are dropped. */
+    final Set<Way> down = new HashSet<>();
+    /** Relays that do not run. */
+    final Set<Way> dead = new HashSet<>();
+    /** Relays that have withdrawn their offer. */
+    final Set<Way> leaving = new HashSet<>();
+    /** Bytes per second of routes that are limited. */
+    final Map<Way, Integer> rates = new HashMap<>();
+
+    boolean resumable = true;
+    boolean outage;
+    int connectSeconds;
+    int maxStreams = 1024;
+    long routeWaitSeconds = 900;
+    int maxDials;
+    long now;
+
+    private final Map<ModelTcp, Way> circuits = new LinkedHashMap<>();
+    private final List<ModelTcp> connections = new ArrayList<>();
+    private final List<ModelCircuit> circuitEnds = new ArrayList<>();
+    private final List<ModelSocket> sockets = new ArrayList<>();
+    private final List<ModelApp> apps = new ArrayList<>();
+    private final List<Pair> pairs = new ArrayList<>();
+    private final PriorityQueue<Event> events =
+            new PriorityQueue<>(Comparator.comparingLong(Event::dueNanos).thenComparingInt(Event::order));
+    private int eventCount;
+    private int dials;
+    private long steps;
+
+    private record Event(long dueNanos, int order, Runnable action) {}
+
+    /** A client and its service. */
+    static final class Pair {
+        final ModelApp client;
+        final ModelApp service;
+        ModelSocket atEntry;
+        ModelSocket atExit;
+
+        private Pair(ModelApp.Plan clientPlan, ModelApp.Plan servicePlan) {
+            client = new ModelApp(clientPlan);
+            service = new ModelApp(servicePlan);
+        }
+
+        boolean isDone() {
+            return client.isDone() && (service.isDone() || !service.isConnected());
+        }
+
+        Way route() {
+            return atEntry.stream.route();
+        }
+    }
+
+    ModelNetwork(long heapBytes) {
+        entry = new Node(new StreamMemory(heapBytes));
+        exit = new Node(new StreamMemory(heapBytes));
+        entries = new EntryStreams(entry, entry.memory);
+        exits = new ExitStreams(exit, exit.memory, (from, service) -> service(pairs.get(service)), () -> maxStreams);
+    }
+
+    // Applications.
+
+    private Pair pair(ModelApp.Plan client, ModelApp.Plan service) {
+        Pair pair = new Pair(client, service);
+        pairs.add(pair);
+        apps.addAll(List.of(pair.client, pair.service));
+        return pair;
+    }
+
+    private ModelTcp connection(int delaySteps, int buffer, BooleanSupplier isUp) {
+        ModelTcp tcp = new ModelTcp(now, delaySteps * STEP_NANOS, buffer, isUp);
+        connections.add(tcp);
+        return tcp;
+    }
+
+    /** Connects two applications without any node between them. */
+    Pair plain(ModelApp.Plan client, ModelApp.Plan service) {
+        Pair pair = pair(client, service);
+        ModelTcp tcp = connection(DELAYS.get(Way.DIRECT), APP_BUFFER, () -> !outage);
+        pair.client.connect(tcp.left, now);
+        pair.service.connect(tcp.right, now);
+        return pair;
+    }
+
+    Pair forward(ModelApp.Plan client, ModelApp.Plan service) {
+        return forward(client, service, false);
+    }
+
+    Pair forward(ModelApp.Plan client, ModelApp.Plan service, boolean directOnly) {
+        Pair pair = pair(client, service);
+        ModelTcp tcp = connection(0, APP_BUFFER, () -> true);
+        pair.client.connect(tcp.left, now);
+        pair.atEntry = new ModelSocket(tcp.right);
+        int number = pairs.size() - 1;
+        pair.atEntry.stream = entries.open(new EntryStream.Request(EXIT, number, number, directOnly), pair.atEntry);
+        sockets.add(pair.atEntry);
+        return pair;
+    }
+
+    private ExitStreams.Service service(Pair pair) {
+        ModelTcp tcp = connection(0, APP_BUFFER, () -> true);
+        class Connection extends ModelSocket implements ExitStreams.Service {
+            Connection() {
+                super(tcp.left);
+            }
+
+            @Override
+            public void connect(ExitStream opening) {
+                stream = opening;
+                pair.atExit = this;
+                after(connectSeconds, () -> {
+                    pair.service.connect(tcp.right, now);
+                    opening.accept();
+                    sockets.add(this);
+                });
+            }
+        }
+        return new Connection();
+    }
+
+    // Failures.
+
+    /** Kills a relay with its circuits. */
+    void kill(Way relay) {
+        dead.add(relay);
+        circuits.forEach((tcp, route) -> {
+            if (route.equals(relay)) {
+                tcp.kill();
+            }
+        });
+    }
+
+    /** Drops the packets of all existing circuits for good. New ones work. */
+    void changeAddress() {
+        circuits.keySet().forEach(ModelTcp::blackHole);
+    }
+
+    /** Ends a node's process, and with it all circuits. */
+    void kill(Node node) {
+        node.running = false;
+        circuits.keySet().forEach(ModelTcp::kill);
+    }
+
+    long circuitsOver(Way route) {
+        return circuits.values().stream().filter(route::equals).count();
+    }
+
+    // Time.
+
+    void after(double seconds, Runnable action) {
+        events.add(new Event(now + (long) (seconds * 1e9), eventCount++, action));
+    }
+
+    void run(double seconds) {
+        for (int i = 0; i < seconds * STEPS_PER_SECOND; i++) {
+            step();
+        }
+    }
+
+    /** Runs until the condition holds, and fails if that takes longer. */
+    void await(String what, int seconds, BooleanSupplier condition) {
+        for (int i = 0; i < seconds * STEPS_PER_SECOND && !condition.getAsBoolean(); i++) {
+            step();
+        }
+        assertTrue(condition.getAsBoolean(), what + " within " + seconds + " s");
+    }
+
+    private void step() {
+        now += STEP_NANOS;
+        while (!events.isEmpty() && events.peek().dueNanos <= now) {
+            events.remove().action.run();
+        }
+        apps.forEach(app -> app.step(now));
+        connections.forEach(tcp -> tcp.step(now));
+        circuitEnds.forEach(ModelCircuit::read);
+        for (boolean progress = true; progress; ) {
+            progress = false;
+            for (ModelSocket socket : sockets) {
+                progress |= socket.pump();
+            }
+            for (ModelCircuit circuit : circuitEnds) {
+                progress |= circuit.write();
+            }
+        }
+        if (++steps % STEPS_PER_TICK == 0) {
+            entry.memory.maintain(entries.circuits());
+            entries.maintain();
+            exit.memory.maintain(exits.circuits());
+            exits.maintain();
+            apps.removeIf(ModelApp::isDone);
+            sockets.removeIf(socket -> socket.outcome != null);
+            circuitEnds.removeIf(ModelCircuit::isDone);
+            connections.removeIf(ModelTcp::isClosed);
+            circuits.keySet().removeIf(ModelTcp::isClosed);
+        }
+    }
+
+    // Nodes.
+
+    private boolean isUp(Way route) {
+        return !outage && !down.contains(route);
+    }
+
+    /** Adds the exit's end of a circuit, and returns the connection. */
+    ModelTcp connect(GlobalId from, Way route) {
+        ModelTcp tcp = connection(DELAYS.get(route), CIRCUIT_BUFFER, () -> isUp(route));
+        if (rates.containsKey(route)) {
+            tcp.limitRate(rates.get(route) / STEPS_PER_SECOND);
+        }
+        circuits.put(tcp, route);
+        ModelCircuit atExit = new ModelCircuit(tcp.right);
+        atExit.end = exits.add(from, route, resumable, atExit);
+        circuitEnds.add(atExit);
+        return tcp;
+    }
+
+    private void finishDial(Way route, Overlay.Dial callback) {
+        boolean excluded = !route.isDirect() && exit.excludes(route.relay());
+        Overlay.DialFailure.Kind failure = !isUp(route) || excluded || !entry.running
+                ? Overlay.DialFailure.Kind.TRANSIENT
+                : dead.contains(route) || !exit.running
+                        ? Overlay.DialFailure.Kind.NOT_LISTENING
+                        : leaving.contains(route) ? Overlay.DialFailure.Kind.REJECTED : null;
+        if (failure == null) {
+            dials--;
+            ModelCircuit atEntry = new ModelCircuit(connect(ENTRY, route).left);
+            circuitEnds.add(atEntry);
+            atEntry.end = callback.connected(atEntry, resumable);
+        } else {
+            after(isUp(route) ? 0 : 5, () -> {
+                dials--;
+                callback.failed(new Overlay.DialFailure(failure, RelayPauses.Cause.NO_WAY, failure.name()));
+            });
+        }
+    }
+
+    /** What the core of the entry or the exit sees. */
+    final class Node implements Overlay {
+        final StreamMemory memory;
+        final Set<GlobalId> excluded = new HashSet<>();
+        boolean running = true;
+        long incarnation;
+
+        private Node(StreamMemory memory) {
+            this.memory = memory;
+        }
+
+        @Override
+        public long nanos() {
+            return now;
+        }
+
+        @Override
+        public long routeWaitNanos() {
+            return TimeUnit.SECONDS.toNanos(routeWaitSeconds);
+        }
+
+        @Override
+        public List<GlobalId> relays() {
+            return List.of(NEAR.relay(), FAR.relay());
+        }
+
+        @Override
+        public long relayRate(GlobalId member) {
+            Way route = new Way(member);
+            return leaving.contains(route) ? 0 : rates.getOrDefault(route, Integer.MAX_VALUE);
+        }
+
+        @Override
+        public boolean denies(GlobalId member) {
+            return false;
+        }
+
+        @Override
+        public boolean excludes(GlobalId member) {
+            return excluded.contains(member);
+        }
+
+        @Override
+        public long incarnation(GlobalId member) {
+            return member.equals(ENTRY) ? entry.incarnation : exit.incarnation;
+        }
+
+        @Override
+        public long roundTripMicros(GlobalId member) {
+            long oneWay = DELAYS.get(member.equals(EXIT) ? Way.DIRECT : new Way(member)) * STEP_NANOS / 1000;
+            return member.equals(EXIT) ? 2 * oneWay : oneWay;
+        }
+
+        @Override
+        public void askRoundTrips(GlobalId member, List<GlobalId> about, Consumer<Map<GlobalId, Long>> answer) {
+            Map<GlobalId, Long> micros = new HashMap<>();
+            about.forEach(relay -> micros.put(relay, roundTripMicros(relay)));
+            after(0.3, () -> answer.accept(micros));
+        }
+
+        @Override
+        public void routeChanged(GlobalId to, Way route, long roundTripNanos, long directNanos) {}
+
+        @Override
+        public void dial(GlobalId to, Way route, Dial callback) {
+            maxDials = Math.max(maxDials, ++dials);
+            after(4.0 * DELAYS.get(route) / STEPS_PER_SECOND, () -> finishDial(route, callback));
+        }
+
+        @Override
+        public void probe(GlobalId member, Runnable ifRefused) {
+            if (!entry.running) {
+                after(0.3, ifRefused);
+            }
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package egoist.node.stream.internal;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A TCP connection in virtual time, with bounded buffers, half-close and resets as on Linux. It carries whole packets. An outage
+ * delays them and never ends the connection.
+ */
+final class ModelTcp {
+    final End left = new End();
+    final End right = new End();
+
+    private final long delayNanos;
+    private final int bufferBytes;
+    private final BooleanSupplier pathIsUp;
+    private int bytesPerStep = Integer.MAX_VALUE;
+    private boolean blackHoled;
+    private long now;
+
+    /** Between applications the type is {@code DATA} or {@code END}; on a circuit it is any frame. */
+    record Packet(FrameType type, byte[] bytes) {
+        static final Packet END = new Packet(FrameType.END, new byte[0]);
+    }
+
+    /** The connection was reset or closed. */
+    static final class Reset extends Exception {
+        Reset() {
+            super(null, null, false, false);
+        }
+    }
+
+    private record InFlight(Packet packet, long dueNanos) {}
+
+    ModelTcp(long now, long delayNanos, int bufferBytes, BooleanSupplier pathIsUp) {
+        this.now = now;
+        this.delayNanos = delayNanos;
+        this.bufferBytes = bufferBytes;
+        this.pathIsUp = pathIsUp;
+    }
+
+    /** A socket. */
+    final class End {
+        private final Deque<InFlight> unsent = new ArrayDeque<>();
+        private final Deque<Packet> unread = new ArrayDeque<>();
+        private int unsentBytes;
+        private int unreadBytes;
+        private boolean closed;
+        private boolean reset;
+
+        /** Returns false if the buffer is full. */
+        boolean write(Packet packet) throws Reset {
+            if (reset || closed) {
+                throw new Reset();
+            }
+            if (isFull() && packet.type != FrameType.END) {
+                return false;
+            }
+            unsent.add(new InFlight(packet, now + delayNanos));
+            unsentBytes += packet.bytes.length;
+            if (delayNanos == 0) { // loopback delivers within the system call
+                transmitTo(this == left ? right : left);
+            }
+            return true;
+        }
+
+        boolean isFull() {
+            return unsentBytes >= bufferBytes && !reset && !closed;
+        }
+
+        boolean hasSentAll() {
+            return unsent.isEmpty() || reset;
+        }
+
+        /** Returns null if nothing has arrived. Data that arrived before a reset can still be read. */
+        Packet read() throws Reset {
+            if (closed || (reset && unread.isEmpty())) {
+                throw new Reset();
+            }
+            Packet packet = unread.poll();
+            unreadBytes -= packet == null ? 0 : packet.bytes.length;
+            return packet;
+        }
+
+        /** Sends the remaining data, unless input is unread. */
+        void close() {
+            if (unreadBytes > 0) {
+                abort();
+            }
+            closed = true;
+        }
+
+        /** Drops unsent data and resets the other end. */
+        void abort() {
+            unsent.clear();
+            closed = true;
+        }
+
+        private void transmitTo(End other) {
+            long budget = bytesPerStep;
+            while (!unsent.isEmpty()
+                    && unsent.peek().dueNanos <= now
+                    && other.unreadBytes < bufferBytes
+                    && budget > 0) {
+                Packet packet = unsent.remove().packet;
+                unsentBytes -= packet.bytes.length;
+                budget -= packet.bytes.length;
+                if (other.closed && packet.bytes.length > 0) {
+                    other.abort();
+                }
+                other.unread.add(packet);
+                other.unreadBytes += packet.bytes.length;
+            }
+            other.reset |= closed && unsent.isEmpty();
+        }
+    }
+
+    void step(long nowNanos) {
+        now = nowNanos;
+        if (!blackHoled && pathIsUp.getAsBoolean()) {
+            left.transmitTo(right);
+            right.transmitTo(left);
+        }
+    }
+
+    /** Resets both ends and loses what is in flight, as when a relay dies. */
+    void kill() {
+        for (End end : new End[] {left, right}) {
+            end.unsent.clear();
+            end.reset = true;
+        }
+    }
+
+    /** Drops all packets from now on, as after a change of address. */
+    void blackHole() {
+        blackHoled = true;
+    }
+
+    void limitRate(int bytes) {
+        bytesPerStep = bytes;
+    }
+
+    boolean isClosed() {
+        return left.closed && right.closed;
+    }
+}

@@ -1,0 +1,203 @@
+package egoist.node.stream.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.stream.internal.ModelApp.Ending;
+import egoist.node.stream.internal.ModelApp.Observed;
+import egoist.node.stream.internal.ModelApp.Plan;
+import egoist.node.stream.internal.ModelApp.Start;
+import egoist.node.stream.internal.ModelNetwork.Pair;
+import egoist.node.stream.way.Way;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Runs the same random applications over a model of plain TCP and over a forward, in virtual time. Whatever they observe through
+ * the forward, plain TCP could have shown too, and nothing fails that plain TCP survives. Repeat one seed with {@code
+ * -Degoist.streams.seed=N}.
+ */
+class PlainTcpDifferentialTest {
+    private static final int STREAMS = 6;
+    private static final int FAULTS = 8;
+    /** Longer than every timer of a circuit. */
+    private static final int[] PAUSE_SECONDS = {1, 1, 2, 3, 7, 18, 18, 25, 70, 345};
+
+    enum Conditions {
+        /** Relays die, drain and are excluded, and the client changes its address. */
+        ALL_FAULTS,
+        /** Without replay buffers, streams must still survive outages and planned moves. */
+        NO_BUFFERS,
+        /** Without replay buffers a lost circuit may reset a stream, but must not corrupt or truncate it silently. */
+        NO_BUFFERS_ALL_FAULTS,
+        /** A peer of version 1, under outages. */
+        VERSION_1
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aForwardIsNeverWorseThanPlainTcp(Conditions conditions) {
+        Integer only = Integer.getInteger("egoist.streams.seed");
+        compare(conditions, only == null ? 0 : only, only == null ? 12 : 1);
+    }
+
+    @Tag("live")
+    @ParameterizedTest
+    @EnumSource
+    void withManySeeds(Conditions conditions) {
+        compare(conditions, 100, Integer.getInteger("egoist.streams.seeds", 1000));
+    }
+
+    private static void compare(Conditions conditions, int firstSeed, int seeds) {
+        for (int seed = firstSeed; seed < firstSeed + seeds; seed++) {
+            try {
+                compare(conditions, new Random(seed * 0x9E3779B97F4A7C15L));
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError(conditions + ", seed " + seed + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    private record Trial(Plan client, Plan service, Pair plain, Pair forwarded) {}
+
+    private static void compare(Conditions conditions, Random random) {
+        boolean buffers = conditions == Conditions.ALL_FAULTS || conditions == Conditions.VERSION_1;
+        ModelNetwork network = new ModelNetwork(buffers ? ModelNetwork.AMPLE_HEAP : ModelNetwork.NO_HEAP);
+        network.resumable = conditions != Conditions.VERSION_1;
+        network.connectSeconds = random.nextInt(4) == 0 ? random.nextInt(4) : 0;
+        List<Trial> trials = new ArrayList<>();
+        double at = 0;
+        for (int i = 0; i < STREAMS; i++) {
+            Plan[] plans = plans(random);
+            network.after(
+                    at,
+                    () -> trials.add(new Trial(
+                            plans[0],
+                            plans[1],
+                            network.plain(plans[0], plans[1]),
+                            network.forward(plans[0], plans[1]))));
+            // Faults are placed near the starts of streams, where data are in flight and circuits are being chosen.
+            for (int fault = random.nextInt(2 * FAULTS / STREAMS + 1); fault > 0; fault--) {
+                network.after(at + 6 * random.nextDouble() * random.nextDouble(), fault(network, conditions, random));
+            }
+            at += random.nextBoolean() ? 2 * random.nextDouble() : 18;
+        }
+        network.await(
+                "the end of all applications",
+                3000,
+                () -> trials.size() == STREAMS
+                        && trials.stream().allMatch(trial -> trial.plain.isDone() && trial.forwarded.isDone()));
+        trials.forEach(trial -> check(trial, conditions == Conditions.NO_BUFFERS_ALL_FAULTS));
+        network.await(
+                "the release of all streams",
+                1000,
+                () -> trials.stream()
+                        .map(Trial::forwarded)
+                        .allMatch(pair ->
+                                pair.atEntry.outcome != null && (pair.atExit == null || pair.atExit.outcome != null)));
+        assertEquals(0, network.entry.memory.replayBytes() + network.exit.memory.replayBytes(), "leaked buffers");
+    }
+
+    private static void check(Trial trial, boolean mayBeLost) {
+        if (mayBeLost
+                && (trial.forwarded.atEntry.outcome == Outcome.LOST
+                        || trial.forwarded.atExit.outcome == Outcome.LOST)) {
+            checkNotTruncated(trial.forwarded.client.observed(), trial.service, trial);
+            checkNotTruncated(trial.forwarded.service.observed(), trial.client, trial);
+            return;
+        }
+        check(trial.plain.client.observed(), trial.forwarded.client.observed(), trial.client, trial.service, trial);
+        check(trial.plain.service.observed(), trial.forwarded.service.observed(), trial.service, trial.client, trial);
+    }
+
+    private static void check(Observed plain, Observed forwarded, Plan own, Plan other, Trial trial) {
+        boolean shortAnswer = other.start() == Start.AFTER_FIRST_DATA;
+        if (shortAnswer || (own.ending() == Ending.END && other.ending() == Ending.END)) {
+            assertEquals(plain, forwarded, trial::toString);
+        } else if (own.ending() == Ending.END) {
+            // How many bytes precede a reset depends on the sizes of buffers, in plain TCP too.
+            assertEquals(plain.ending(), forwarded.ending(), trial::toString);
+        }
+    }
+
+    private static void checkNotTruncated(Observed observed, Plan sender, Trial trial) {
+        boolean whole = observed.bytes() == sender.bytes() && sender.ending() == Ending.END;
+        assertTrue(whole || observed.ending() != Ending.END, () -> "a clean end after missing data: " + trial);
+    }
+
+    /** Returns the plans of a client and its service. */
+    private static Plan[] plans(Random random) {
+        Plan client = plan(random, Start.AT_ONCE, Ending.END);
+        return switch (random.nextInt(8)) {
+            case 0 -> // the service rejects an upload with a short answer and a reset
+                new Plan[] {
+                    Plan.sending(5_000_000), new Plan(Start.AFTER_FIRST_DATA, 300, Ending.RESET, Map.of(), Map.of())
+                };
+            case 1 -> new Plan[] {client, plan(random, Start.AT_ONCE, Ending.RESET)};
+            case 2 -> // after a pause, so that the service is connected
+                new Plan[] {
+                    new Plan(Start.AFTER_END, size(random), Ending.RESET, pauses(random), pauses(random)), client
+                };
+            case 3, 4 -> new Plan[] {client, plan(random, Start.AFTER_END, Ending.END)};
+            default -> new Plan[] {client, plan(random, Start.AT_ONCE, Ending.END)};
+        };
+    }
+
+    private static Plan plan(Random random, Start start, Ending ending) {
+        return new Plan(start, size(random), ending, pauses(random), pauses(random));
+    }
+
+    private static int size(Random random) {
+        return random.nextInt(new int[] {1, 1000, 200_000, 1_500_000}[random.nextInt(4)]);
+    }
+
+    private static Map<Integer, Integer> pauses(Random random) {
+        Map<Integer, Integer> pauses = new HashMap<>();
+        for (int count = random.nextInt(3); count > 0; count--) {
+            pauses.put(
+                    random.nextInt(random.nextBoolean() ? 2 : 20), PAUSE_SECONDS[random.nextInt(PAUSE_SECONDS.length)]);
+        }
+        return pauses;
+    }
+
+    private static Runnable fault(ModelNetwork network, Conditions conditions, Random random) {
+        Way relay = random.nextInt(3) == 0 ? ModelNetwork.FAR : ModelNetwork.NEAR;
+        double seconds = new double[] {0.3, 2, 10, 20, 40}[random.nextInt(5)];
+        int kinds = conditions == Conditions.VERSION_1 ? 1 : conditions == Conditions.NO_BUFFERS ? 4 : 8;
+        return switch (random.nextInt(kinds)) {
+            case 0 ->
+                () -> {
+                    network.outage = true;
+                    network.after(seconds, () -> network.outage = false);
+                };
+            case 1 -> temporarily(network, network.leaving, relay, seconds);
+            case 2 -> // a reload at either end
+                temporarily(
+                        network,
+                        (random.nextBoolean() ? network.entry : network.exit).excluded,
+                        relay.relay(),
+                        seconds);
+            case 3 -> temporarily(network, network.down, random.nextBoolean() ? relay : Way.DIRECT, seconds);
+            case 4 -> network::changeAddress;
+            default ->
+                () -> {
+                    network.kill(relay);
+                    network.after(seconds, () -> network.dead.remove(relay));
+                };
+        };
+    }
+
+    private static <T> Runnable temporarily(ModelNetwork network, Set<T> set, T element, double seconds) {
+        return () -> {
+            set.add(element);
+            network.after(seconds, () -> set.remove(element));
+        };
+    }
+}
