@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The environment of a peer that lies about its links: it announces a tenth of their costs, and invented links of a millisecond.
- * Its announcements are changed when it sends them, and its objections are removed.
+ * Makes a peer lie about its links: it announces a tenth of their true costs, adds invented links of one millisecond,
+ * and omits its objections.
  *
  * @param invented targets of the invented links
- * @param swallows whether it drops path probes
+ * @param swallows whether the peer drops path probes
  */
 record Boaster(Environment world, int id, int[] invented, boolean swallows, Map<Long, Announcement> told)
         implements Lens {

@@ -9,7 +9,7 @@ import egoist.protocol.policy.WiringPolicy;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Configurations for tests: the defaults, changed by key and value as a scenario would. */
+/** Builds peer configurations for tests from the defaults and (key, value) overrides, as in a scenario. */
 final class Configs {
     private Configs() {}
 

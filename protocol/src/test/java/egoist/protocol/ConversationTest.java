@@ -19,8 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The protocol as readable transcripts: lines that begin with {@code >} are inputs of one peer, and the indented lines below each
- * are its outputs. Run with {@code -Degoist.golden=write} to write them anew, then check the difference.
+ * Checks the protocol against readable transcripts. Lines that begin with {@code >} are inputs of one peer, and the
+ * indented lines below each are its outputs. Run with {@code -Degoist.golden=write} to regenerate them, then review
+ * the diff.
  */
 class ConversationTest {
     private static final Path FOLDER = Path.of("src/test/resources/conversations");
@@ -70,7 +71,7 @@ class ConversationTest {
         return String.join("\n", out) + "\n";
     }
 
-    /** Without timers whose only effect was the next wake-up. */
+    /** Removes the timer events whose only effect was to set the timer again. */
     private static List<String> eventful(List<String> lines) {
         List<String> kept = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
@@ -87,7 +88,7 @@ class ConversationTest {
         return kept;
     }
 
-    /** {@code peer 7 k=2 best-response delay key=value ...} */
+    /** Parses a header line such as {@code peer 7 k=2 best-response delay key=value}. */
     private static PeerConfig config(String[] words) {
         Object[] settings = Arrays.stream(words)
                 .skip(5)

@@ -9,7 +9,7 @@ import egoist.protocol.message.Message;
 import egoist.protocol.policy.WiringProblem;
 import org.junit.jupiter.api.Test;
 
-/** No partner can make a peer decide all the time. */
+/** Checks that no partner can keep a peer deciding continuously. */
 class DecisionThrottleTest {
     private static final long SECOND = 1_000_000;
     private static final int PEERS = 8;

@@ -16,8 +16,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * The rules that keep the peer pure: no I/O, no clock, no random numbers of its own, no threads, and packages that depend only on
- * lower ones.
+ * Enforces the rules that keep the peer pure: no I/O, clock, threads or randomness of its own, and packages that
+ * depend only on lower ones.
  */
 class DependencyRulesTest {
     private static final String WIRE = "egoist.protocol.wire..";

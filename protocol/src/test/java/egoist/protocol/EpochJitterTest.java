@@ -46,7 +46,7 @@ class EpochJitterTest {
         return micros;
     }
 
-    /** Number of steps, of {@link #STEPS}, at which two peers had no path over open links. */
+    /** Returns the number of steps, out of {@link #STEPS}, at which some pair of peers had no path over open links. */
     private static int lost(long seed, double jitter) throws IOException {
         TinyWorld world = TwoLiarsTest.overlay(seed, planetLab(), "0s", "epoch-jitter", jitter);
         int lost = 0;

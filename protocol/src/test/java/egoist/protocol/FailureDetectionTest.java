@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FailureDetectionTest {
-    /** A started peer 0 among 1 to 9, linked to 1, 2 and 3, that has been left alone for a minute. */
+    /** Returns peer 0 after it has run for a minute among peers 1 to 9, with links to 1, 2 and 3. */
     private static RecordingEnvironment world(Object... settings) {
         List<Object> all = new ArrayList<>(List.of(settings));
         all.addAll(List.of("boot-delay", "1h", "join-retry", "1h", "join-retry-max", "1h", "epoch", "0s"));
@@ -176,7 +176,8 @@ class FailureDetectionTest {
     }
 
     /**
-     * Summaries out of turn have a pause of at least 10 ms for each origin, however many peers return. None is lost.
+     * Extra summaries are at least 10 ms per origin apart, however many peers return. They are delayed but never
+     * dropped.
      */
     @Test
     void databasesAreComparedWithReturnedPeersAtALimitedRate() {

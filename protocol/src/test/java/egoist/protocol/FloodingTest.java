@@ -30,7 +30,7 @@ class FloodingTest {
                 origin, epoch, sequence, false, new int[] {neighbour}, new int[] {cost}, new boolean[1]);
     }
 
-    /** Peer 0 with own links to 1 and 2 and a link from 3. */
+    /** Returns peer 0 with out-links to 1 and 2 and an in-link from 3. */
     private static RecordingEnvironment linked(Object... settings) {
         RecordingEnvironment world = RecordingEnvironment.of(0, Configs.of(2, settings));
         for (int id : new int[] {1, 2}) {
@@ -317,7 +317,10 @@ class FloodingTest {
         assertEquals(List.of(2), world.receivers(Announcement.class));
     }
 
-    /** Other peers have forgotten the departure of peers that left meanwhile, and would consider them newcomers. */
+    /**
+     * Other peers have already forgotten the departures that happened during the suspension, and would take the old
+     * announcements for new members.
+     */
     @Test
     void aSuspendedPeerForgetsAtOnceAndOffersNothingOld() {
         RecordingEnvironment world = linked();

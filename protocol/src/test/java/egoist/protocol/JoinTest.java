@@ -61,8 +61,8 @@ class JoinTest {
     }
 
     /**
-     * It waits as long as the refusal says, then twice as long each time, up to five minutes and some jitter. Here it is refused
-     * for an hour.
+     * The peer waits as long as the refusal specifies, then twice as long each time, up to five minutes plus jitter.
+     * Here it is refused for an hour.
      */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4})
@@ -155,8 +155,8 @@ class JoinTest {
     }
 
     /**
-     * Four members answer late: the first links go to the others, and the rest follow as soon as there is a choice, not with the
-     * next epoch.
+     * Four members answer late. The first links go to the others, and the remaining links follow as soon as there are
+     * candidates, without waiting for the next epoch.
      */
     @Test
     void decidesAgainWhileItHadTooFewToChooseFrom() {

@@ -50,7 +50,7 @@ class LeavingTest {
         return world;
     }
 
-    /** Number of moments after a peer began to leave at which two others had no path over open links. */
+    /** Lists the moments after a peer began to leave at which two other peers had no path over open links. */
     private static List<String> gaps(long seed, String drain) {
         TinyWorld world = overlay(seed, drain);
         List<String> gaps = new ArrayList<>();

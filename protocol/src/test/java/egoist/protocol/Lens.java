@@ -2,9 +2,9 @@ package egoist.protocol;
 
 import egoist.protocol.policy.WiringProblem;
 
-/** An environment that changes some calls of a single peer. All others go to the world. */
+/** An environment that intercepts some calls of one peer and delegates the rest. */
 interface Lens extends Environment {
-    /** The environment of all other peers. */
+    /** Returns the environment to delegate to. */
     Environment world();
 
     @Override

@@ -25,7 +25,7 @@ class LinkBiasTest {
         return most;
     }
 
-    /** All peers have the same operator, whose preferences change. */
+    /** Returns an overlay in which all peers share the biases in {@code held}, which the test changes over time. */
     private static TinyWorld world(LinkBias[] held) {
         PeerConfig config = Configs.of(3, "ping", "2s", "ping-timeout", "1s", "epoch", "3s", "repair", "immediate")
                 .withBias(id -> held[id]);

@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Both ends of a link are heard: it does not count if its far end denies it, and costs at least what that end measured.
- */
+/** A link is ignored if its far end denies it, and costs at least what its far end measured. */
 class LinkCheckTest {
     private static final int[] NONE = {};
 
@@ -71,7 +69,7 @@ class LinkCheckTest {
         return all.get(all.size() - 1);
     }
 
-    /** The next announcement. */
+    /** Fires the announce timer and returns the resulting announcement. */
     private static Announcement announced(RecordingEnvironment world) {
         world.takeSent();
         world.fire(Timer.ANNOUNCE);
@@ -197,7 +195,7 @@ class LinkCheckTest {
         }
     }
 
-    /** Peers with different small ids agree on the ring if they order it by global ids. */
+    /** Peers with different local ids agree on the ring if they order it by global ids. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void ringsFollowTheSharedOrder(long seed) {

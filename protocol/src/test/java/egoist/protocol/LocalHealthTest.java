@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A late peer does not suspect others, and a few liars cannot make it patient. */
+/** A slow peer does not suspect others, and a few malicious members cannot raise its timeouts. */
 class LocalHealthTest {
     private static final long SECOND = 1_000_000;
     private static final int OTHERS = 20;
@@ -74,7 +74,7 @@ class LocalHealthTest {
         assertEquals(0, accusations(world));
     }
 
-    /** All answers come after seven seconds, so this peer is late itself, and soon detects it. */
+    /** All replies take seven seconds, so the peer soon concludes that it is slow itself. */
     @Test
     void aPeerWhoseAnswersAllComeLateWaitsLonger() {
         RecordingEnvironment hasty = healthy(1);
@@ -133,7 +133,7 @@ class LocalHealthTest {
         assertEquals(0, world.peer().counts().deaths());
     }
 
-    /** A patient peer waits longer for the keep-alives of a partner, but not for ever. */
+    /** A peer with raised timeouts waits longer for a partner's keep-alives, but not forever. */
     @Test
     void patienceAppliesToKeepAlivesToo() {
         RecordingEnvironment world = healthy(8);
@@ -150,7 +150,7 @@ class LocalHealthTest {
         assertTrue(seconds > 20 && seconds <= 3 * 20, seconds + " s");
     }
 
-    /** Partners repeatedly reach members that this peer suspects. Then its own connection is bad. */
+    /** Partners repeatedly reach members that this peer suspects, which indicates that its own connection is bad. */
     @Test
     void wrongSuspicionsMakeAPeerPatient() {
         RecordingEnvironment world = healthy(8);

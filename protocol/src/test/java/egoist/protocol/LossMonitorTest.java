@@ -42,7 +42,7 @@ class LossMonitorTest {
         }
     }
 
-    /** Only pings are lost, because connections repeat lost packets. */
+    /** Drops only pings and pongs, because other messages travel over connections that retransmit. */
     private record Lossy(int id, Losses losses, Environment world) implements Lens {
         @Override
         public void send(int to, Message message) {
@@ -114,7 +114,10 @@ class LossMonitorTest {
         assertEquals(-1, losses.countdown, "it was lost");
     }
 
-    /** Sockets measure a round trip without waiting times at both ends, so the ping seems to be sent later. */
+    /**
+     * Live nodes time the round trip at the socket, excluding queueing at both ends, so the ping appears to have been
+     * sent later.
+     */
     @Test
     void answersTimedAtSocketsAreNotLost() {
         Losses losses = new Losses(1);

@@ -8,12 +8,14 @@ import egoist.protocol.message.Pong;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Peers on a busy machine: answers are late by some milliseconds now and then, where links are as they were. */
+/**
+ * Peers on a busy machine, where replies are occasionally some milliseconds late although the links have not changed.
+ */
 class NoisyPingsTest {
     private static final int PEERS = 20;
     private static final int DEGREE = 3;
 
-    /** Answers of that peer look late, as those of a thread that waited for a processor. */
+    /** Makes a peer's pongs appear late, as if its thread had waited for a CPU. */
     private record Late(SplittableRandom random, int[] alwaysMicros, Environment world) implements Lens {
         @Override
         public void send(int to, Message message) {
@@ -68,7 +70,7 @@ class NoisyPingsTest {
         TinyWorld world = overlay(true, slower);
         int before = world.peer(1).linkCost(0);
         slower[0] = 200_000;
-        world.run(75); // two periods of pings
+        world.run(75); // Two ping periods.
         assertTrue(
                 world.peer(1).linkCost(0) > before + 20_000,
                 before + " us before, now " + world.peer(1).linkCost(0));

@@ -22,7 +22,7 @@ class OneLiarTest {
     private static final int SAMPLES = 20;
     private static final double TOLERANCE = 1.05;
 
-    /** The environment of a peer that lies about its links: its announcements are changed when it sends them. */
+    /** Makes a peer lie about its links by altering the announcements it sends. */
     private record Boasting(Environment world) implements Lens {
         private static final int INVENTED_MICROS = 1000;
 
@@ -51,7 +51,10 @@ class OneLiarTest {
         }
     }
 
-    /** Mean path cost between honest peers, a minute after the liar joined, or without it. */
+    /**
+     * Returns the mean path cost between honest peers a minute after the liar joined, or at the same time without a
+     * liar.
+     */
     private static double cost(long seed, boolean lied, String twoWay) {
         PeerConfig config = Configs.of(
                 3,

@@ -101,7 +101,7 @@ class OrphansTest {
         assertNull(world.problem(), "it has its link now");
     }
 
-    /** Each live node is 0 to itself, and numbers the others as it meets them. */
+    /** Each live node has local id 0 for itself, and numbers the others in the order it meets them. */
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, -7, 0, 1, 2, 99})
     void neighboursWithSmallIdsOfTheirOwnAgreeOnTheTurn(long orphansPlace) {

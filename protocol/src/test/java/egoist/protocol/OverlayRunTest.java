@@ -24,9 +24,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whole overlays of tens of peers, started, disturbed and left to themselves. */
+/** Runs overlays of tens of peers, disturbs them, and checks that they recover. */
 class OverlayRunTest {
-    /** Selfish peers may disconnect one for a moment. The next epoch of any of them must repair that. */
+    /** Selfish rewiring may briefly disconnect a peer. The next epoch of any peer must repair that. */
     private static void assertConnects(TinyWorld world, String context) {
         for (int second = 0; !world.connected(); second++) {
             assertTrue(second < 65, context + ": still not connected");

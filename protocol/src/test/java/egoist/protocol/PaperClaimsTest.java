@@ -17,7 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Statements of the papers about the protocol, one test each. Sections are those of EGOIST, CoNEXT 2008, unless stated.
+ * Checks the papers' statements about the protocol, one per test. Section numbers refer to EGOIST, CoNEXT 2008, unless
+ * another source is named.
  */
 class PaperClaimsTest {
     private static final int PEERS = 20;
@@ -109,7 +110,7 @@ class PaperClaimsTest {
         assertTrue(Arrays.stream(perSlot).allMatch(count -> count >= 3), Arrays.toString(perSlot));
     }
 
-    /** Section 4.3: re-wirings fall over time. */
+    /** Section 4.3: rewiring becomes less frequent over time. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void rewiringsFall(long seed) {
@@ -130,7 +131,7 @@ class PaperClaimsTest {
                 .sum();
     }
 
-    /** Section 4.3: BR(eps) re-wires far less, for little more cost. */
+    /** Section 4.3: BR(epsilon) rewires far less often, at a slightly higher cost. */
     @Test
     void aThresholdSparesMostRewirings() {
         TinyWorld eager = new TinyWorld(PEERS, Configs.of(DEGREE), 4);
@@ -171,7 +172,10 @@ class PaperClaimsTest {
         assertFalse(world.peer(1).wiring().contains(0));
     }
 
-    /** Section 4.3 gives (64+40k) bits, the journal (192+32k); a signed announcement of today is about ten times that. */
+    /**
+     * Section 4.3 gives (64 + 40k) bits and the journal version (192 + 32k). A signed announcement here is about ten
+     * times that.
+     */
     @Test
     void anAnnouncementOfFiveLinksTakesAFewHundredBytes() {
         int[] neighbours = {1, 2, 3, 4, 5};

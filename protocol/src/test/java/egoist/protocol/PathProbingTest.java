@@ -101,7 +101,8 @@ class PathProbingTest {
     }
 
     /**
-     * A peer whose probes are never answered suspects no link: it is not reachable itself, or all others have an older version.
+     * A peer whose probes are never answered suspects no link. Either it is unreachable itself, or all others run an
+     * older version.
      */
     @Test
     void aPeerWithoutAnyEchoSuspectsNoLink() {

@@ -23,7 +23,7 @@ class PathTrialTest {
         return new PathTrial(new PathProbe(0, NONCE, ROUTE, 0), LEGS, DIRECT, 1_000);
     }
 
-    /** The answer that a peer on the path sends if the probe arrives after that time. */
+    /** Records the reply of a peer on the path that the probe reached after {@code micros}. */
     private static void came(PathTrial trial, int position, long micros) {
         trial.answered(ROUTE[position], NONCE, 1_000 + micros + DIRECT[position]);
     }

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Any message may arrive at any time from any peer: a peer never throws, and keeps the rules of its environment. */
+/**
+ * Any message may arrive at any time from any peer. A peer must never throw or violate the contract of its
+ * environment.
+ */
 class PeerFuzzTest {
     private static final int NEAR = 12;
     private static final Message.Kind[] KINDS = Message.Kind.values();

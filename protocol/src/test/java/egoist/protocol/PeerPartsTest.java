@@ -13,10 +13,10 @@ import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The parts of a peer stand on each other: each sees those below it, and none sees the peer. */
+/** The components of a peer are layered: each depends only on those below it, and none on {@link Peer}. */
 class PeerPartsTest {
     private static final String CORE = "egoist.protocol";
-    /** From the ground. A new part goes above all that it reads. */
+    /** The components from bottom to top. A new one goes above everything that it uses. */
     private static final List<Class<?>> ORDER = List.of(
             Links.class,
             Restarts.class,

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProbingTest {
     private static final long SECOND = 1_000_000;
 
-    /** A started peer 0 that knows peers 1 to {@code others}, all of whom answer every ping after {@code rttMicros}. */
+    /** Returns a started peer 0 that knows peers 1 to {@code others}. */
     private static RecordingEnvironment world(int others, Object... settings) {
         List<Object> all = new ArrayList<>(List.of(settings));
         all.addAll(List.of("boot-delay", "1h", "join-retry", "1h", "join-retry-max", "1h"));

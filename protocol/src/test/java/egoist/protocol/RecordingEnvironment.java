@@ -18,8 +18,8 @@ import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 
 /**
- * An environment that records the calls of one peer, and checks its rules: one pending wake-up for each timer, one pending
- * decision.
+ * An environment that records the calls of one peer, and checks that each timer and the wiring request are pending at
+ * most once.
  */
 final class RecordingEnvironment implements Environment {
     record Sent(int to, Message message) {}
@@ -37,7 +37,7 @@ final class RecordingEnvironment implements Environment {
     private double load = 0.5;
     private Peer peer;
 
-    /** A peer in an environment of its own, not started. */
+    /** Creates an environment with a peer that has not started yet. */
     static RecordingEnvironment of(int id, PeerConfig config) {
         RecordingEnvironment environment = new RecordingEnvironment();
         environment.peer = new Peer(id, config, environment, new SplittableRandom(id));
@@ -97,19 +97,19 @@ final class RecordingEnvironment implements Environment {
         load = sensed;
     }
 
-    /** The decision the peer waits for, or null. */
+    /** Returns the problem of the pending decision, or null. */
     WiringProblem problem() {
         return problem;
     }
 
-    /** Answers it with the choice of the peer's own policy. */
+    /** Completes the pending decision by running the peer's policy. */
     void decide(PeerConfig config) {
         WiringProblem asked = problem;
         problem = null;
         peer.adopt(config.policy().choose(asked));
     }
 
-    /** Answers it with a wiring. */
+    /** Completes the pending decision with the given wiring. */
     void adopt(Wiring wiring) {
         problem = null;
         peer.adopt(wiring);
@@ -119,34 +119,34 @@ final class RecordingEnvironment implements Environment {
         now = micros;
     }
 
-    /** When that timer is due, or -1. */
+    /** Returns the time at which the timer is due, or -1 if it is not set. */
     long due(Timer timer) {
         return wakes.getOrDefault(timer, -1L);
     }
 
-    /** Lets the timer fire now, whether it is due or not. */
+    /** Fires the timer now, whether or not it is due. */
     void fire(Timer timer) {
         wakes.remove(timer);
         peer.expire(timer);
     }
 
-    /** Lets the roster's timer fire now. */
+    /** Fires the roster's timer now. */
     void fireOn(Bootstrap roster) {
         wakes.clear();
         roster.expire(Timer.EXPIRE);
     }
 
-    /** From now on, pings to these peers are answered after {@code micros}, as time passes. */
+    /** Makes the selected peers answer future pings after {@code micros}. */
     void answerPings(long micros, IntPredicate who) {
         answerPings(id -> who.test(id) ? micros : -1);
     }
 
-    /** From now on, pings to a peer are answered after so many microseconds, or not at all if that is negative. */
+    /** Sets the round-trip time of future pings for each peer; negative for no reply. */
     void answerPings(IntToLongFunction micros) {
         roundTripMicros = micros;
     }
 
-    /** Lets time pass until then: timers fire and pings are answered as they fall due. */
+    /** Advances the time to {@code micros}, firing timers and answering pings as they fall due. */
     void runUntil(long micros) {
         while (true) {
             Timer next = null;
@@ -174,14 +174,14 @@ final class RecordingEnvironment implements Environment {
         runUntil(now + (long) (seconds * 1_000_000));
     }
 
-    /** What was sent since the last call. */
+    /** Returns and clears the messages sent since the last call. */
     List<Sent> takeSent() {
         List<Sent> taken = List.copyOf(sent);
         sent.clear();
         return taken;
     }
 
-    /** Messages of one kind sent since the last {@link #takeSent}. */
+    /** Returns the messages of one kind sent since the last {@link #takeSent}. */
     <M extends Message> List<M> sent(Class<M> kind) {
         return sent.stream()
                 .map(Sent::message)
@@ -190,7 +190,7 @@ final class RecordingEnvironment implements Environment {
                 .toList();
     }
 
-    /** Peers that a message of that kind was sent to since the last {@link #takeSent}, in order. */
+    /** Returns the receivers of the messages of one kind sent since the last {@link #takeSent}, in order. */
     List<Integer> receivers(Class<? extends Message> kind) {
         return sent.stream()
                 .filter(one -> kind.isInstance(one.message()))
@@ -198,7 +198,7 @@ final class RecordingEnvironment implements Environment {
                 .toList();
     }
 
-    /** All calls of the peer since the last time, one line each. */
+    /** Returns and clears the peer's recorded calls, one line each. */
     List<String> takeLines() {
         List<String> taken = List.copyOf(lines);
         lines.clear();

@@ -16,8 +16,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The smallest driver that runs whole overlays: one priority queue, delays by distance in a plane, cuts as a predicate. Slow
- * and plain, so that tests of the peer do not rest on the simulator.
+ * A minimal driver for whole overlays, with one priority queue, delays by distance in a plane, and a predicate for cut
+ * links. It is simple and slow, and keeps the peer's tests independent of the simulator.
  */
 final class TinyWorld {
     private record Event(long micros, long sequence, Runnable action) implements Comparable<Event> {
@@ -63,7 +63,7 @@ final class TinyWorld {
         bootstrap.start();
     }
 
-    /** The environment of one life of a peer, or of the roster. */
+    /** The environment of one incarnation of a peer, or of the roster. */
     private final class World implements Environment {
         private final int id;
         private final int life;
@@ -155,7 +155,7 @@ final class TinyWorld {
         return 1000 + (int) (100_000 * Math.abs(x[from] - y[to]));
     }
 
-    /** One-way delays in microseconds in place of those in the plane. */
+    /** Replaces the delays in the plane with a matrix of one-way delays in microseconds. */
     void delays(int[][] micros) {
         delays = micros;
     }
@@ -192,12 +192,12 @@ final class TinyWorld {
         return peers[id];
     }
 
-    /** From its next life on, that peer uses this world through a lens. */
+    /** Wraps the peer's environment in a {@link Lens}, starting with its next incarnation. */
     void lens(int id, UnaryOperator<Environment> lens) {
         lenses.put(id, lens);
     }
 
-    /** Begins a life of that peer. */
+    /** Starts a new incarnation of the peer. */
     Peer join(int id) {
         lives[id]++;
         Environment seen = lenses.getOrDefault(id, UnaryOperator.identity()).apply(new World(id, lives[id]));
@@ -216,7 +216,7 @@ final class TinyWorld {
         leave(id, false);
     }
 
-    /** Orders a peer to leave. It remains until it is gone. */
+    /** Starts a graceful departure. The peer stays online until it has drained. */
     void leave(int id, boolean restarts) {
         peers[id].leave(restarts);
         forgetIfGone(id);
@@ -228,7 +228,7 @@ final class TinyWorld {
         }
     }
 
-    /** Ends a life like a crash. */
+    /** Stops the peer without any message. */
     void crash(int id) {
         peers[id] = null;
     }
@@ -244,7 +244,7 @@ final class TinyWorld {
         now = until;
     }
 
-    /** Ids of the peers that live. */
+    /** Returns the ids of the peers that are online. */
     int[] alive() {
         int[] ids = new int[peers.length];
         int count = 0;
@@ -256,7 +256,7 @@ final class TinyWorld {
         return Arrays.copyOf(ids, count);
     }
 
-    /** Whether every living peer reaches every other over open links. */
+    /** Returns whether every online peer reaches every other over open links. */
     boolean connected() {
         int[] alive = alive();
         for (int start : alive) {
@@ -278,12 +278,15 @@ final class TinyWorld {
         return true;
     }
 
-    /** Sum over all pairs of the true delay of the shortest path over open links; unreachable pairs count 10 s. */
+    /**
+     * Returns the mean true delay of the shortest paths over open links between all online peers. Unreachable pairs
+     * count as 10 s.
+     */
     double meanCostMicros() {
         return meanCostMicros(alive());
     }
 
-    /** The same for pairs of these peers. Their paths may lead over others. */
+    /** Like {@link #meanCostMicros()}, for pairs of the given peers. Their paths may pass through other peers. */
     double meanCostMicros(int[] among) {
         int[] alive = alive();
         double sum = 0;

@@ -66,7 +66,7 @@ class TwoLiarsTest {
         return sum;
     }
 
-    /** Factor by which paths between honest peers get longer through the lies, on average over the seeds. */
+    /** Returns the factor by which the lies lengthen the paths between honest peers, averaged over the seeds. */
     private static double harm(String pathProbe, boolean swallow, IntFunction<int[]> invented) {
         int[][] delays = delays();
         double harm = 0;
@@ -101,7 +101,8 @@ class TwoLiarsTest {
     }
 
     /**
-     * Peers whose only in-links are invented are believed: each of them disputes with two peers, the liars with all.
+     * Peers whose only in-links are invented are believed, because each disputes with only two peers, while the liars
+     * dispute with all.
      */
     @Test
     void lonePeersDenyInventedLinks() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class MessageCodecTest {
-    /** Global ids that hold the small id in their last bytes. */
+    /** Global ids that hold the local id in their last bytes. */
     private static final IdMap PLAIN = new IdMap() {
         @Override
         public byte[] globalId(int localId) {
@@ -34,7 +34,7 @@ class MessageCodecTest {
         }
     };
 
-    /** A signature is the sum of the bytes, 64 times. */
+    /** A fake signature: a checksum of the payload, repeated 64 times. */
     private static final Signatures SUMS = new Signatures() {
         @Override
         public byte[] sign(byte[] payload) {

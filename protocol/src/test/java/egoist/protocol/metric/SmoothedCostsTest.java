@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SmoothedCostsTest {
-    /** Bounds below, at and above what three bytes hold. */
+    /** Tries states small enough for the packed form, and larger ones up to the maximum int. */
     @ParameterizedTest
     @CsvSource({"1, 1000", "2, 16777215", "3, 16777216", "4, 16777300", "5, 2147483647"})
     void isAMapFromIdsToStates(long seed, int bound) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class IdSetTest {
     private static final int IDS = 200;
 
-    /** Grows and shrinks past the point where the form changes, many times. */
+    /** Repeatedly grows and shrinks the set past the switch between sorted array and bitmap. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void isABitSet(long seed) {

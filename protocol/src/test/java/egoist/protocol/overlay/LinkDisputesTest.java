@@ -46,7 +46,10 @@ class LinkDisputesTest {
         return Math.max(1, (int) (by < LIARS ? truth(from, to) * factor : truth(from, to)));
     }
 
-    /** Share of links at their true costs, of all links with an honest end, and of those owned by liars. */
+    /**
+     * Returns the fraction of links believed at their true costs: among the links with an honest end, and among those
+     * owned by liars.
+     */
     private double[] right(long seed, double factor) {
         Overlay announced = links(seed, factor);
         Overlay counted = LinkDisputes.counted(
@@ -84,7 +87,7 @@ class LinkDisputesTest {
         assertTrue(right[0] > 0.95, "seed " + seed + ": " + right[0] + " of the links of the honest");
     }
 
-    /** Liars that deny all links to them, and one that invents links to all others, which deny these. */
+    /** Some liars deny all their in-links. Another invents links to all peers, which deny them. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void whoIsInDisputeWithManyIsNotBelieved(long seed) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NearlyAllIdsTest {
     private static final int IDS = 200;
 
-    /** Nearly full and nearly empty by turns. */
+    /** Alternates between a nearly full and a nearly empty set. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void isABitSet(long seed) {

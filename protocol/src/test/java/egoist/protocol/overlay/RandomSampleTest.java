@@ -26,7 +26,8 @@ class RandomSampleTest {
     }
 
     /**
-     * Two of four in order: twelve equally likely results. 5,000 of each are expected, and six standard deviations are 406.
+     * Drawing two of four in order has twelve equally likely results. 5,000 of each are expected, and six standard
+     * deviations are 406.
      */
     @Test
     void drawsEveryOrderEquallyOften() {

@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Best response where links carry traffic both ways, beside its plain definition. */
+/** Compares best response for two-way links with an exhaustive search. */
 class BothWaysTest {
     private static final int PEERS = 12;
     private static final int LINKS = 2;
@@ -52,7 +52,7 @@ class BothWaysTest {
         return 1 + (int) StrictMath.hypot(x[from] - x[to], y[from] - y[to]);
     }
 
-    /** The sum of path costs with these links and those of others. */
+    /** Returns the sum of path costs with the given out-links and the peer's in-links. */
     private static long cost(WiringProblem problem, int... own) {
         boolean[] linksHere = TwoWayLinks.linksHere(problem);
         int[] all = IntStream.concat(

@@ -9,7 +9,10 @@ import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** The search on rows makes the same swaps as the definition, from random wirings, on problems of every kind. */
+/**
+ * {@link RowSearch} makes the same swaps as the reference implementation, from random wirings, on problems of every
+ * kind.
+ */
 class RowSearchTest {
     private static final int SEEDS = Integer.getInteger("egoist.engine.seeds", Effort.cases(20_000, 100_000)) / 5;
     private static final int[] NONE = {};
@@ -41,7 +44,7 @@ class RowSearchTest {
         assertTrue(tooLong < SEEDS / 4, "too many with paths too long for an int: " + tooLong);
     }
 
-    /** The same problem with the allowed number of random links. */
+    /** Returns the problem with a random current wiring of the allowed size. */
     private static WiringProblem drawn(WiringProblem problem, long seed) {
         int[] lots = problem.linkable().clone();
         int count = Math.min(problem.degree(), lots.length);

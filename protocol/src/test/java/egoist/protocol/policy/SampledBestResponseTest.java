@@ -68,7 +68,10 @@ class SampledBestResponseTest {
         }
     }
 
-    /** b of a candidate as the report defines it, with paths of at most {@code radius} hops from it. */
+    /**
+     * Returns a candidate's ranking value b as the technical report defines it, for paths of at most {@code radius}
+     * hops.
+     */
     private static double b(WiringProblem problem, int candidate, int radius) {
         Map<Integer, Integer> there = new HashMap<>(Map.of(candidate, problem.linkCosts()[candidate]));
         for (int hop = 0; hop < radius; hop++) {

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compared with the definition: a new path search for every pair in the overlay of each wiring. */
+/** Compares the policy with a brute-force reference that recomputes all paths for each wiring. */
 class SocialBestResponseTest {
     private static final int PEERS = 14;
 

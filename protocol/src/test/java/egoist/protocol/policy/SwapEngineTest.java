@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * The engine gives exactly the wiring of the definition, on problems of every kind. Seeds are in the failure texts;
- * {@code -Degoist.engine.seeds=1000000} tries more of them.
+ * {@link SwapEngine} returns exactly the wiring of the reference implementation, on problems of every kind. Failure
+ * messages give the seed, and {@code -Degoist.engine.seeds=1000000} tries more seeds.
  */
 class SwapEngineTest {
     private static final int SEEDS = Integer.getInteger("egoist.engine.seeds", Effort.cases(20_000, 100_000));
@@ -64,7 +64,7 @@ class SwapEngineTest {
         assertTrue(changed > SEEDS / 2, "too few problems with anything to do: " + changed);
     }
 
-    /** Forty dear links give way to cheap ones, which takes more rounds than {@link PastWalks} keeps. */
+    /** Forty expensive links are replaced by cheap ones, which takes more rounds than {@link PastWalks} caches. */
     @Test
     void engineEqualsDefinitionThroughManySwaps() {
         int peers = 160;
@@ -151,7 +151,7 @@ class SwapEngineTest {
     }
 
     /**
-     * The problem with the worst local optimum of sixteen searches as its present wiring; null if all are equally good.
+     * Returns the problem with the worst of sixteen local optima as its current wiring; null if all are equally good.
      */
     private static @Nullable WiringProblem atPoorestOptimum(WiringProblem problem) {
         SwapEngine engine = new SwapEngine();
@@ -203,7 +203,7 @@ class SwapEngineTest {
         }
     }
 
-    /** Peers enter one by one, and the sums of their paths give the first links that walks give. */
+    /** Peers join one by one. Precomputed path sums must give the same first links as searching does. */
     @Test
     void newcomersChooseAlikeByKnownSums() {
         SwapEngine engine = new SwapEngine();
@@ -277,9 +277,9 @@ class SwapEngineTest {
     }
 
     /**
-     * Paths over more than sixty of the costliest links exceed the value for a missing path. The present link reaches seventy
-     * peers directly. A candidate reaches more than three hundred, one after the other. Each of these also has a short path, so
-     * only that candidate's walk meets a long one.
+     * A path of more than sixty maximum-cost links exceeds the length that means unreachable. The current link reaches
+     * seventy peers directly. One candidate reaches a chain of more than three hundred. Each of those also has a short
+     * path, so only that candidate's walk encounters an overlong one.
      */
     @Test
     void candidatesWhosePathsAreTooLongAreLeftToTheDefinition() {
@@ -315,8 +315,8 @@ class SwapEngineTest {
     }
 
     /**
-     * An outdated view still has links to peers that left. They cost nothing, even if the engine served a decision before they
-     * left.
+     * An outdated view still has links to peers that left. Those peers must add no cost, even if the same engine made
+     * a decision before they left.
      */
     @Test
     void peersThatLeftCostNothing() {

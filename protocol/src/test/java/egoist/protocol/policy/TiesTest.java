@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Each peer has its own order of equal links, so that they do not all choose the same neighbours. */
+/** Each peer breaks ties in its own order, so that peers do not all choose the same neighbours. */
 class TiesTest {
     private static final int PEERS = 30;
     private static final int LINKS = 4;

@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What every registered policy owes its callers, tried on random problems. A new policy is tested on the day it is registered. */
+/** Checks the contract of {@link WiringPolicy} on random problems, for every registered policy. */
 class WiringPolicyContractTest {
     static Stream<Registry.Entry<WiringPolicy>> policies() {
         return WiringPolicies.registry().entries().stream();
     }
 
-    /** A problem as drivers give it: of the degree the policy makes of the configured one. */
+    /** Returns a problem as a driver would pose it, with the degree that the policy derives from the configured k. */
     private static WiringProblem problem(WiringPolicy policy, long seed) {
         WiringProblem problem = Problems.random(seed);
         return problem.withDegree(policy.degree(problem.degree(), problem.members().length));

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SplitMix64Test {
-    /** Every way to draw. Bounds of half the numbers and a bit more make one draw in two or three begin again. */
+    /**
+     * Every drawing method. Bounds just above half the number range make one draw in two or three be rejected and
+     * repeated.
+     */
     private static final List<Function<RandomGenerator, Object>> DRAWS = List.of(
             RandomGenerator::nextLong,
             RandomGenerator::nextInt,

@@ -7,11 +7,11 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 
-/** Delivering a message allocates nothing; what is allocated is one announcement for each origin and period. */
+/** Delivering a message allocates nothing. The only allocation is one announcement per origin and period. */
 class AllocationTest {
     private static final int PEERS = 500;
     private static final long SETTLED = FloodWorkload.START_MICROS + 2 * FloodWorkload.PERIOD_MICROS;
-    /** An announcement and what it is made from take some 1,000 bytes, and travel 5 links of each peer. */
+    /** Building an announcement allocates about 1,000 bytes. It is then sent over five links per peer. */
     private static final double BYTES_PER_ANNOUNCEMENT = 2_000;
 
     @Test

@@ -3,9 +3,9 @@ package egoist.sim.engine;
 import static org.junit.jupiter.api.Assertions.fail;
 
 /**
- * Nothing piles up, at no moment: a few wake-ups a peer, and for each pair of peers what one suspicion of the other takes (two
- * pings, three requests to partners, their pings, pongs and replies) and a little more. Only where nearly all are slow, so that
- * everybody suspects everybody at once, this is come near: 13 a pair.
+ * Checks that queued work stays bounded: a few timers per peer, and for each pair of peers slightly more than the
+ * messages of one suspicion (two pings, three requests to partners, and their pings, pongs and replies). The bound is
+ * approached only if nearly all peers are slow and suspect each other at once, which gives 13 messages per pair.
  */
 final class BoundedMemory implements Invariant {
     private static final int WAKE_UPS = 8;

@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * One chaotic run as data: so many peers, and troubles (faults, joins, departures) between 30 and 90 seconds. Everything
- * follows from the seed; a run with fewer troubles is the same run without them.
+ * A random run: a number of peers and a list of disruptions (faults, joins and departures) between 30 and 90 seconds.
+ * The seed determines everything else, so removing a disruption leaves the rest of the scenario unchanged.
  */
 record Chaos(long seed, int peers, List<Trouble> troubles) {
-    /** After this nothing goes wrong any more. */
+    /** The time by which all disruptions have ended. */
     static final long CALM_MICROS = 90 * SECOND;
 
     private static final long FROM_MICROS = 30 * SECOND;
@@ -101,7 +101,9 @@ record Chaos(long seed, int peers, List<Trouble> troubles) {
         return simulator(true);
     }
 
-    /** @param quick whether on the quick engine */
+    /**
+     * @param quick whether to use the fast path
+     */
     Simulator simulator(boolean quick) {
         List<Fault> faults = new ArrayList<>();
         List<ChurnEvent> churn = new ArrayList<>();
@@ -125,7 +127,7 @@ record Chaos(long seed, int peers, List<Trouble> troubles) {
         return Simulations.simulator(new Plane(peers, seed), seed, options);
     }
 
-    /** The troubles, one a line. */
+    /** Describes the run, with one line per disruption. */
     String describe() {
         StringBuilder text = new StringBuilder("seed " + seed + ", " + peers + " peers");
         for (Trouble trouble : troubles) {

@@ -26,12 +26,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Seeds by random stacks of faults and churn. Invariants hold after every event; after the last trouble all peers agree again
- * within a bound. A failing seed is shrunk to the shortest list of troubles that still fails, and says how to replay it.
+ * Runs random combinations of faults and churn. Invariants must hold after every event, and all peers must agree again
+ * within a time limit after the last disruption. A failing run is shrunk to a minimal list of disruptions and reported
+ * with the command to replay it.
  *
  * <p>One seed: {@code ./mvnw -pl sim -am test -Dtest=ChaosTest -Dsurefire.failIfNoSpecifiedTests=false
- * -Degoist.chaos.seed=17}; a thousand seeds of up to 200 peers: {@code ./mvnw -Pexperiments -pl sim -am verify}, or fewer by {@code
- * -Degoist.chaos.seeds=100}.
+ * -Degoist.chaos.seed=17}. A thousand seeds of up to 200 peers: {@code ./mvnw -Pexperiments -pl sim -am verify}, or
+ * fewer with {@code -Degoist.chaos.seeds=100}.
  */
 class ChaosTest {
     private static final int PINNED_SEEDS = Effort.cases(8, 25);
@@ -44,7 +45,7 @@ class ChaosTest {
         return one != null ? LongStream.of(one) : LongStream.range(0, PINNED_SEEDS);
     }
 
-    /** Others than the pinned ones. */
+    /** Returns seeds that the default run does not use. */
     static LongStream manySeeds() {
         return LongStream.range(MANY_SEEDS, MANY_SEEDS + Long.getLong("egoist.chaos.seeds", MANY_SEEDS));
     }
@@ -62,7 +63,7 @@ class ChaosTest {
         hold(seed, 200);
     }
 
-    /** 300 seeds, or so many as {@code egoist.chaos.pairs} tells. */
+    /** Returns 300 seeds, or the number in the property {@code egoist.chaos.pairs}. */
     static LongStream seedsOfPairs() {
         return LongStream.range(0, Long.getLong("egoist.chaos.pairs", 300));
     }
@@ -75,7 +76,10 @@ class ChaosTest {
         assertNull(TwoEngines.difference(chaos::simulator, 2 * Chaos.CALM_MICROS, 30 * SECOND), chaos::describe);
     }
 
-    /** A pause as long as a good-bye is remembered: who slept told the others of a peer that had left meanwhile. */
+    /**
+     * A peer is paused for as long as a departure is remembered. On resuming, it must not reintroduce a peer that left
+     * in the meantime.
+     */
     @Test
     void whoSleptBringsNobodyBack() {
         hold(1371, 200);
@@ -88,7 +92,10 @@ class ChaosTest {
         }
     }
 
-    /** What goes wrong in that run, with the fewest troubles it still goes wrong with and how to see it again; or null. */
+    /**
+     * Returns the run's failure, a minimal list of disruptions that causes it, and the replay command; null if the run
+     * passes.
+     */
     private static @Nullable String report(Chaos chaos, int mostPeers, Invariant... more) {
         String failure = failure(chaos, more);
         if (failure == null) {
@@ -101,7 +108,7 @@ class ChaosTest {
                 + " -Degoist.chaos.peers=" + mostPeers;
     }
 
-    /** A fault planted in one of many troubles is found to be that one's, alone. */
+    /** A failure that is planted in one of many disruptions is shrunk to just that disruption. */
     @Test
     void aPlantedFaultIsShrunkToItsTrouble() {
         long seed = 0;
@@ -141,7 +148,7 @@ class ChaosTest {
         assertEquals(List.of(), shrink(all, some -> true));
     }
 
-    /** What goes wrong in that run, or null. */
+    /** Returns the run's failure, or null. */
     private static @Nullable String failure(Chaos chaos, Invariant... more) {
         try (Simulator simulator = chaos.simulator()) {
             simulator.check(new FreshAnnouncements(chaos.peers()));
@@ -162,7 +169,7 @@ class ChaosTest {
         }
     }
 
-    /** Whether everybody there has the same database, of all who are there and nobody else. */
+    /** Returns whether all online peers have the same database, and it contains exactly the online peers. */
     private static boolean agree(Simulator simulator) {
         long digest = 0;
         boolean first = true;
@@ -197,7 +204,10 @@ class ChaosTest {
         return text.toString();
     }
 
-    /** On equal views, each peer forwarding by its own shortest paths, every message that can arrive does. */
+    /**
+     * Checks that hop-by-hop forwarding along each peer's own shortest paths delivers to every reachable target, given
+     * equal views.
+     */
     private static void checkRoutes(Simulator simulator) {
         int peers = simulator.peers();
         int[][] nextHops = new int[peers][];
@@ -227,7 +237,10 @@ class ChaosTest {
         return overlay;
     }
 
-    /** For each target the neighbour of {@code self} on a shortest path, the smallest id of equals; -1 if there is none. */
+    /**
+     * Returns for each target the next hop from {@code self} on a shortest path, the smallest id on a tie; -1 if there
+     * is no path.
+     */
     private static int[] nextHops(Overlay view, int self) {
         PrimitiveDijkstra paths = new PrimitiveDijkstra();
         int[] hops = new int[view.peers()];
@@ -249,7 +262,7 @@ class ChaosTest {
         return hops;
     }
 
-    /** The shortest list found by leaving out ever smaller parts as long as what is left still fails. */
+    /** Shrinks a failing list by removing ever smaller parts for as long as the rest still fails. */
     private static <T> List<T> shrink(List<T> failing, Predicate<List<T>> fails) {
         List<T> shortest = failing;
         int part = Math.max(1, failing.size() / 2);

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Network coordinates that ride in announcements: how well they foretell, and what is saved by them. */
+/** Network coordinates carried in announcements: how well they predict delays, and how many pings they save. */
 class CoordinatesInProtocolTest {
     private static final int PEERS = 40;
     private static final long END = 300 * SECOND;
@@ -27,7 +27,7 @@ class CoordinatesInProtocolTest {
         return simulator;
     }
 
-    /** Median over pairs of how far what is foretold is off, as a share of the true delay. */
+    /** Returns the median relative error of the predicted delay over all pairs. */
     private static double medianError(Simulator simulator, Plane plane) {
         double[] errors = new double[PEERS * (PEERS - 1)];
         int count = 0;

@@ -16,7 +16,7 @@ class EventQueueTest {
     private static final long SECOND = 1_000_000;
     private static final long DAY = 86_400 * SECOND;
 
-    /** Millions of random operations: the wheel and a plain heap agree on every time, payload and size. */
+    /** Over many random operations, the timing wheel and a plain heap agree on every time, payload and size. */
     @ParameterizedTest(name = "seed {0}, {1} pending, {2} operations")
     @CsvSource({
         "1, 1, 300000",
@@ -57,7 +57,10 @@ class EventQueueTest {
         assertFalse(queue.pop(Long.MAX_VALUE), "seed " + seed);
     }
 
-    /** Ties, the open bucket, neighbouring buckets, messages, timers, and what lies beyond every wheel. */
+    /**
+     * Returns a delay that exercises ties, the open bucket, neighbouring buckets, typical messages and timers, or the
+     * distant list.
+     */
     private static long delay(SplittableRandom random) {
         switch (random.nextInt(12)) {
             case 0:
@@ -166,7 +169,7 @@ class EventQueueTest {
         assertEquals(bytes, queue.bytes());
     }
 
-    /** When most of what was pending at once has passed, the room for it is given back, and the order stays. */
+    /** After a burst of events has passed, the queue releases its memory and still keeps the order. */
     @ParameterizedTest
     @MethodSource("egoist.sim.Effort#seeds")
     void roomForACrowdIsGivenBack(long seed) {

@@ -8,7 +8,10 @@ import egoist.protocol.Timer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Batches are held to the plain engine on delays that the random runs of {@link TwoEnginesTest} do not have. */
+/**
+ * Compares batch processing with the plain engine on delays that the random runs of {@link TwoEnginesTest} do not
+ * cover.
+ */
 class FloodBatchTest {
     /** Links with one of four delays. */
     private record Delays(FloodWorkload workload, int leastMicros, int stepMicros) implements Underlay {

@@ -27,7 +27,7 @@ class FloodWorkloadTest {
         assertEquals(953, new FloodWorkload(1000, false).neighbour(0, 0));
     }
 
-    /** The published counts, computed without any simulator: from shortest paths. */
+    /** Derives the published counts from shortest paths, without any simulator. */
     @ParameterizedTest
     @CsvSource({
         "100, 120, false, 296874",
@@ -40,7 +40,7 @@ class FloodWorkloadTest {
         assertEquals(delivered, delivered(new FloodWorkload(peers, fine), seconds * SECOND));
     }
 
-    /** The same counts from the real peers, every message simulated. */
+    /** Obtains the same counts by simulating the real peers. */
     @ParameterizedTest
     @CsvSource({
         "100, 120, false, 296874",
@@ -73,7 +73,10 @@ class FloodWorkloadTest {
         assertThrows(IllegalArgumentException.class, () -> new FloodWorkload(60, 3, 1, SECOND - 1, true));
     }
 
-    /** Messages delivered before {@code untilMicros}: a peer at distance d sends k copies at phase + period * m + d. */
+    /**
+     * Returns the number of messages delivered before {@code untilMicros}. A peer at distance d sends k copies at
+     * phase + period * m + d.
+     */
     static long delivered(FloodWorkload workload, long untilMicros) {
         long count = 0;
         for (int origin = 0; origin < workload.peers(); origin++) {

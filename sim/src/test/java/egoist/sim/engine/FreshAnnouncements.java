@@ -5,14 +5,14 @@ import egoist.protocol.message.Announcement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * In one life, a peer never takes an announcement older than one it had, nor the same one twice, not even after it forgot its
- * origin.
+ * Checks that an incarnation of a peer never accepts an announcement twice, or one older than it has held, even after
+ * it forgot the origin.
  */
 final class FreshAnnouncements implements Invariant {
     private final @Nullable Peer[] lives;
     /** The newest announcement seen by each peer, by origin. */
     private final @Nullable Announcement[][] newest;
-    /** Whether the peer has it now. */
+    /** Whether the peer still holds that announcement. */
     private final boolean[][] held;
 
     private long trace;
@@ -25,7 +25,8 @@ final class FreshAnnouncements implements Invariant {
 
     @Override
     public void check(Simulator simulator, int id) {
-        // Pings, pongs and copies that a peer does not take leave no trace, and no other announcement.
+        // An unchanged trace hash means that the event was a ping, a pong or a rejected copy, none of which changes
+        // the database.
         if (id >= lives.length || !simulator.present(id) || simulator.traceHash() == trace) {
             return;
         }

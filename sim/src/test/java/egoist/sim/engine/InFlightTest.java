@@ -52,7 +52,9 @@ class InFlightTest {
         assertEquals(1, inFlight.size());
     }
 
-    /** A new announcement of an origin does not end the old one, however their copies are mixed. */
+    /**
+     * A newer announcement from an origin does not end the flood of the older one, however their copies interleave.
+     */
     @Test
     void anOvertakenAnnouncementKeepsItsSlot() {
         Announcement before = announcement(7, 1);
@@ -65,7 +67,7 @@ class InFlightTest {
         assertEquals(2, inFlight.size());
     }
 
-    /** A copy that is not queued is under way like any other. */
+    /** A skipped copy keeps the slot in use just as a queued one does. */
     @Test
     void aSlotOutlastsItsQueuedCopies() {
         Announcement announcement = announcement(7, 1);
@@ -115,7 +117,7 @@ class InFlightTest {
         }
     }
 
-    /** Room of announcements that are gone is given back; who saw those that are not is kept. */
+    /** Slots of ended floods are reused, while active floods keep their record of receivers. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void whoSawWhatIsKeptWhileManyComeAndGo(long seed) {

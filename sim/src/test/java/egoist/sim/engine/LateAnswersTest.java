@@ -13,7 +13,10 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where nearly half of all answers come late, a peer's patience hangs on each punctual one, also if that is no message. */
+/**
+ * If nearly half of all replies are late, a peer's timeout multiplier depends on every punctual reply, including those
+ * that the fast path predicts and never sends.
+ */
 class LateAnswersTest {
     private static final int PEERS = Effort.cases(25, 60);
 

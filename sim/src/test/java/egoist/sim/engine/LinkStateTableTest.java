@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The shared table against a store for each peer. */
+/** Compares the shared table with a separate store for each peer. */
 class LinkStateTableTest {
     private static final int PEERS = 37;
 
@@ -24,7 +24,7 @@ class LinkStateTableTest {
             own[peer] = new AnnouncementArray(PEERS);
         }
         int given = 0;
-        // Far more of an origin in use at a time than there are places for.
+        // Far more announcements per origin are in use at once than the table has slots for.
         for (int step = 0; step < 60_000; step++) {
             int peer = random.nextInt(PEERS);
             int origin = random.nextInt(PEERS);
@@ -62,7 +62,7 @@ class LinkStateTableTest {
         return given;
     }
 
-    /** The announcement that some peer has already, or else a new one. */
+    /** Returns the object that some peer already holds for this announcement, or else a new one. */
     private static Announcement links(int origin, int sequence, AnnouncementStore[] stores) {
         for (AnnouncementStore store : stores) {
             Announcement known = store.get(origin);

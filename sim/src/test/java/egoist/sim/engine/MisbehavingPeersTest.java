@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Peers that lie, hide and do not relay, among others that believe them, hear far ends, or audit. */
+/** Peers that lie, hide links or refuse to relay, among peers that trust announcements, apply objections, or audit. */
 class MisbehavingPeersTest {
     private static final int PEERS = 24;
     private static final long END = 120 * SECOND;
@@ -56,11 +56,11 @@ class MisbehavingPeersTest {
         return simulator;
     }
 
-    /** How links are believed by the honest, as a share of their true costs. */
+    /** Counts of links by kind of owner, and how many of them honest peers believe at their true cost. */
     private static final class Belief {
         int liars;
         int liarsRight;
-        /** Of those, the links whose far end is honest and finds the difference worth words. */
+        /** The liars' links whose far end is honest and finds the difference large enough to object. */
         int checked;
 
         int checkedRight;
@@ -133,7 +133,7 @@ class MisbehavingPeersTest {
         }
     }
 
-    /** The links of the honest to liars count nearly as announced, whatever those say of them. */
+    /** Honest peers' links to liars keep nearly their announced costs, whatever the liars report about them. */
     @ParameterizedTest
     @MethodSource("egoist.sim.Effort#seeds")
     void farEndsThatLieSpoilNoLinks(long seed) {
@@ -156,7 +156,10 @@ class MisbehavingPeersTest {
         }
     }
 
-    /** Who announces to be elsewhere is misplaced by everybody else, its links are not. */
+    /**
+     * All other peers mispredict the delay to a peer that announces a false coordinate, but its links keep their true
+     * costs.
+     */
     @Test
     void displacedPeersAreForetoldWrongly() {
         Map<String, Object> protocol = Map.of("audit", "coordinates");

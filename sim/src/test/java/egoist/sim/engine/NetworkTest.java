@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 class NetworkTest {
     private static final long SECOND = 1_000_000;
 
-    /** Every message travels independently: a thousand on one link at once all take exactly its latency. */
     @Test
     void theFaultCalledNoneLeavesDelaysConstant() {
         for (String name : List.of("none", "loss")) {
@@ -25,6 +24,7 @@ class NetworkTest {
         }
     }
 
+    /** Messages travel independently: a thousand sent at once on one link all take exactly its latency. */
     @Test
     void messagesOnOneLinkDoNotWaitForEachOther() {
         Network network = network(lossy(0), List.of());

@@ -12,7 +12,10 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One peer of twenty is slow for two minutes: it measures on and accuses hardly anybody, and the others do not mind. */
+/**
+ * One peer of twenty is slow for two minutes. It keeps measuring and suspects hardly any member, and the others are
+ * unaffected.
+ */
 class PatienceTest {
     private static final int PEERS = 20;
     private static final int SLOW = 4;

@@ -3,7 +3,7 @@ package egoist.sim.engine;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** The definition of the event order: a heap of (time, sequence, payload), nothing clever. */
+/** The reference implementation of the event order: a plain heap of (time, sequence, payload). */
 final class ReferenceQueue {
     private record Event(long micros, long sequence, long payload) {}
 

@@ -11,7 +11,7 @@ import egoist.sim.random.SeedStreams;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Small simulations for tests: lively peers, so that much happens in little time. */
+/** Small simulations for tests, with short timers so that much happens in little virtual time. */
 final class Simulations {
     static final long SECOND = 1_000_000;
     static final int DEGREE = 3;

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulatorTest {
     private static final int PEERS = 20;
-    /** One a second, an epoch long. */
+    /** Number of samples, taken once a second. */
     private static final int LOOKS = 60;
 
     private static final SimulatorOptions OPTIONS = SimulatorOptions.DEFAULT.withJoinOver(5 * SECOND);
@@ -61,7 +61,10 @@ class SimulatorTest {
         }
     }
 
-    /** Hardly anyone is measured when the first links are formed; the rest of them do not wait for an epoch, here an hour away. */
+    /**
+     * Few members are measured when the first links are opened. The remaining links must not wait for the next epoch,
+     * here an hour away.
+     */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void everyoneHasItsLinksBeforeTheFirstEpoch(long seed) {
@@ -74,7 +77,7 @@ class SimulatorTest {
         }
     }
 
-    /** The law: the same seed gives the same events, with any number of threads, looked at or not. */
+    /** The same seed gives the same events, with any number of threads and with or without an observer. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void sameSeedSameTrace(long seed) {
@@ -148,8 +151,8 @@ class SimulatorTest {
     }
 
     /**
-     * Were a wake-up of a former life delivered, its chain of wake-ups would go on beside the new life's: after many lives
-     * there would be many.
+     * If a timer of an earlier incarnation were delivered, it would keep rescheduling itself alongside the new
+     * incarnation's timer. The number of pending timers would then grow with every restart.
      */
     @Test
     void wakeUpsOfFormerLivesAreNotDelivered() {
@@ -169,9 +172,9 @@ class SimulatorTest {
     }
 
     /**
-     * With one message in ten lost, links are taken for dead and made anew all the time, so that not every moment finds all of them;
-     * but within an epoch everyone has all its links at some moment, two links in a hundred at most are missing on the mean,
-     * and all reach all at every moment.
+     * With 10% message loss, links are constantly dropped and reopened. Still, every peer has all its links at some
+     * moment within an epoch, at most 2% of the links are missing on average, and the overlay is connected at every
+     * moment.
      */
     @ParameterizedTest
     @MethodSource("egoist.sim.Effort#seeds")

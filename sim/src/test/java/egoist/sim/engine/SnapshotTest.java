@@ -31,13 +31,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A simulation that is read back from a snapshot goes on as the one that was written. */
+/** A simulation restored from a snapshot continues exactly like the original. */
 class SnapshotTest {
     private static final int PEERS = 20;
     private static final long END = Effort.cases(80, 120) * SECOND;
 
     private static final Map<String, Object> REPAIRING = Map.of("repair", "immediate");
-    /** What nodes do and scenarios do not unless they say so. */
+    /** Settings that are on by default in live nodes but off in scenarios. */
     private static final Map<String, Object> LIVE = Map.of(
             "repair",
             "immediate",
@@ -52,7 +52,7 @@ class SnapshotTest {
             "decision-pause",
             "200ms");
 
-    /** Any class of the product will do for what was seen. */
+    /** A stand-in for the observations. Any final class of the product would do. */
     private static final TraceHash SEEN = new TraceHash();
 
     private static SimulatorOptions options(long seed, int threads) {
@@ -78,7 +78,7 @@ class SnapshotTest {
 
     private static Setting setting(String policy, long seed, int threads) {
         var entry = WiringPolicies.registry().get(policy);
-        // These settings wrap a policy in others, behind which its memory must be found.
+        // These settings wrap the policy in other policies, through which its memory class must be found.
         Map<String, Object> wrapping =
                 new HashMap<>(Map.of("in-links", 2.5, "validation", "50ms", "links", "both-ways"));
         wrapping.keySet()
@@ -119,7 +119,7 @@ class SnapshotTest {
         }
     }
 
-    /** Its memory is declared elsewhere. */
+    /** A policy whose memory class is declared in another policy. */
     private record Borrowing(WiringPolicy lender) implements WiringPolicy {
         @Override
         public Wiring choose(WiringProblem problem) {
@@ -132,7 +132,7 @@ class SnapshotTest {
         }
     }
 
-    /** Runs go on after such a failure. */
+    /** The error must name the class, because a run continues after a failed checkpoint. */
     @Test
     void aMemoryThatCannotBeSavedIsNamed() {
         Setting setting = setting(new Borrowing(new Counting()), 1, 1);
@@ -148,7 +148,7 @@ class SnapshotTest {
         return WiringPolicies.registry().names().stream().filter(name -> !name.equals("optimal"));
     }
 
-    /** At several moments, with every policy, the paces of all things mixed: written, read, and run to the end. */
+    /** For every policy, writes a snapshot at several moments, restores it, and runs it to the end. */
     @ParameterizedTest
     @MethodSource("policies")
     void goesOnAsIfNothingHadHappened(String name) throws IOException {

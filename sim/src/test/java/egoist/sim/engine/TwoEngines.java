@@ -27,7 +27,7 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One random run, to be made by the plain engine and by the quick one. Everything follows from the seed. */
+/** A random scenario to run on both the plain engine and the fast path. The seed determines everything. */
 record TwoEngines(
         long seed,
         int peers,
@@ -37,7 +37,7 @@ record TwoEngines(
         Metric metric,
         SimulatorOptions options,
         Weather weather) {
-    /** Delays that change with time, and losses. */
+    /** An underlay with jitter and loss. */
     record Weather(Plane plane, double loss, int jitterMicros) implements Underlay, LinkCosts {
         @Override
         public int peers() {
@@ -51,7 +51,7 @@ record TwoEngines(
                 return calm;
             }
             long lot = new SplittableRandom(atMicros * 65_537 + from * 257L + to).nextLong(1L << 20);
-            // One message in so many is very late.
+            // About one message in a hundred is very late.
             return calm + (int) (lot % jitterMicros) * (lot % 101 == 0 ? 40 : 1);
         }
 
@@ -86,7 +86,7 @@ record TwoEngines(
         }
     }
 
-    /** What a run may choose from besides the usual: each with two chances in seven. */
+    /** Non-default protocol settings. A run picks each with probability 2/7. */
     private static final List<Map.Entry<String, Object>> HABITS = List.of(
             Map.entry("flooding", "out"),
             Map.entry("repair", "immediate"),
@@ -169,13 +169,16 @@ record TwoEngines(
                 seed, peers, seconds, protocol, policy("best-response", Map.of()), new DelayMetric(), options, weather);
     }
 
-    /** One of a series: every second run varied, every ninth with up to 200 peers. */
+    /**
+     * Returns a run of the long series. Every second one is {@linkplain #varied varied}, and every ninth has up to 200
+     * peers.
+     */
     static TwoEngines ofSeries(long seed) {
         TwoEngines run = of(seed, seed % 9 == 0 ? 200 : 60, 75);
         return seed % 2 == 0 ? run : run.varied();
     }
 
-    /** The same run with another policy, and perhaps another metric and peers that lie. */
+    /** Returns this run with another policy, and possibly another metric and lying peers. */
     TwoEngines varied() {
         SplittableRandom random = new SplittableRandom(~seed);
         WiringPolicy other = POLICIES.get(random.nextInt(POLICIES.size()));
@@ -204,14 +207,17 @@ record TwoEngines(
                 options.withQuick(quick));
     }
 
-    /** The first difference between the two engines, looked for every so often; null if there is none. */
+    /** Compares the two engines at regular intervals, and returns the first difference or null. */
     @Nullable
     String difference(long lookEveryMicros) {
         String found = difference(this::simulator, seconds * SECOND, lookEveryMicros);
         return found == null ? null : this + found;
     }
 
-    /** The same of any simulation, made with the plain engine for false. */
+    /**
+     * Compares two simulations built by {@code made}, which receives false for the plain engine and true for the fast
+     * path.
+     */
     static @Nullable String difference(Function<Boolean, Simulator> made, long untilMicros, long lookEveryMicros) {
         try (Simulator plain = made.apply(false);
                 Simulator quick = made.apply(true)) {
@@ -239,7 +245,7 @@ record TwoEngines(
         return plain.length + " lines, " + quick.length + " lines";
     }
 
-    /** All that can be seen of a simulation and its peers, but for what only an engine knows. */
+    /** Describes the observable state of a simulation and its peers, excluding engine-specific counters. */
     static String state(Simulator simulator) {
         StringBuilder text = new StringBuilder();
         text.append("trace ").append(Long.toHexString(simulator.traceHash())).append('\n');

@@ -16,11 +16,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The quick engine is held to the plain one on random protocols, churn, loss, jitter and faults: the same inputs in the same
- * order, and every peer's state the same whenever somebody looks.
+ * Compares the fast path with the plain engine on random protocol settings, churn, loss, jitter and faults. Peers must
+ * receive the same inputs in the same order, and have the same state whenever it is inspected.
  *
- * <p>A thousand runs of up to 200 peers: {@code ./mvnw -Pexperiments -pl sim -am verify -Dtest=TwoEnginesTest}; one:
- * {@code -Degoist.engines.seed=17}.
+ * <p>A thousand runs of up to 200 peers: {@code ./mvnw -Pexperiments -pl sim -am verify -Dtest=TwoEnginesTest}. A
+ * single run: {@code -Degoist.engines.seed=17}.
  */
 class TwoEnginesTest {
     private static final int FEW = Effort.cases(8, 40);
@@ -28,7 +28,7 @@ class TwoEnginesTest {
 
     static LongStream seeds() {
         Long one = Long.getLong("egoist.engines.seed");
-        // In run 158 a neighbour leaves that had the greatest id of all.
+        // In run 158, the neighbour with the highest id leaves.
         return one != null
                 ? LongStream.of(one)
                 : LongStream.concat(LongStream.range(0, Long.getLong("egoist.engines.few", FEW)), LongStream.of(158));
@@ -46,7 +46,7 @@ class TwoEnginesTest {
         assertNull((seed % 2 == 0 ? run : run.varied()).difference(20 * SECOND));
     }
 
-    /** Pings are foreseen that would be answered during a fault to come. */
+    /** The fast path looks ahead at pings whose replies would fall into a future fault. */
     @Test
     void aFaultToComeIsNotInForceYet() {
         assertNull(TwoEngines.of(5003, 70, 80).difference(80 * SECOND));
@@ -80,7 +80,7 @@ class TwoEnginesTest {
         }
     }
 
-    /** Where nothing goes wrong, most events are spared. */
+    /** Without faults, the fast path skips most events. */
     @Test
     void theQuickEngineHasFewerEvents() {
         TwoEngines run = calm();

@@ -20,7 +20,10 @@ class FaultModelsTest {
         return FaultModels.registry().names().stream().filter(name -> !name.equals("none"));
     }
 
-    /** The contract of every entry: a message's fate is always the same, its delay never shrinks, and a copy comes later. */
+    /**
+     * Every registered fault treats a message deterministically, never shortens its delay, and never delivers a
+     * duplicate before the original.
+     */
     @ParameterizedTest
     @MethodSource("names")
     void everyFaultKeepsTheContract(String name) {
