@@ -36,7 +36,7 @@ class ConversationTest {
 
     @ParameterizedTest
     @MethodSource("conversations")
-    void goesAsWritten(Path file) throws IOException {
+    void peerFollowsTheTranscript(Path file) throws IOException {
         String written = Files.readString(file);
         String held = hold(written.lines().toList());
         if ("write".equals(System.getProperty("egoist.golden"))) {

@@ -30,7 +30,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void theCoreNeedsNextToNothing() {
+    void theCoreHasMinimalDependencies() {
         check(classes()
                 .that()
                 .resideOutsideOfPackage(WIRE)
@@ -83,7 +83,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void noHiddenClockOrChance() {
+    void noHiddenClockOrRandomness() {
         check(noClasses()
                 .should()
                 .callMethod(System.class, "nanoTime")
@@ -136,7 +136,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void packagesOnlyLookDown() {
+    void packagesDependOnlyOnLowerOnes() {
         mayNotSee("parameter", "metric", "message", "overlay", "policy");
         mayNotSee("metric", "message", "overlay", "policy");
         mayNotSee("message", "overlay", "policy", "parameter");
@@ -161,7 +161,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void onlyTheCodecSeesTheWire() {
+    void onlyTheCodecUsesProtobuf() {
         check(noClasses()
                 .that()
                 .resideOutsideOfPackages("egoist.protocol.message..", WIRE)
@@ -171,7 +171,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void theCoreNeverSeesConfigurationFilesOrTheWorld() {
+    void theCoreDoesNotDependOnConfigurationOrDrivers() {
         check(noClasses()
                 .should()
                 .dependOnClassesThat()

@@ -68,7 +68,7 @@ class FailureDetectionTest {
     }
 
     @Test
-    void deathTakesLessThanTheOriginalsFiftySeconds() {
+    void failureIsDetectedWithinFiftySeconds() {
         RecordingEnvironment world = world(noKeepAlive());
         world.run(40);
         world.answerPings(40_000, id -> id != 7);
@@ -97,7 +97,7 @@ class FailureDetectionTest {
     }
 
     @Test
-    void thisPeerPingsForOthersToo() {
+    void aProbeRequestTriggersAPing() {
         RecordingEnvironment world = world(noKeepAlive());
         world.peer().receive(2, new ProbeRequest(8));
         world.run(0.1);
@@ -142,7 +142,7 @@ class FailureDetectionTest {
     }
 
     @Test
-    void aVerdictIsLocal() {
+    void aFailureVerdictIsNotSentToOthers() {
         RecordingEnvironment world = world(noKeepAlive());
         world.answerPings(40_000, id -> id != 7);
         world.run(100);
@@ -160,7 +160,7 @@ class FailureDetectionTest {
     }
 
     @Test
-    void theFirstSignOfLifeRevokesTheVerdict() {
+    void aMessageFromADeadPeerRevivesIt() {
         RecordingEnvironment world = world(noKeepAlive());
         world.answerPings(40_000, id -> id != 7 && id != 8);
         world.run(100);
@@ -235,7 +235,7 @@ class FailureDetectionTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 700, 1_400, 2_100, 2_800, 3_500, 4_200, 4_900})
-    void aPartnerWithoutSignsOfLifeIsGoneWithinTwentySeconds(int afterMillis) {
+    void anUnresponsivePartnerIsDroppedWithinTwentySeconds(int afterMillis) {
         RecordingEnvironment world = world("keep-alive", "5s");
         world.run(afterMillis / 1e3);
         for (int id = 1; id <= 3; id++) {
@@ -304,7 +304,7 @@ class FailureDetectionTest {
     }
 
     @Test
-    void anInLinkWithoutSignsOfLifeIsDropped() {
+    void anInLinkWithoutKeepAlivesIsDropped() {
         RecordingEnvironment world = world("keep-alive", "5s");
         world.peer().receive(9, new LinkOpen(false, 0));
         assertEquals(List.of(9), inLinks(world));

@@ -63,7 +63,7 @@ class FloodingTest {
     }
 
     @Test
-    void theSameObjectIsPassedOnSoThatItsBytesAndItsCopiesStayOne() {
+    void forwardingPreservesObjectIdentity() {
         RecordingEnvironment world = linked();
         Announcement announcement = announcement(9, 1, 1, 1, 10);
         world.peer().receive(3, announcement);
@@ -92,7 +92,7 @@ class FloodingTest {
     }
 
     @Test
-    void freshMeansStrictlyGreaterNotDifferent() {
+    void onlyAHigherSequenceNumberIsAccepted() {
         RecordingEnvironment world = linked();
         world.peer().receive(3, announcement(9, 1, 4999, 1, 10));
         world.peer().receive(3, announcement(9, 1, 5000, 1, 20));
@@ -128,7 +128,7 @@ class FloodingTest {
     }
 
     @Test
-    void periodicAnnouncementsComeAtTheirTimeWhateverHappens() {
+    void periodicAnnouncementsKeepTheirSchedule() {
         RecordingEnvironment world = linked(
                 "ping", "0s", "keep-alive", "0s", "epoch", "0s", "announce", "periodic", "announce-period", "20s");
         assertEquals(0, world.peer().counts().announcementsOriginated());
@@ -138,7 +138,7 @@ class FloodingTest {
     }
 
     @Test
-    void aCostIsAnnouncedWhenItMovedByEnoughAndNoticeably() {
+    void aCostIsAnnouncedOnlyAfterASignificantChange() {
         RecordingEnvironment world = linked("keep-alive", "0s", "epoch", "0s", "smoothing", 1);
         world.peer().start();
         world.answerPings(100_000, id -> true);
@@ -205,7 +205,7 @@ class FloodingTest {
     }
 
     @Test
-    void anExhaustedNumberInItsOwnNameBeginsANewEpoch() {
+    void receivingItsOwnLastSequenceNumberStartsANewEpoch() {
         for (long sequence : new long[] {Limits.SEQUENCES - 1, Limits.SEQUENCES, Long.MAX_VALUE}) {
             RecordingEnvironment world = linked();
             world.at(SECOND);
@@ -216,7 +216,7 @@ class FloodingTest {
     }
 
     @Test
-    void aLaterLifeHasAGreaterEpoch() {
+    void aLaterIncarnationHasAHigherEpoch() {
         RecordingEnvironment first = linked();
         RecordingEnvironment second = RecordingEnvironment.of(0, Configs.of(2));
         second.at(2000);

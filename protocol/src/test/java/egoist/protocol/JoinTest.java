@@ -42,7 +42,7 @@ class JoinTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4})
-    void aLonePeerAsksForEverAndEverLessOften(int id) {
+    void aLonePeerRetriesIndefinitelyWithBackoff(int id) {
         RecordingEnvironment world = RecordingEnvironment.of(id, Configs.of(2, "join-retry-max", "20s"));
         world.peer().start();
         long previous = 0;
@@ -66,7 +66,7 @@ class JoinTest {
      */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4})
-    void whoIsToldToComeLaterBacksOff(int id) {
+    void aRefusedJoinRequestBacksOff(int id) {
         RecordingEnvironment world = RecordingEnvironment.of(id, Configs.of(2));
         world.peer().start();
         List<Long> asked = new ArrayList<>();
@@ -204,7 +204,7 @@ class JoinTest {
     /** Half of all messages are lost while all peers start at once, and the first epochs are an hour away. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void aColdStartNeedsNoEpochToGiveEveryoneItsLinks(long seed) {
+    void aColdStartCompletesAllLinksBeforeTheFirstEpoch(long seed) {
         TinyWorld world = new TinyWorld(12, Configs.of(4, "epoch", "1h", "repair", "immediate"), seed);
         world.loss(0.5);
         world.joinAll();

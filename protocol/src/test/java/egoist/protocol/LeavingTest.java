@@ -82,7 +82,7 @@ class LeavingTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void nobodyPlansWithWhoDrains(long seed) {
+    void decisionsExcludeDrainingPeers(long seed) {
         TinyWorld world = overlay(seed, "10s");
         world.leave(0);
         world.run(5);
@@ -139,7 +139,7 @@ class LeavingTest {
     }
 
     @Test
-    void aSecondOrderOrNoPartnersEndDrainingAtOnce() {
+    void drainingEndsOnASecondLeaveOrWithoutPartners() {
         RecordingEnvironment world = linked("1h");
         world.peer().leave(false);
         assertFalse(world.peer().gone());
@@ -167,7 +167,7 @@ class LeavingTest {
     /** The peer is away for most of a minute, longer than the detection of dead peers takes. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void whoRestartsIsAMemberAllTheTime(long seed) {
+    void aRestartingPeerRemainsAMember(long seed) {
         TinyWorld world = overlay(seed, "2s");
         world.leave(0, true);
         world.run(50);

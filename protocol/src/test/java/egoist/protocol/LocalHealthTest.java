@@ -68,7 +68,7 @@ class LocalHealthTest {
     }
 
     @Test
-    void aHealthyPeerHasNoPatience() {
+    void aHealthyPeerKeepsItsBaseTimeout() {
         RecordingEnvironment world = healthy(8);
         assertEquals(1, world.peer().status().patience());
         assertEquals(0, accusations(world));
@@ -100,7 +100,7 @@ class LocalHealthTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 4, 8})
-    void aMinorityThatAnswersLateDoesNotMakeItPatient(int late) {
+    void aLateMinorityDoesNotRaiseTimeouts(int late) {
         RecordingEnvironment world = healthy(8);
         world.answerPings(id -> id <= late ? 7 * SECOND : 40_000);
         int patient = 0;
@@ -122,7 +122,7 @@ class LocalHealthTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4, 10, 60})
-    void aLateWakeUpMakesItPatientForAWhile(int lateSeconds) {
+    void aLateTimerRaisesTimeoutsTemporarily(int lateSeconds) {
         RecordingEnvironment world = healthy(8);
         world.at(world.due(Timer.PROBE) + lateSeconds * SECOND);
         world.fire(Timer.PROBE);
@@ -135,7 +135,7 @@ class LocalHealthTest {
 
     /** A peer with raised timeouts waits longer for a partner's keep-alives, but not forever. */
     @Test
-    void patienceAppliesToKeepAlivesToo() {
+    void raisedTimeoutsApplyToKeepAlives() {
         RecordingEnvironment world = healthy(8);
         world.answerPings(7 * SECOND, id -> true);
         live(world, 200);
@@ -152,7 +152,7 @@ class LocalHealthTest {
 
     /** Partners repeatedly reach members that this peer suspects, which indicates that its own connection is bad. */
     @Test
-    void wrongSuspicionsMakeAPeerPatient() {
+    void falseSuspicionsRaiseTimeouts() {
         RecordingEnvironment world = healthy(8);
         world.answerPings(40_000, id -> false);
         int most = 1;

@@ -87,7 +87,7 @@ class LossMonitorTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void whenNothingIsLostAnyMoreItCostsWhatItDid(long seed) {
+    void theCostRecoversWhenLossEnds(long seed) {
         Losses losses = new Losses(seed);
         TinyWorld world = overlay(seed, losses, "3s");
         int partner = world.peer(0).wiring().neighbour(0);
@@ -100,7 +100,7 @@ class LossMonitorTest {
     }
 
     @Test
-    void oneLossMeansNothing() {
+    void aSingleLossAddsNoPenalty() {
         Losses losses = new Losses(1);
         TinyWorld world = overlay(7, losses, "3s");
         int partner = world.peer(0).wiring().neighbour(0);
@@ -130,7 +130,7 @@ class LossMonitorTest {
     }
 
     @Test
-    void withoutLinkPingsThereAreNone() {
+    void noLinkPingsAreSentWhenDisabled() {
         TinyWorld asked = overlay(3, new Losses(1), "3s");
         TinyWorld not = overlay(3, new Losses(1), "0s");
         long more = asked.sent(Message.Kind.PING) - not.sent(Message.Kind.PING);

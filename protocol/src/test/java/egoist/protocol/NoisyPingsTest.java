@@ -55,7 +55,7 @@ class NoisyPingsTest {
     }
 
     @Test
-    void anOverlayComesToRestThoughAnswersAreLate() {
+    void anOverlayConvergesDespiteLateReplies() {
         TinyWorld restless = overlay(false, new int[1]);
         TinyWorld calm = overlay(true, new int[1]);
         long changed = linksChanged(restless, 900);

@@ -52,7 +52,7 @@ class OrphansTest {
     }
 
     @Test
-    void byThePapersCostAllPeersCareForAnOrphan() {
+    void withThePapersCostAllPeersCountAnOrphan() {
         RecordingEnvironment world = world("orphans", "all");
         world.peer().receive(1, links(ORPHAN, 1, 1, 2));
         world.fire(Timer.REWIRE);
@@ -79,7 +79,7 @@ class OrphansTest {
     }
 
     @Test
-    void peersLinkedWithAnOrphanCareForIt() {
+    void peersLinkedWithAnOrphanCountIt() {
         RecordingEnvironment linked = world();
         linked.peer().adopt(Wiring.of(1, ORPHAN));
         linked.fire(Timer.REWIRE);
@@ -104,7 +104,7 @@ class OrphansTest {
     /** Each live node has local id 0 for itself, and numbers the others in the order it meets them. */
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, -7, 0, 1, 2, 99})
-    void neighboursWithSmallIdsOfTheirOwnAgreeOnTheTurn(long orphansPlace) {
+    void neighboursWithDifferentLocalIdsAgreeOnTheResponsiblePeer(long orphansPlace) {
         long[] places = {-50, 10, 70};
         int deciding = 0;
         for (int self = 0; self < places.length; self++) {
@@ -128,7 +128,7 @@ class OrphansTest {
     }
 
     @Test
-    void itIsReachedOnceItIsMeasured() {
+    void anOrphanIsLinkedOnceItIsMeasured() {
         RecordingEnvironment world = world();
         world.peer().receive(5, links(5, 1, 0));
         assertNull(world.problem(), "no link can be made to who is not measured");
@@ -142,7 +142,7 @@ class OrphansTest {
      */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void whoHasNoInLinkIsPingedBeforeItIsCaredFor(boolean orphan) {
+    void anOrphanIsPingedBeforeItIsCounted(boolean orphan) {
         RecordingEnvironment world = world("ping", "60s", "ping-limit", 1);
         world.peer().receive(1, links(ORPHAN, 1, 1, 2));
         world.peer().receive(1, orphan ? links(3, 2, 1) : links(3, 2, 1, ORPHAN));

@@ -79,7 +79,7 @@ class OverlayRunTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void bestResponseWithAThresholdComesToRest(long seed) {
+    void bestResponseWithAThresholdStopsRewiring(long seed) {
         TinyWorld world = new TinyWorld(30, Configs.of(4, new BestResponse(0.1)), seed);
         world.joinAll();
         world.run(900);
@@ -116,7 +116,7 @@ class OverlayRunTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void silentDeathIsNoticedAndHealed(long seed) {
+    void aCrashIsDetectedAndRepaired(long seed) {
         TinyWorld world = new TinyWorld(24, Configs.of(3, "repair", "immediate"), seed);
         world.joinAll();
         world.run(200);
@@ -142,7 +142,7 @@ class OverlayRunTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void whoLeavesIsGoneEverywhereAtOnce(long seed) {
+    void aDepartureReachesAllPeersAtOnce(long seed) {
         TinyWorld world = new TinyWorld(24, Configs.of(3), seed);
         world.joinAll();
         world.run(200);
@@ -195,7 +195,7 @@ class OverlayRunTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void noLivingPeerIsBuriedUnderLoss(long seed) {
+    void lossDoesNotMakeLivePeersDead(long seed) {
         TinyWorld world = new TinyWorld(20, Configs.of(3), seed);
         world.loss(0.02);
         world.joinAll();
@@ -278,7 +278,7 @@ class OverlayRunTest {
     }
 
     @Test
-    void equalRunsAreEqualToTheLetter() {
+    void runsWithTheSameSeedAreIdentical() {
         List<String> first = transcript();
         List<String> second = transcript();
         assertTrue(first.size() > 3_000, first.size() + " lines");

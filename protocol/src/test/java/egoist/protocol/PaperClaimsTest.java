@@ -87,7 +87,7 @@ class PaperClaimsTest {
 
     /** Section 3.1: measuring costs O(n) per node and epoch, and only k links per node are announced. */
     @Test
-    void measuringIsLinearAndAnnouncingIsOfDegree() {
+    void pingsGrowWithNAndAnnouncementsWithK() {
         TinyWorld world = settled(3);
         long pings = world.sent(Message.Kind.PING);
         world.run(350);
@@ -113,7 +113,7 @@ class PaperClaimsTest {
     /** Section 4.3: rewiring becomes less frequent over time. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void rewiringsFall(long seed) {
+    void rewiringBecomesLessFrequent(long seed) {
         TinyWorld world = new TinyWorld(PEERS, Configs.of(DEGREE), seed);
         world.joinAll();
         world.run(121);
@@ -133,7 +133,7 @@ class PaperClaimsTest {
 
     /** Section 4.3: BR(epsilon) rewires far less often, at a slightly higher cost. */
     @Test
-    void aThresholdSparesMostRewirings() {
+    void aThresholdAvoidsMostRewirings() {
         TinyWorld eager = new TinyWorld(PEERS, Configs.of(DEGREE), 4);
         TinyWorld calm = new TinyWorld(PEERS, Configs.of(DEGREE, new BestResponse(0.1)), 4);
         for (TinyWorld world : List.of(eager, calm)) {
@@ -147,7 +147,7 @@ class PaperClaimsTest {
     /** BUCS-TR-2007-013, section 4.4: unreachable targets cost so much that the next node to evaluate links to them. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void selfishnessHeals(long seed) {
+    void selfishRewiringRestoresConnectivity(long seed) {
         TinyWorld world = settled(seed);
         for (int gone : new int[] {1, 5, 9, 13, 17}) {
             world.crash(gone);
@@ -159,7 +159,7 @@ class PaperClaimsTest {
     /** Section 3.3: donated links keep the overlay connected while selfish ones are not yet repaired. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void theDonatedRingSurvivesADeathAtOnce(long seed) {
+    void theDonatedRingKeepsTheOverlayConnectedAfterACrash(long seed) {
         PeerConfig config = Configs.of(DEGREE, new HybridBestResponse(2, List.of(), 0.1));
         TinyWorld world = new TinyWorld(PEERS, config, seed);
         world.joinAll();

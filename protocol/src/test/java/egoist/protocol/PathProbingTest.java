@@ -35,7 +35,7 @@ class PathProbingTest {
     }
 
     @Test
-    void aProbeIsAnsweredAndPassedOn() {
+    void aProbeIsAnsweredAndForwarded() {
         RecordingEnvironment world = linked();
         world.peer().receive(7, probe(9, 1, 7, 0, 2, 5));
         assertEquals(List.of(9), world.receivers(PathEcho.class));
@@ -72,7 +72,7 @@ class PathProbingTest {
     }
 
     @Test
-    void aFloodOfProbesGoesNoFurther() {
+    void probeForwardingIsRateLimited() {
         RecordingEnvironment world = linked();
         world.at(5 * SECOND);
         for (int i = 0; i < 1000; i++) {

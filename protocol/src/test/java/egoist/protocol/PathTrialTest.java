@@ -85,7 +85,7 @@ class PathTrialTest {
     }
 
     @Test
-    void aLinkThatSwallowedTheProbeIsNoShortcut() {
+    void aLinkThatDroppedTheProbeIsNoShortcut() {
         PathTrial trial = trial();
         came(trial, 0, 10_000);
         trial.judge(NOTICEABLE, 1);
@@ -146,7 +146,7 @@ class PathTrialTest {
     }
 
     @Test
-    void anOwnerMayAnnounceEvenWorse() {
+    void aHigherAnnouncedCostOverridesASuspicion() {
         SuspectLinks suspects = new SuspectLinks(600);
         Overlay told = new Overlay(3, 1);
         told.add(1, 2, 100);

@@ -37,7 +37,7 @@ class PeerConfigTest {
     }
 
     @Test
-    void valuesThatDoNotGoTogetherAreRefusedByName() {
+    void conflictingValuesAreRejectedByName() {
         assertRefused("'ping-timeout'", 5, "ping", "2s");
         assertRefused("'expiry' must be at least three times 'refresh'", 5, "refresh", "10m");
         assertRefused("'announce-period'", 5, "announce", "periodic", "announce-period", "10m");

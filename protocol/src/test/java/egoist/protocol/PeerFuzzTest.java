@@ -40,7 +40,7 @@ class PeerFuzzTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void nothingUnsettlesAPeer(int seed) {
+    void randomMessagesNeverBreakAPeer(int seed) {
         SplittableRandom random = new SplittableRandom(seed);
         RandomMessages messages = new RandomMessages(seed);
         WiringPolicy policy =

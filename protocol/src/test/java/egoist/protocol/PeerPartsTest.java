@@ -42,7 +42,7 @@ class PeerPartsTest {
             .importPackages(CORE);
 
     @Test
-    void eachSeesOnlyThoseBelow() {
+    void eachComponentUsesOnlyLowerOnes() {
         for (int upper = 1; upper < ORDER.size(); upper++) {
             for (Class<?> lower : ORDER.subList(0, upper)) {
                 noClasses()
@@ -57,7 +57,7 @@ class PeerPartsTest {
     }
 
     @Test
-    void everyPartHasItsPlaceInTheOrder() {
+    void everyComponentIsListedInTheOrder() {
         List<String> missing = CLASSES.stream()
                 .filter(type -> type.getDirectDependenciesFromSelf().stream()
                         .anyMatch(each -> each.getTargetClass().isEquivalentTo(PeerContext.class)))
@@ -68,7 +68,7 @@ class PeerPartsTest {
     }
 
     @Test
-    void noPartHoldsThePeer() {
+    void noComponentReferencesThePeer() {
         noClasses()
                 .that()
                 .resideInAPackage(CORE)
@@ -81,7 +81,7 @@ class PeerPartsTest {
     }
 
     @Test
-    void thePackageHasNoCircles() {
+    void thePackageHasNoCycles() {
         SlicesRuleDefinition.slices()
                 .assignedFrom(new TopLevelClass())
                 .should()

@@ -14,7 +14,7 @@ class PingNoiseTest {
     }
 
     @Test
-    void halfOfThePingsDecideWhatIsNoise() {
+    void noiseFollowsTheMedianDeviation() {
         PingNoise noise = noise(true);
         for (int i = 0; i < 32; i++) {
             noise.missed(20_000 + (i % 2 == 0 ? 100 : 90_000) * (i % 3 == 0 ? -1 : 1), 20_000);
@@ -27,7 +27,7 @@ class PingNoiseTest {
     }
 
     @Test
-    void withoutTheSettingThereIsNone() {
+    void noiseIsZeroWhenDisabled() {
         PingNoise noise = noise(false);
         noise.missed(90_000, 20_000);
         assertEquals(0, noise.level());
@@ -35,7 +35,7 @@ class PingNoiseTest {
     }
 
     @Test
-    void whoIsLateItselfAnnouncesOnlyGreatChanges() {
+    void aSlowPeerAnnouncesOnlyLargeChanges() {
         PingNoise noise = noise(true);
         noise.woke(80_000);
         assertEquals(80_000, noise.announceThreshold());

@@ -130,7 +130,7 @@ class ProbingTest {
     }
 
     @Test
-    void anAnswerAfterTheTimeoutCountsAsLostThoughThePeerLives() {
+    void aLateReplyIsNoSampleButProvesThePeerAlive() {
         RecordingEnvironment world = world(1);
         world.at(3_500_000);
         world.peer().receive(1, new Pong(0, 0));
@@ -177,7 +177,7 @@ class ProbingTest {
     }
 
     @Test
-    void pingsOutOfTurnRespectTheBurstLimit() {
+    void extraPingsRespectTheBurstLimit() {
         RecordingEnvironment world = world(500, "ping-burst", 50);
         assertEquals(50, world.sent(Ping.class).size());
         world.takeSent();

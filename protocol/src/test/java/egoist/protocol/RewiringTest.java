@@ -102,7 +102,7 @@ class RewiringTest {
     }
 
     @Test
-    void newLinksAreOpenBeforeOldOnesCloseAndOneAnnouncementTellsIt() {
+    void newLinksOpenBeforeOldOnesCloseWithOneAnnouncement() {
         RecordingEnvironment world = world(Configs.of(2, quiet()), 4);
         world.peer().adopt(Wiring.of(1, 2));
         accept(world, 1, 2);
@@ -121,7 +121,7 @@ class RewiringTest {
     }
 
     @Test
-    void aRequestThatIsNoLongerWantedIsTakenBack() {
+    void anObsoleteLinkRequestIsCancelled() {
         RecordingEnvironment world = world(Configs.of(1, quiet()), 4);
         world.peer().adopt(Wiring.of(1));
         accept(world, 1);
@@ -285,7 +285,7 @@ class RewiringTest {
     }
 
     @Test
-    void moreInLinksThanItTakesAreRefused() {
+    void inLinksBeyondTheLimitAreRefused() {
         RecordingEnvironment world = RecordingEnvironment.of(0, Configs.of(2, "max-in-links", 2));
         for (int from : new int[] {1, 2, 3, 1}) {
             world.peer().receive(from, new LinkOpen(false, 0));

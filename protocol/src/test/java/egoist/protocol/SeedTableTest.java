@@ -111,7 +111,7 @@ class SeedTableTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void whatARowNamesExists(Row row) {
+    void everyNameInARowExists(Row row) {
         assertFalse(row.why().isEmpty());
         for (String ours : row.ours()) {
             assertTrue(ours.contains(": ") ? isDefault(ours) : exists(ours, PACKAGES), ours);

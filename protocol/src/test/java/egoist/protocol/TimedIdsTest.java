@@ -53,7 +53,7 @@ class TimedIdsTest {
     }
 
     @Test
-    void cancelledIdsKeepTheirPlaceButNotTheirName() {
+    void cancelledEntriesStayQueuedAsCancelled() {
         TimedIds queue = new TimedIds(true);
         queue.add(1, 0, 10);
         queue.add(2, 0, 20);

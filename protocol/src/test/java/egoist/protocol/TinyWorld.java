@@ -38,7 +38,7 @@ final class TinyWorld {
     private final double[] x;
     private final double[] y;
     private int @Nullable [][] delays;
-    private final int[] lives;
+    private final int[] incarnations;
     private final Peer[] peers;
     private final Bootstrap bootstrap;
     private final Map<Integer, UnaryOperator<Environment>> lenses = new HashMap<>();
@@ -57,7 +57,7 @@ final class TinyWorld {
         this.config = config;
         this.x = random.doubles(ids).toArray();
         this.y = random.doubles(ids).toArray();
-        this.lives = new int[ids];
+        this.incarnations = new int[ids];
         this.peers = new Peer[ids];
         this.bootstrap = new Bootstrap(new World(Bootstrap.ID, 0), random.split());
         bootstrap.start();
@@ -66,15 +66,15 @@ final class TinyWorld {
     /** The environment of one incarnation of a peer, or of the roster. */
     private final class World implements Environment {
         private final int id;
-        private final int life;
+        private final int incarnation;
 
-        World(int id, int life) {
+        World(int id, int incarnation) {
             this.id = id;
-            this.life = life;
+            this.incarnation = incarnation;
         }
 
         private boolean alive() {
-            return id == Bootstrap.ID || (lives[id] == life && peers[id] != null);
+            return id == Bootstrap.ID || (incarnations[id] == incarnation && peers[id] != null);
         }
 
         @Override
@@ -199,8 +199,8 @@ final class TinyWorld {
 
     /** Starts a new incarnation of the peer. */
     Peer join(int id) {
-        lives[id]++;
-        Environment seen = lenses.getOrDefault(id, UnaryOperator.identity()).apply(new World(id, lives[id]));
+        incarnations[id]++;
+        Environment seen = lenses.getOrDefault(id, UnaryOperator.identity()).apply(new World(id, incarnations[id]));
         peers[id] = new Peer(id, config, seen, random.split());
         peers[id].start();
         return peers[id];

@@ -45,10 +45,10 @@ class TwoLiarsTest {
     /**
      * A settled overlay of twenty peers on these delays, with timers ten times faster than in live nodes, and these settings.
      */
-    static TinyWorld overlay(long seed, int[][] delays, String pathProbe, Object... habits) {
+    static TinyWorld overlay(long seed, int[][] delays, String pathProbe, Object... settings) {
         List<Object> keys = new ArrayList<>(List.of("ping", "3s", "ping-timeout", "1s", "keep-alive", "2s"));
         keys.addAll(List.of("announce-interval", "1s", "epoch", "6s", "repair", "immediate", "path-probe", pathProbe));
-        keys.addAll(List.of(habits));
+        keys.addAll(List.of(settings));
         PeerConfig config = Configs.of(3, keys.toArray());
         TinyWorld world = new TinyWorld(PEERS, config, seed);
         world.delays(delays);
@@ -77,7 +77,7 @@ class TwoLiarsTest {
                 int liar = id;
                 world.leave(liar);
                 world.run(1);
-                world.lens(liar, seen -> new Boaster(seen, liar, invented.apply(liar), swallow));
+                world.lens(liar, seen -> new LyingEnvironment(seen, liar, invented.apply(liar), swallow));
                 world.join(liar);
             }
             world.run(60);
@@ -95,7 +95,7 @@ class TwoLiarsTest {
     }
 
     @Test
-    void swallowingProbesGainsNothing() {
+    void droppingProbesGainsNothing() {
         double tried = harm(EVERY, true, liar -> ALL);
         assertTrue(tried <= TOLERANCE, "tried: " + tried);
     }

@@ -57,7 +57,7 @@ class MessageCodecTest {
 
     @ParameterizedTest
     @EnumSource(Message.Kind.class)
-    void everyKindSurvivesTheWire(Message.Kind kind) throws MalformedMessageException {
+    void everyKindRoundTrips(Message.Kind kind) throws MalformedMessageException {
         for (int seed = 0; seed < 200; seed++) {
             Message message = new RandomMessages(seed).next(kind);
             Message back = codec.decode(codec.encode(message));
@@ -81,7 +81,7 @@ class MessageCodecTest {
 
     @ParameterizedTest
     @EnumSource(Message.Kind.class)
-    void brokenBytesAreRefusedOrUnderstoodButNeverThrowAnythingElse(Message.Kind kind) {
+    void corruptedMessagesDecodeOrThrowMalformed(Message.Kind kind) {
         for (int seed = 0; seed < 500; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             byte[] bytes = codec.encode(new RandomMessages(seed).next(kind));
@@ -95,7 +95,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void noiseIsRefusedOrUnderstoodButNeverThrowsAnythingElse() {
+    void randomBytesDecodeOrThrowMalformed() {
         SplittableRandom random = new SplittableRandom(7);
         for (int i = 0; i < 100_000; i++) {
             byte[] bytes = new byte[random.nextInt(60)];
@@ -189,7 +189,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void whatIsTooLargeIsRefusedByName() {
+    void oversizedFieldsAreRejectedByName() {
         assertRefused("frame of 65537 bytes", codec, new byte[Limits.FRAME + 1]);
         int[] many = new int[Limits.MEMBERS + 1];
         assertRefused("2049 members, allowed are 2048", codec, codec.encode(new JoinReply(many)));
@@ -229,7 +229,7 @@ class MessageCodecTest {
     }
 
     @Test
-    void peersWithoutRoomAreRefused() {
+    void newPeersAreRejectedWhenTheIdMapIsFull() {
         assertRefused("no room for another peer", codec, codec.encode(new ProbeRequest(RandomMessages.IDS)));
     }
 

@@ -84,7 +84,7 @@ class MetricsTest {
     }
 
     @Test
-    void overTimeForgetsByItsConstant() {
+    void samplesDecayWithTheTimeConstant() {
         Smoothing smoothing = Smoothing.overTime(1_000_000, 60_000_000);
         int state = smoothing.next(Smoothing.NONE, 0);
         for (int second = 0; second < 60; second++) {

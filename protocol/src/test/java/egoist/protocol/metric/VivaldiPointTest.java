@@ -29,8 +29,8 @@ class VivaldiPointTest {
         for (int i = 0; i < 3; i++) {
             for (int j = 0; j < 3; j++) {
                 if (i != j) {
-                    int foretold = points[i].coordinate().delayMicros(points[j].coordinate());
-                    assertEquals(delays[i][j], foretold, 0.1 * delays[i][j], "seed " + seed);
+                    int predicted = points[i].coordinate().delayMicros(points[j].coordinate());
+                    assertEquals(delays[i][j], predicted, 0.1 * delays[i][j], "seed " + seed);
                 }
             }
             assertTrue(points[i].coordinate().errorThousandths() < 200, "seed " + seed + ": it grew sure of its place");
@@ -39,7 +39,7 @@ class VivaldiPointTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void nothingSaidByOthersDrivesAPointOutOfTheWorld(long seed) {
+    void extremeInputsKeepAPointInRange(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         VivaldiPoint point = VivaldiPoint.beginning(0, 0);
         for (int i = 0; i < 10_000; i++) {

@@ -49,7 +49,7 @@ class IdSetTest {
     /** Used like the set of unanswered pings: a tenth of all ids, changing cyclically. */
     @ParameterizedTest
     @ValueSource(ints = {70, 1_000, 5_000})
-    void isABitSetWhereIdsComeAndGoInTurn(int all) {
+    void matchesABitSetUnderASlidingWindow(int all) {
         IdSet ids = new IdSet();
         BitSet expected = new BitSet();
         int together = Math.max(68, all / 10);
@@ -70,7 +70,7 @@ class IdSetTest {
     }
 
     @Test
-    void negativeIdsAreInNone() {
+    void negativeIdsAreNeverContained() {
         IdSet ids = new IdSet();
         assertFalse(ids.get(-1));
         assertThrows(IndexOutOfBoundsException.class, () -> ids.set(-1));

@@ -62,7 +62,7 @@ class LinkAuditTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void coordinatesFindWhoLiesAboutMostLinksAndForgiveSingleOnes(long seed) {
+    void coordinatesDetectSystematicLiesButIgnoreSingleErrors(long seed) {
         for (double factor : new double[] {0.1, 10}) {
             Overlay announced = announced(seed, factor);
             // Predictions are wrong by up to a half, and by much more for one link of each peer.
@@ -86,7 +86,7 @@ class LinkAuditTest {
     }
 
     @Test
-    void withoutDisputesAllStaysAsItIs() {
+    void costsAreUnchangedWithoutDisputes() {
         Overlay announced = announced(1, 10);
         assertSame(announced, LinkAudit.believed(announced, (from, to, told) -> PathAlgebra.NO_LINK));
     }

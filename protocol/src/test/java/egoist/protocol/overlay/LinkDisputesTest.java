@@ -74,7 +74,7 @@ class LinkDisputesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void linksMadeLookGoodCountForWhatTheyCost(long seed) {
+    void understatedLinksCountAtTheirTrueCost(long seed) {
         double[] right = right(seed, 0.1);
         assertTrue(right[1] > 0.9, "seed " + seed + ": " + right[1] + " of the liars' links");
         assertEquals(1, right[0], "seed " + seed + ": links of the honest");
@@ -82,7 +82,7 @@ class LinkDisputesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void objectionsAreNoWeapon(long seed) {
+    void falseObjectionsDoNotDiscreditHonestLinks(long seed) {
         double[] right = right(seed, 10);
         assertTrue(right[0] > 0.95, "seed " + seed + ": " + right[0] + " of the links of the honest");
     }
@@ -90,7 +90,7 @@ class LinkDisputesTest {
     /** Some liars deny all their in-links. Another invents links to all peers, which deny them. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void whoIsInDisputeWithManyIsNotBelieved(long seed) {
+    void aPeerWithManyDisputesIsNotBelieved(long seed) {
         Overlay announced = links(seed, 1);
         int inventor = VIEWER - 1;
         announced.clear(inventor);
@@ -115,7 +115,7 @@ class LinkDisputesTest {
     }
 
     @Test
-    void theFarEndIsBelievedIfNothingTellsThemApart() {
+    void theFarEndIsBelievedOnATie() {
         Overlay announced = new Overlay(3, 1);
         announced.add(0, 1, 10);
         assertSame(announced, LinkDisputes.counted(announced, (from, to, told) -> PathAlgebra.NO_LINK, to -> 50));

@@ -106,7 +106,7 @@ class LinkStateDatabaseTest {
     }
 
     @Test
-    void aTombstoneKeepsLateCopiesOutAndThenGoesToo() {
+    void aTombstoneRejectsLateCopiesUntilItExpires() {
         database.offer(by(2, 1, 7));
         for (int i = 0; i < 3; i++) {
             database.age(0);
@@ -150,7 +150,7 @@ class LinkStateDatabaseTest {
     }
 
     @Test
-    void digestsTellPeersAndNumbersApart() {
+    void digestsDistinguishPeersAndSequenceNumbers() {
         LinkStateDatabase other = new LinkStateDatabase(1);
         database.offer(by(1, 10, 5));
         database.offer(by(2, 11, 6));

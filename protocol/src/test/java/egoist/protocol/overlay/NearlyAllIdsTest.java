@@ -43,7 +43,7 @@ class NearlyAllIdsTest {
     }
 
     @Test
-    void negativeIdsAreInNone() {
+    void negativeIdsAreNeverContained() {
         NearlyAllIds ids = new NearlyAllIds();
         ids.set(3);
         assertFalse(ids.get(-1));

@@ -16,7 +16,7 @@ class RandomSampleTest {
     private static final int DRAWS = 60_000;
 
     @Test
-    void changesOnlyTheGivenPlaces() {
+    void changesOnlyTheGivenRange() {
         int[] peers = IntStream.range(0, 20).toArray();
         RandomSample.draw(peers, 3, 8, 15, new SplittableRandom(1));
         assertArrayEquals(new int[] {0, 1, 2}, Arrays.copyOf(peers, 3));
@@ -43,7 +43,7 @@ class RandomSampleTest {
     }
 
     @Test
-    void refusesMoreThanThereAre() {
+    void rejectsASampleLargerThanThePopulation() {
         SplittableRandom random = new SplittableRandom(1);
         assertThrows(IllegalArgumentException.class, () -> RandomSample.draw(new int[3], 0, 4, 3, random));
         assertThrows(IndexOutOfBoundsException.class, () -> RandomSample.draw(new int[3], 0, 3, 40, random));

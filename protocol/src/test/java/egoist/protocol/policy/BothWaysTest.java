@@ -90,7 +90,7 @@ class BothWaysTest {
     }
 
     @Test
-    void neverOpensALinkThatIsThere() {
+    void neverDuplicatesAnInLink() {
         BestResponse policy = new BestResponse().bothWays();
         for (long seed = 0; seed < 300; seed++) {
             WiringProblem problem = problem(seed);
@@ -105,7 +105,7 @@ class BothWaysTest {
     }
 
     @Test
-    void leavesPeersAloneThatHaveTheirLinks() {
+    void skipsPeersAtTheirLinkLimit() {
         WiringPolicy limited =
                 WiringPolicies.registry().get("best-response").create(Map.of("links", "both-ways", "most-links", 4));
         assertEquals(WiringPolicy.LinkUse.BOTH_WAYS, limited.linkUse());

@@ -102,14 +102,14 @@ class OtherObjectivesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void variableDegreeUsesAllItMayWhereTheTargetIsOutOfReach(long seed) {
+    void variableDegreeUsesKLinksIfTheTargetIsUnattainable(long seed) {
         WiringProblem problem = problem(25, 5, seed);
         assertEquals(5, afterTurns(new VariableDegree(1), problem, 20).size(), "seed " + seed);
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void nobodyLinksToThePopularWhileThereAreOthers(long seed) {
+    void peersAtTheCapAreAvoidedWhileOthersRemain(long seed) {
         WiringProblem problem = problem(40, 3, seed);
         int[] popularity = new int[40];
         for (int peer = 0; peer < 40; peer++) {

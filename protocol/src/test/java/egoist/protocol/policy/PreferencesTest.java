@@ -77,7 +77,7 @@ class PreferencesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "1,2\n3", "1,x", "1,-2", "1,NaN", "1,1e99", "1,2,3\n4,5,6", "1,Infinity", "a"})
-    void brokenTablesAreRefusedWithTheirPlace(String text) {
+    void invalidTablesAreRejectedWithTheirLine(String text) {
         String message = assertThrows(
                         IllegalArgumentException.class,
                         () -> new TablePreference("t.csv", text.lines().toList()))
@@ -86,7 +86,7 @@ class PreferencesTest {
     }
 
     @Test
-    void theRegistryMakesEachOfThem() {
+    void theRegistryCreatesEveryModel() {
         var registry = Preferences.registry(file -> List.of("1 2 3"));
         assertEquals(List.of("uniform", "zipf", "file"), List.copyOf(registry.names()));
         assertNull(registry.get("uniform").create(Map.of()).weights(0, all(3), 3));

@@ -25,7 +25,7 @@ class RowSearchTest {
     private final RowSearch search = new RowSearch(rows);
 
     @Test
-    void swapsAreThoseOfTheDefinition() {
+    void swapsMatchTheReference() {
         PlainSwapSearch definition = new PlainSwapSearch(new PrimitiveDijkstra());
         int changed = 0;
         int tooLong = 0;

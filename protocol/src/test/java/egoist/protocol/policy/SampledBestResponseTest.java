@@ -53,7 +53,7 @@ class SampledBestResponseTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void theBiasedSampleHoldsThoseOfGreatestB(long seed) {
+    void theBiasedSampleHoldsTheBestRankedPeers(long seed) {
         WiringProblem problem = problem(40, seed);
         int[] biased = new SampledBestResponse(6, 40, 2, 0).candidates(problem);
         int[] byDefinition = IntStream.range(0, 40)
@@ -114,7 +114,7 @@ class SampledBestResponseTest {
     }
 
     @Test
-    void mustDrawWhatItChoosesFrom() {
+    void drawnMustBeAtLeastTheSampleSize() {
         assertThrows(IllegalArgumentException.class, () -> new SampledBestResponse(20, 10, 2, 0));
     }
 }

@@ -75,7 +75,7 @@ class SearchPoliciesTest {
     }
 
     @Test
-    void optimalWiringRefusesWhatItCannotFinishAndSaysWhatItCan() {
+    void optimalWiringRejectsLargeProblemsAndReportsItsLimits() {
         int[] linkCosts = new int[200];
         Arrays.fill(linkCosts, 1);
         linkCosts[0] = PathAlgebra.NO_LINK;
@@ -143,7 +143,7 @@ class SearchPoliciesTest {
     }
 
     @Test
-    void thresholdBarsSmallGains() {
+    void thresholdIgnoresSmallGains() {
         int barred = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
             WiringProblem problem = RandomProblems.problem(seed, 20);

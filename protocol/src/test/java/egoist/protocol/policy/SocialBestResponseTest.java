@@ -59,7 +59,7 @@ class SocialBestResponseTest {
 
     @ParameterizedTest
     @CsvSource({"ADDITIVE,1", "ADDITIVE,2", "ADDITIVE,3", "BOTTLENECK,1", "BOTTLENECK,2", "BOTTLENECK,3"})
-    void noSwapLowersWhatAllPayTogether(PathAlgebra algebra, int linksEach) {
+    void noSwapLowersTheSocialCost(PathAlgebra algebra, int linksEach) {
         for (long seed = 0; seed < 30; seed++) {
             WiringProblem problem = problem(algebra, linksEach, seed);
             int[] chosen = new SocialBestResponse().choose(problem).toArray();
@@ -80,7 +80,7 @@ class SocialBestResponseTest {
 
     @ParameterizedTest
     @CsvSource({"ADDITIVE,1", "ADDITIVE,2", "BOTTLENECK,2"})
-    void gainsAreWhatTheSocialCostFallsBy(PathAlgebra algebra, int linksEach) {
+    void gainsEqualTheReductionOfTheSocialCost(PathAlgebra algebra, int linksEach) {
         for (long seed = 0; seed < 30; seed++) {
             WiringProblem problem = problem(algebra, linksEach, seed);
             SocialTable table = new SocialTable(problem);

@@ -48,7 +48,7 @@ class SwapEngineTest {
     }
 
     @Test
-    void engineEqualsDefinition() {
+    void engineMatchesReference() {
         SwapEngine engine = new SwapEngine();
         SwapEngine planting = new SwapEngine(0, 0);
         PlainSwapSearch definition = new PlainSwapSearch(new PrimitiveDijkstra());
@@ -66,7 +66,7 @@ class SwapEngineTest {
 
     /** Forty expensive links are replaced by cheap ones, which takes more rounds than {@link PastWalks} caches. */
     @Test
-    void engineEqualsDefinitionThroughManySwaps() {
+    void engineMatchesReferenceThroughManySwaps() {
         int peers = 160;
         int degree = 40;
         SplitMix64 random = new SplitMix64(7);
@@ -92,7 +92,7 @@ class SwapEngineTest {
     }
 
     @Test
-    void engineEqualsDefinitionOneSwapAtATime() {
+    void engineMatchesReferenceOneSwapAtATime() {
         SwapEngine engine = new SwapEngine();
         PlainSwapSearch definition = new PlainSwapSearch(new PrimitiveDijkstra());
         for (long seed = 0; seed < SEEDS / 5; seed++) {
@@ -106,7 +106,7 @@ class SwapEngineTest {
     }
 
     @Test
-    void engineEqualsDefinitionOnJGraphT() {
+    void engineMatchesReferenceOnJGraphT() {
         SwapEngine engine = new SwapEngine();
         PlainSwapSearch definition = new PlainSwapSearch(new JGraphTDijkstra());
         for (long seed = 0; seed < SEEDS / 100; seed++) {
@@ -167,7 +167,7 @@ class SwapEngineTest {
     }
 
     @Test
-    void blocksShareTheIdsOutAmongThem() {
+    void blocksPartitionTheIds() {
         SearchRule block = new SearchRule(0, 1, SwapOrder.BLOCK);
         for (int peers : new int[] {1, 31, 32, 33, 64, 1000}) {
             assertEquals(0, block.blockStart(0, peers));
@@ -183,7 +183,7 @@ class SwapEngineTest {
     }
 
     @Test
-    void manyTurnsOfOneGameEqualTheDefinition() {
+    void manyTurnsOfOneGameMatchTheReference() {
         Overlay overlay = RandomProblems.overlay(60, 3, 50_000, 1);
         int[] members = IntStream.range(0, 60).toArray();
         SwapEngine engine = new SwapEngine();
@@ -205,7 +205,7 @@ class SwapEngineTest {
 
     /** Peers join one by one. Precomputed path sums must give the same first links as searching does. */
     @Test
-    void newcomersChooseAlikeByKnownSums() {
+    void pathSumsDoNotChangeANewcomersChoice() {
         SwapEngine engine = new SwapEngine();
         for (int world = 0; world < 400; world++) {
             SplittableRandom random = new SplittableRandom(world);
@@ -250,7 +250,7 @@ class SwapEngineTest {
     }
 
     @Test
-    void lengthsBeyondTheLabelsAreLeftToTheDefinition() {
+    void labelOverflowFallsBackToTheReference() {
         int peers = 40;
         Overlay chain = new Overlay(peers, 1);
         for (int peer = 1; peer < peers - 1; peer++) {
@@ -282,7 +282,7 @@ class SwapEngineTest {
      * path, so only that candidate's walk encounters an overlong one.
      */
     @Test
-    void candidatesWhosePathsAreTooLongAreLeftToTheDefinition() {
+    void walkOverflowFallsBackToTheReference() {
         int peers = 400;
         int hub = 1;
         int first = 72;

@@ -67,7 +67,7 @@ class TiesTest {
     }
 
     @Test
-    void theDonatedLinkIsNotTheSamePeersAmongEquals() {
+    void peersDonateDifferentLinksOnTies() {
         List<Wiring> kept = IntStream.of(ALL)
                 .mapToObj(self -> {
                     WiringProblem problem = inRegions(self, 1).withDegree(3);
@@ -83,7 +83,7 @@ class TiesTest {
     }
 
     @Test
-    void journalsOfTheFirstVersionGoById() {
+    void version1JournalsBreakTiesById() {
         WiringProblem problem = inRegions(7, 1).withTies(WiringProblem.TIES_BY_ID);
         assertEquals(Wiring.of(0, 1, 2, 3, 5, 6, 8, 9), new KClosest().choose(problem));
     }

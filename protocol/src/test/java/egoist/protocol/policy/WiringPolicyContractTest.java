@@ -37,7 +37,7 @@ class WiringPolicyContractTest {
 
     @ParameterizedTest
     @MethodSource("policies")
-    void remembersTheSameAndDecidesAlikeOnIt(Registry.Entry<WiringPolicy> entry) {
+    void memoryAndDecisionsAreDeterministic(Registry.Entry<WiringPolicy> entry) {
         WiringPolicy policy = entry.create(Map.of());
         for (long seed = 0; seed < Effort.cases(50, 200); seed++) {
             WiringProblem first = problem(policy, seed);
@@ -55,7 +55,7 @@ class WiringPolicyContractTest {
 
     @ParameterizedTest
     @MethodSource("policies")
-    void repeatsItsChoiceUnlessItDrawsLots(Registry.Entry<WiringPolicy> entry) {
+    void repeatsItsChoiceUnlessItIsRandomized(Registry.Entry<WiringPolicy> entry) {
         WiringPolicy policy = entry.create(Map.of());
         for (long seed = 0; seed < Effort.cases(100, 500) && !policy.drawsLots(); seed++) {
             WiringProblem problem = problem(policy, seed);

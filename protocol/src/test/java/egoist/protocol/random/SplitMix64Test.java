@@ -43,7 +43,7 @@ class SplitMix64Test {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, -1, 42, Long.MIN_VALUE, 0x123456789ABCDEFL})
-    void drawsWhatJavaDraws(long seed) {
+    void matchesSplittableRandom(long seed) {
         SplittableRandom theirs = new SplittableRandom(seed);
         SplitMix64 ours = new SplitMix64(seed);
         for (int i = 0; i < 21_000; i++) {

@@ -75,7 +75,7 @@ class CheckpointFileTest {
     }
 
     @Test
-    void foreignOnesAreRefused() throws IOException {
+    void anotherOwnersCheckpointIsRejected() throws IOException {
         write("first");
         String message = assertThrows(CheckpointFile.UnusableException.class, () -> read("scenario 8"))
                 .getMessage();
@@ -97,7 +97,7 @@ class CheckpointFileTest {
     }
 
     @Test
-    void whatIsUnfinishedDoesNotCount() throws IOException {
+    void anUnfinishedWriteIsIgnored() throws IOException {
         write("first");
         Files.writeString(path.resolveSibling("cell.checkpoint.tmp"), "half of ano");
         assertEquals("first", read(OWNER));

@@ -15,45 +15,45 @@ import java.util.SplittableRandom;
  * A random run: a number of peers and a list of disruptions (faults, joins and departures) between 30 and 90 seconds.
  * The seed determines everything else, so removing a disruption leaves the rest of the scenario unchanged.
  */
-record Chaos(long seed, int peers, List<Trouble> troubles) {
+record Chaos(long seed, int peers, List<Disruption> disruptions) {
     /** The time by which all disruptions have ended. */
     static final long CALM_MICROS = 90 * SECOND;
 
     private static final long FROM_MICROS = 30 * SECOND;
 
     /** A fault or a churn event. */
-    sealed interface Trouble {
-        record Faulty(Fault fault) implements Trouble {
+    sealed interface Disruption {
+        record FaultDisruption(Fault fault) implements Disruption {
             @Override
             public String toString() {
                 return fault.describe();
             }
         }
 
-        record Churny(ChurnEvent event) implements Trouble {}
+        record ChurnDisruption(ChurnEvent event) implements Disruption {}
     }
 
     static Chaos of(long seed, int fewest, int most) {
         SplittableRandom random = new SplittableRandom(seed);
         int peers = random.nextInt(fewest, most + 1);
-        List<Trouble> troubles = new ArrayList<>();
+        List<Disruption> disruptions = new ArrayList<>();
         int faults = random.nextInt(5);
         for (int i = 0; i < faults; i++) {
-            troubles.add(new Trouble.Faulty(fault(random, peers)));
+            disruptions.add(new Disruption.FaultDisruption(fault(random, peers)));
         }
         int departures = random.nextInt(1 + peers / 4);
         for (int i = 0; i < departures; i++) {
             int peer = random.nextInt(peers);
             long at = random.nextLong(FROM_MICROS, CALM_MICROS);
             boolean crash = random.nextBoolean();
-            troubles.add(new Trouble.Churny(
+            disruptions.add(new Disruption.ChurnDisruption(
                     new ChurnEvent(at, peer, crash ? ChurnEvent.Kind.CRASH : ChurnEvent.Kind.LEAVE)));
             if (random.nextBoolean()) {
                 long back = random.nextLong(at, CALM_MICROS);
-                troubles.add(new Trouble.Churny(new ChurnEvent(back, peer, ChurnEvent.Kind.JOIN)));
+                disruptions.add(new Disruption.ChurnDisruption(new ChurnEvent(back, peer, ChurnEvent.Kind.JOIN)));
             }
         }
-        return new Chaos(seed, peers, troubles);
+        return new Chaos(seed, peers, disruptions);
     }
 
     static Fault fault(SplittableRandom random, int peers) {
@@ -93,7 +93,7 @@ record Chaos(long seed, int peers, List<Trouble> troubles) {
         }
     }
 
-    Chaos with(List<Trouble> fewer) {
+    Chaos with(List<Disruption> fewer) {
         return new Chaos(seed, peers, fewer);
     }
 
@@ -107,10 +107,10 @@ record Chaos(long seed, int peers, List<Trouble> troubles) {
     Simulator simulator(boolean quick) {
         List<Fault> faults = new ArrayList<>();
         List<ChurnEvent> churn = new ArrayList<>();
-        for (Trouble trouble : troubles) {
-            if (trouble instanceof Trouble.Faulty faulty) {
+        for (Disruption disruption : disruptions) {
+            if (disruption instanceof Disruption.FaultDisruption faulty) {
                 faults.add(faulty.fault());
-            } else if (trouble instanceof Trouble.Churny churny) {
+            } else if (disruption instanceof Disruption.ChurnDisruption churny) {
                 churn.add(churny.event());
             }
         }
@@ -130,8 +130,8 @@ record Chaos(long seed, int peers, List<Trouble> troubles) {
     /** Describes the run, with one line per disruption. */
     String describe() {
         StringBuilder text = new StringBuilder("seed " + seed + ", " + peers + " peers");
-        for (Trouble trouble : troubles) {
-            text.append("\n  ").append(trouble);
+        for (Disruption disruption : disruptions) {
+            text.append("\n  ").append(disruption);
         }
         return text.toString();
     }

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ChaosTest {
     private static final int PINNED_SEEDS = Effort.cases(8, 25);
     private static final long MANY_SEEDS = 1000;
-    private static final int FEWEST = 20;
+    private static final int MIN_PEERS = 20;
     private static final long AGREE_WITHIN_MICROS = 150 * SECOND;
 
     static LongStream seeds() {
@@ -71,8 +71,8 @@ class ChaosTest {
     @Tag("experiment")
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seedsOfPairs")
-    void bothEnginesGoTheSameWay(long seed) {
-        Chaos chaos = Chaos.of(seed, FEWEST, 40);
+    void bothEnginesGiveTheSameRun(long seed) {
+        Chaos chaos = Chaos.of(seed, MIN_PEERS, 40);
         assertNull(TwoEngines.difference(chaos::simulator, 2 * Chaos.CALM_MICROS, 30 * SECOND), chaos::describe);
     }
 
@@ -81,12 +81,12 @@ class ChaosTest {
      * in the meantime.
      */
     @Test
-    void whoSleptBringsNobodyBack() {
+    void aPausedPeerDoesNotReintroduceDepartedPeers() {
         hold(1371, 200);
     }
 
-    private static void hold(long seed, int mostPeers) {
-        String report = report(Chaos.of(seed, FEWEST, mostPeers), mostPeers);
+    private static void hold(long seed, int maxPeers) {
+        String report = report(Chaos.of(seed, MIN_PEERS, maxPeers), maxPeers);
         if (report != null) {
             fail(report);
         }
@@ -96,32 +96,33 @@ class ChaosTest {
      * Returns the run's failure, a minimal list of disruptions that causes it, and the replay command; null if the run
      * passes.
      */
-    private static @Nullable String report(Chaos chaos, int mostPeers, Invariant... more) {
+    private static @Nullable String report(Chaos chaos, int maxPeers, Invariant... more) {
         String failure = failure(chaos, more);
         if (failure == null) {
             return null;
         }
-        List<Chaos.Trouble> fewest = shrink(chaos.troubles(), troubles -> failure(chaos.with(troubles), more) != null);
+        List<Chaos.Disruption> fewest =
+                shrink(chaos.disruptions(), disruptions -> failure(chaos.with(disruptions), more) != null);
         return failure + "\nshrunk to: " + chaos.with(fewest).describe() + "\nfailing then: "
                 + failure(chaos.with(fewest), more) + "\nreplay: ./mvnw -pl sim -am test -Dtest=ChaosTest"
                 + " -Dsurefire.failIfNoSpecifiedTests=false -Degoist.chaos.seed=" + chaos.seed()
-                + " -Degoist.chaos.peers=" + mostPeers;
+                + " -Degoist.chaos.peers=" + maxPeers;
     }
 
     /** A failure that is planted in one of many disruptions is shrunk to just that disruption. */
     @Test
-    void aPlantedFaultIsShrunkToItsTrouble() {
+    void aPlantedFailureIsShrunkToItsDisruption() {
         long seed = 0;
-        Chaos chaos = Chaos.of(seed, FEWEST, FEWEST);
-        while (crashes(chaos).isEmpty() || chaos.troubles().size() < 6) {
-            chaos = Chaos.of(++seed, FEWEST, FEWEST);
+        Chaos chaos = Chaos.of(seed, MIN_PEERS, MIN_PEERS);
+        while (crashes(chaos).isEmpty() || chaos.disruptions().size() < 6) {
+            chaos = Chaos.of(++seed, MIN_PEERS, MIN_PEERS);
         }
-        Chaos.Trouble.Churny planted = crashes(chaos).get(0);
+        Chaos.Disruption.ChurnDisruption planted = crashes(chaos).get(0);
         Invariant nobodyMayCrashThen = (simulator, peer) -> assertTrue(
                 simulator.nowMicros() != planted.event().atMicros()
                         || simulator.present(planted.event().peer()),
                 "a planted fault");
-        String report = report(chaos, FEWEST, nobodyMayCrashThen);
+        String report = report(chaos, MIN_PEERS, nobodyMayCrashThen);
         assertNotNull(report, "seed " + seed);
         String shrunk = report.substring(report.indexOf("shrunk to: "), report.indexOf("\nfailing then"));
         assertEquals("shrunk to: " + chaos.with(List.of(planted)).describe(), shrunk);
@@ -129,10 +130,10 @@ class ChaosTest {
         assertTrue(report.contains("-Degoist.chaos.seed=" + seed + " "), report);
     }
 
-    private static List<Chaos.Trouble.Churny> crashes(Chaos chaos) {
-        return chaos.troubles().stream()
-                .filter(Chaos.Trouble.Churny.class::isInstance)
-                .map(Chaos.Trouble.Churny.class::cast)
+    private static List<Chaos.Disruption.ChurnDisruption> crashes(Chaos chaos) {
+        return chaos.disruptions().stream()
+                .filter(Chaos.Disruption.ChurnDisruption.class::isInstance)
+                .map(Chaos.Disruption.ChurnDisruption.class::cast)
                 .filter(churny -> churny.event().kind() == ChurnEvent.Kind.CRASH)
                 .toList();
     }

@@ -45,7 +45,7 @@ class CoordinatesInProtocolTest {
 
     @ParameterizedTest
     @MethodSource("egoist.sim.Effort#seeds")
-    void peersForetellDelaysTheyNeverMeasured(long seed) {
+    void peersPredictDelaysTheyNeverMeasured(long seed) {
         Plane plane = new Plane(PEERS, seed);
         try (Simulator simulator = run(plane, seed, Map.of("source", "coordinates", "ping-limit", 6))) {
             double error = medianError(simulator, plane);
@@ -76,7 +76,7 @@ class CoordinatesInProtocolTest {
 
     @ParameterizedTest
     @MethodSource("egoist.sim.Effort#seeds")
-    void theFilterLooksAtFewAndTheNearest(long seed) {
+    void theFilterSelectsFewCandidatesIncludingTheNearest(long seed) {
         Plane plane = new Plane(PEERS, seed);
         try (Simulator simulator = run(plane, seed, Map.of("filter", 8, "ping-limit", 8))) {
             for (int id = 0; id < PEERS; id++) {
@@ -104,7 +104,7 @@ class CoordinatesInProtocolTest {
 
     @ParameterizedTest
     @MethodSource("egoist.sim.Effort#seeds")
-    void whoKeepsNoCoordinateAnnouncesNone(long seed) {
+    void aPeerWithoutACoordinateAnnouncesNone(long seed) {
         try (Simulator simulator = run(new Plane(PEERS, seed), seed, Map.of())) {
             var announcement = simulator.life(0).announcement(1);
             assertNotNull(announcement);

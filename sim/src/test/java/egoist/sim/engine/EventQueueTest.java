@@ -127,7 +127,7 @@ class EventQueueTest {
     }
 
     @Test
-    void aPopThatFindsNothingMovesTheTimeAndLeavesRoomFromThereOn() {
+    void anEmptyPopAdvancesTheClockAndAllowsLaterPushes() {
         EventQueue queue = new EventQueue();
         queue.push(3 * DAY, 7);
         assertFalse(queue.pop(10 * SECOND));
@@ -172,7 +172,7 @@ class EventQueueTest {
     /** After a burst of events has passed, the queue releases its memory and still keeps the order. */
     @ParameterizedTest
     @MethodSource("egoist.sim.Effort#seeds")
-    void roomForACrowdIsGivenBack(long seed) {
+    void memoryIsReleasedAfterABurst(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         EventQueue queue = new EventQueue();
         ReferenceQueue reference = new ReferenceQueue();

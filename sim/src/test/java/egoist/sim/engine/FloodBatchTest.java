@@ -38,8 +38,7 @@ class FloodBatchTest {
         "more arrivals at one moment than a batch holds, 500, 40, 20000, 0, 1",
         "floods that last longer than arrivals are kept, 100, 3, 600000, 200000, 30"
     })
-    void batchesDoWhatThePlainEngineDoes(
-            String what, int peers, int degree, int leastMicros, int stepMicros, int seconds) {
+    void batchesMatchThePlainEngine(String what, int peers, int degree, int leastMicros, int stepMicros, int seconds) {
         FloodWorkload workload = new FloodWorkload(peers, degree, 1, 5 * SECOND, false);
         Delays delays = new Delays(workload, leastMicros, stepMicros);
         try (Simulator plain = simulator(delays, false);

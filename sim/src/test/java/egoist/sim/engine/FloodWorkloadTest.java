@@ -14,7 +14,7 @@ class FloodWorkloadTest {
     private static final long SECOND = 1_000_000;
 
     @Test
-    void theGeneratorGivesTheFirstValuesItShould() {
+    void theGeneratorGivesTheExpectedFirstValues() {
         FloodWorkload hundred = new FloodWorkload(100, false);
         assertEquals(18_451_000, hundred.phaseMicros(0));
         assertEquals(6_215_000, hundred.phaseMicros(1));
@@ -68,7 +68,7 @@ class FloodWorkloadTest {
     }
 
     @Test
-    void refusesMoreLinksThanOthersAndAStartBeforeLinksAreOpen() {
+    void rejectsAnExcessiveDegreeOrAnEarlyStart() {
         assertThrows(IllegalArgumentException.class, () -> new FloodWorkload(5, true));
         assertThrows(IllegalArgumentException.class, () -> new FloodWorkload(60, 3, 1, SECOND - 1, true));
     }

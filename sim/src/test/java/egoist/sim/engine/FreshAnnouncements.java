@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * it forgot the origin.
  */
 final class FreshAnnouncements implements Invariant {
-    private final @Nullable Peer[] lives;
+    private final @Nullable Peer[] incarnations;
     /** The newest announcement seen by each peer, by origin. */
     private final @Nullable Announcement[][] newest;
     /** Whether the peer still holds that announcement. */
@@ -18,7 +18,7 @@ final class FreshAnnouncements implements Invariant {
     private long trace;
 
     FreshAnnouncements(int peers) {
-        lives = new Peer[peers];
+        incarnations = new Peer[peers];
         newest = new Announcement[peers][];
         held = new boolean[peers][];
     }
@@ -27,17 +27,17 @@ final class FreshAnnouncements implements Invariant {
     public void check(Simulator simulator, int id) {
         // An unchanged trace hash means that the event was a ping, a pong or a rejected copy, none of which changes
         // the database.
-        if (id >= lives.length || !simulator.present(id) || simulator.traceHash() == trace) {
+        if (id >= incarnations.length || !simulator.present(id) || simulator.traceHash() == trace) {
             return;
         }
         trace = simulator.traceHash();
         Peer peer = simulator.peer(id);
-        if (lives[id] != peer) {
-            lives[id] = peer;
-            newest[id] = new Announcement[lives.length];
-            held[id] = new boolean[lives.length];
+        if (incarnations[id] != peer) {
+            incarnations[id] = peer;
+            newest[id] = new Announcement[incarnations.length];
+            held[id] = new boolean[incarnations.length];
         }
-        for (int origin = 0; origin < lives.length; origin++) {
+        for (int origin = 0; origin < incarnations.length; origin++) {
             Announcement now = peer.announcement(origin);
             Announcement before = newest[id][origin];
             if (now == before && held[id][origin]) {

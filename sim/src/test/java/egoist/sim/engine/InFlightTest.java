@@ -36,7 +36,7 @@ class InFlightTest {
     }
 
     @Test
-    void aSlotLivesAsLongAsItsCopies() {
+    void aSlotIsKeptUntilItsLastCopyArrives() {
         Announcement announcement = announcement(7, 1);
         int slot = send(announcement);
         send(announcement);
@@ -84,7 +84,7 @@ class InFlightTest {
     }
 
     @Test
-    void peersSeeAnAnnouncementOnceALife() {
+    void eachIncarnationSeesAnAnnouncementOnce() {
         int slot = send(announcement(7, 1));
         int other = send(announcement(8, 1));
         assertFalse(inFlight.seen(slot, 64));
@@ -120,7 +120,7 @@ class InFlightTest {
     /** Slots of ended floods are reused, while active floods keep their record of receivers. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void whoSawWhatIsKeptWhileManyComeAndGo(long seed) {
+    void receiversAreTrackedWhileSlotsAreReused(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Map<Integer, BitSet> expected = new TreeMap<>();
         long most = 0;

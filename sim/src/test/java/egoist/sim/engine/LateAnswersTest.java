@@ -31,7 +31,7 @@ class LateAnswersTest {
 
     @ParameterizedTest
     @CsvSource({"true, 2s", "true, 6s", "false, 2s", "false, 6s"})
-    void bothEnginesAreEquallyPatient(boolean steady, String period) {
+    void bothEnginesRaiseTimeoutsEqually(boolean steady, String period) {
         PeerConfig config = Simulations.config(
                 new BestResponse(), new DelayMetric(), Map.of("ping", period, "ping-timeout", "300ms"));
         SimulatorOptions options = SimulatorOptions.DEFAULT.withJoinOver(2 * SECOND);

@@ -16,7 +16,7 @@ class LinkStateTableTest {
     private static final int PEERS = 37;
 
     @Test
-    void keepsWhatEachPeerHas() {
+    void matchesASeparateStorePerPeer() {
         SplittableRandom random = new SplittableRandom(1);
         LinkStateTable table = new LinkStateTable(PEERS);
         AnnouncementStore[] own = new AnnouncementStore[PEERS];

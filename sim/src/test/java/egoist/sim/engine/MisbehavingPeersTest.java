@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MisbehavingPeersTest {
     private static final int PEERS = 24;
     private static final long END = 120 * SECOND;
-    private static final int WORTH_WORDS_MICROS = 11_000;
+    private static final int OBJECTION_THRESHOLD_MICROS = 11_000;
 
     private static Misbehaviour misbehaviour(Map<String, ?> values) {
         return Misbehaviour.from(new Parameters(Misbehaviour.parameters(), values));
@@ -90,7 +90,7 @@ class MisbehavingPeersTest {
                         belief.liars++;
                         belief.liarsRight += right ? 1 : 0;
                         boolean checked = !claims.misbehaves(to)
-                                && Math.abs(claims.announced(from, to, truth) - truth) > WORTH_WORDS_MICROS;
+                                && Math.abs(claims.announced(from, to, truth) - truth) > OBJECTION_THRESHOLD_MICROS;
                         belief.checked += checked ? 1 : 0;
                         belief.checkedRight += checked && right ? 1 : 0;
                     } else {
@@ -109,7 +109,7 @@ class MisbehavingPeersTest {
 
     @ParameterizedTest
     @MethodSource("egoist.sim.Effort#seeds")
-    void whereAllIsBelievedLiesAreAndTheHonestAreSeenAsTheyAre(long seed) {
+    void withoutChecksAllAnnouncedCostsAreBelieved(long seed) {
         for (double factor : new double[] {0.1, 10}) {
             Setting setting = setting(seed, Map.of("two-way", "false"), Map.of("share", 0.25, "cost-factor", factor));
             try (Simulator simulator = run(setting)) {
@@ -123,7 +123,7 @@ class MisbehavingPeersTest {
 
     @ParameterizedTest
     @MethodSource("egoist.sim.Effort#seeds")
-    void farEndsPutLinksRightThatAreMadeLookGood(long seed) {
+    void farEndsCorrectUnderstatedCosts(long seed) {
         Setting setting = setting(seed, Map.of(), Map.of("share", 0.25, "cost-factor", 0.1));
         try (Simulator simulator = run(setting)) {
             Belief belief = belief(simulator, setting);
@@ -136,7 +136,7 @@ class MisbehavingPeersTest {
     /** Honest peers' links to liars keep nearly their announced costs, whatever the liars report about them. */
     @ParameterizedTest
     @MethodSource("egoist.sim.Effort#seeds")
-    void farEndsThatLieSpoilNoLinks(long seed) {
+    void lyingFarEndsDoNotDiscreditHonestLinks(long seed) {
         for (Map<String, Object> lies : List.<Map<String, Object>>of(
                 Map.of("share", 0.25, "cost-factor", 10.0), Map.of("share", 0.25, "deny", 1.0))) {
             Setting setting = setting(seed, Map.of(), lies);
@@ -161,7 +161,7 @@ class MisbehavingPeersTest {
      * costs.
      */
     @Test
-    void displacedPeersAreForetoldWrongly() {
+    void delaysToDisplacedPeersAreMispredicted() {
         Map<String, Object> protocol = Map.of("audit", "coordinates");
         double[] wrong = new double[2];
         for (int run = 0; run < 2; run++) {
@@ -208,7 +208,7 @@ class MisbehavingPeersTest {
 
     @ParameterizedTest
     @MethodSource("egoist.sim.Effort#seeds")
-    void hiddenLinksAreInNobodysView(long seed) {
+    void hiddenLinksAreInNoView(long seed) {
         Setting setting = setting(seed, Map.of(), Map.of("share", 0.25, "hide", 1.0));
         try (Simulator simulator = run(setting)) {
             assertEquals(0, belief(simulator, setting).liars, "seed " + seed);
@@ -219,7 +219,7 @@ class MisbehavingPeersTest {
     }
 
     @Test
-    void whoRelaysNothingKeepsTheAnnouncementsOfOthersToItself() {
+    void aNonRelayingPeerForwardsNoAnnouncements() {
         Claims claims = Claims.of(misbehaviour(Map.of("share", 1.0, "relay", false)), PEERS, new SeedStreams(1));
         MisbehaviourFilter liar = new MisbehaviourFilter(claims, 3, true);
         try (Simulator simulator = run(setting(1, Map.of(), Map.of()))) {

@@ -34,7 +34,7 @@ class NetworkTest {
     }
 
     @Test
-    void losesTheShareTheUnderlayLosesWhateverWasSentBefore() {
+    void lossMatchesTheUnderlayAndIgnoresEarlierMessages() {
         Network one = network(lossy(0.1), List.of());
         Network other = network(lossy(0.1), List.of());
         other.delayMicros(5, 6, 0);
@@ -75,7 +75,7 @@ class NetworkTest {
     }
 
     @Test
-    void whoAsksAboutTheFutureDoesNotBringItAbout() {
+    void lookingAheadDoesNotActivateAFault() {
         Fault first = fault("slow", Map.of("from", "3s", "until", "5s", "by", "1ms"));
         Fault second = fault("slow", Map.of("from", "4s", "until", "6s", "by", "10ms"));
         Network network = network(lossy(0), List.of(first, second));
@@ -86,7 +86,7 @@ class NetworkTest {
     }
 
     @Test
-    void theRosterIsBehindFaultsToo() {
+    void faultsAlsoAffectTheRoster() {
         Network network = network(lossy(0), List.of(fault("partition", Map.of("until", "5s", "peers", "0-9"))));
         assertEquals(Network.LOST, network.delayMicros(4, Bootstrap.ID, 0));
         assertEquals(Network.LOST, network.delayMicros(Bootstrap.ID, 4, 0));
@@ -95,7 +95,7 @@ class NetworkTest {
     }
 
     @Test
-    void aClockThatRanFastStaysAheadAndIsRightBefore() {
+    void aClockIsExactBeforeADriftAndStaysAheadAfterIt() {
         Fault fast = fault("drift", Map.of("from", "10s", "until", "20s", "ppm", 1000, "peers", "2"));
         Fault slow = fault("drift", Map.of("from", "15s", "until", "30s", "ppm", -500, "peers", "1-2"));
         Network network = network(lossy(0), List.of(fast, slow));

@@ -45,7 +45,7 @@ class PatienceTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
-    void aSlowPeerBlamesItself(long seed) {
+    void aSlowPeerRaisesItsOwnTimeouts(long seed) {
         Seen hasty = run(seed, 1);
         Seen patient = run(seed, 8);
         String text = "seed " + seed + ", without " + hasty + ", with " + patient;

@@ -16,7 +16,7 @@ final class Simulations {
     static final long SECOND = 1_000_000;
     static final int DEGREE = 3;
 
-    private static final Map<String, Object> LIVELY = Map.of(
+    private static final Map<String, Object> SHORT_TIMERS = Map.of(
             "ping", "4s",
             "ping-timeout", "1s",
             "epoch", "10s",
@@ -34,7 +34,7 @@ final class Simulations {
     }
 
     static PeerConfig config(WiringPolicy policy, Metric metric, Map<String, Object> changes) {
-        Map<String, Object> values = new HashMap<>(LIVELY);
+        Map<String, Object> values = new HashMap<>(SHORT_TIMERS);
         values.putAll(changes);
         Parameters protocol = new Parameters(PeerConfig.parameters(), values);
         return PeerConfig.from(protocol, DEGREE, policy, metric, Preference.UNIFORM);

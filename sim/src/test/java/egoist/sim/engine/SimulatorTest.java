@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SimulatorTest {
     private static final int PEERS = 20;
     /** Number of samples, taken once a second. */
-    private static final int LOOKS = 60;
+    private static final int SAMPLES = 60;
 
     private static final SimulatorOptions OPTIONS = SimulatorOptions.DEFAULT.withJoinOver(5 * SECOND);
 
@@ -121,7 +121,7 @@ class SimulatorTest {
     }
 
     @Test
-    void whoCrashesIsGoneAndWhoJoinsAgainIsBackUnderItsId() {
+    void aCrashedPeerIsOfflineAndRejoinsUnderItsId() {
         List<ChurnEvent> churn = List.of(
                 new ChurnEvent(40 * SECOND, 4, ChurnEvent.Kind.CRASH),
                 new ChurnEvent(40 * SECOND, 5, ChurnEvent.Kind.LEAVE),
@@ -155,11 +155,11 @@ class SimulatorTest {
      * incarnation's timer. The number of pending timers would then grow with every restart.
      */
     @Test
-    void wakeUpsOfFormerLivesAreNotDelivered() {
+    void timersOfEarlierIncarnationsAreNotDelivered() {
         List<ChurnEvent> churn = new ArrayList<>();
-        for (int life = 0; life < 60; life++) {
-            long at = 20 * SECOND + life * SECOND / 2;
-            churn.add(new ChurnEvent(at, 3, life % 2 == 0 ? ChurnEvent.Kind.CRASH : ChurnEvent.Kind.LEAVE));
+        for (int incarnation = 0; incarnation < 60; incarnation++) {
+            long at = 20 * SECOND + incarnation * SECOND / 2;
+            churn.add(new ChurnEvent(at, 3, incarnation % 2 == 0 ? ChurnEvent.Kind.CRASH : ChurnEvent.Kind.LEAVE));
             churn.add(new ChurnEvent(at + 1_000, 3, ChurnEvent.Kind.JOIN));
         }
         Plane plane = new Plane(PEERS, 1);
@@ -185,7 +185,7 @@ class SimulatorTest {
             int[] members = IntStream.range(0, PEERS).toArray();
             int links = 0;
             int connected = 0;
-            for (int look = 0; look < LOOKS; look++) {
+            for (int look = 0; look < SAMPLES; look++) {
                 simulator.run(simulator.nowMicros() + SECOND);
                 for (int peer = 0; peer < PEERS; peer++) {
                     int held = simulator.wiring(peer).size();
@@ -195,14 +195,15 @@ class SimulatorTest {
                 connected += new StrongConnectivity().stronglyConnected(simulator.overlay(), members) ? 1 : 0;
             }
             assertEquals(PEERS, complete.cardinality(), "seed " + seed + ": " + complete);
-            double share = links / (double) (LOOKS * PEERS * DEGREE);
+            double share = links / (double) (SAMPLES * PEERS * DEGREE);
             assertTrue(share > 0.98, "seed " + seed + ": " + share + " of the links on the mean");
-            assertTrue(connected == LOOKS, "seed " + seed + ": connected at " + connected + " of " + LOOKS + " looks");
+            assertTrue(
+                    connected == SAMPLES, "seed " + seed + ": connected at " + connected + " of " + SAMPLES + " looks");
         }
     }
 
     @Test
-    void refusesWhatMakesNoSense() {
+    void rejectsInvalidArguments() {
         Plane plane = new Plane(PEERS, 1);
         List<ChurnEvent> stranger = List.of(new ChurnEvent(1, PEERS, ChurnEvent.Kind.JOIN));
         assertThrows(IllegalArgumentException.class, () -> simulator(plane, 1, OPTIONS.withChurn(stranger)));

@@ -151,7 +151,7 @@ class SnapshotTest {
     /** For every policy, writes a snapshot at several moments, restores it, and runs it to the end. */
     @ParameterizedTest
     @MethodSource("policies")
-    void goesOnAsIfNothingHadHappened(String name) throws IOException {
+    void aRestoredRunContinuesIdentically(String name) throws IOException {
         // Each seed selects other settings. By default a policy runs with one of them, and best response with all.
         boolean all = Effort.THOROUGH || name.equals("best-response");
         for (long seed : all ? new long[] {1, 2, 3} : new long[] {1 + Math.floorMod(name.hashCode(), 3)}) {
@@ -193,7 +193,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aCopyOfACopyGoesOnToo() throws IOException {
+    void aRestoredRunCanBeSavedAgain() throws IOException {
         Setting setting = setting("best-response", 5, 1);
         try (Simulator simulator = new Simulator(setting)) {
             Simulator copy = resumed(setting, bytes(simulator, setting));
@@ -212,7 +212,7 @@ class SnapshotTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0.1, 0.5, 0.999})
-    void bytesCutShortAreRefused(double share) throws IOException {
+    void aTruncatedSnapshotIsRejected(double share) throws IOException {
         Setting setting = setting("best-response", 5, 1);
         try (Simulator simulator = new Simulator(setting)) {
             simulator.run(30 * SECOND);
@@ -223,7 +223,7 @@ class SnapshotTest {
     }
 
     @Test
-    void theStructureNamesWhatAPeerIsMadeOf() {
+    void theStructureListsThePeersFields() {
         String structure = new Snapshot<>(setting("best-response", 1, 1), TraceHash.class).structure();
         assertTrue(structure.contains("egoist.protocol.Rewirer\n"), structure);
         assertTrue(structure.contains("  kept egoist.protocol.message.Announcement[]\n"), structure);

@@ -36,9 +36,9 @@ record TwoEngines(
         WiringPolicy policy,
         Metric metric,
         SimulatorOptions options,
-        Weather weather) {
+        NoisyUnderlay underlay) {
     /** An underlay with jitter and loss. */
-    record Weather(Plane plane, double loss, int jitterMicros) implements Underlay, LinkCosts {
+    record NoisyUnderlay(Plane plane, double loss, int jitterMicros) implements Underlay, LinkCosts {
         @Override
         public int peers() {
             return plane.peers();
@@ -87,7 +87,7 @@ record TwoEngines(
     }
 
     /** Non-default protocol settings. A run picks each with probability 2/7. */
-    private static final List<Map.Entry<String, Object>> HABITS = List.of(
+    private static final List<Map.Entry<String, Object>> VARIATIONS = List.of(
             Map.entry("flooding", "out"),
             Map.entry("repair", "immediate"),
             Map.entry("orphans", "all"),
@@ -129,12 +129,12 @@ record TwoEngines(
         return WiringPolicies.registry().get(name).create(values);
     }
 
-    static TwoEngines of(long seed, int mostPeers, int seconds) {
+    static TwoEngines of(long seed, int maxPeers, int seconds) {
         SplittableRandom random = new SplittableRandom(seed);
-        int peers = random.nextInt(8, mostPeers + 1);
+        int peers = random.nextInt(8, maxPeers + 1);
         Map<String, Object> protocol = new HashMap<>();
         boolean usual = random.nextInt(3) == 0;
-        for (Map.Entry<String, Object> habit : HABITS) {
+        for (Map.Entry<String, Object> habit : VARIATIONS) {
             if (random.nextInt(7) < 2 && !usual) {
                 protocol.put(habit.getKey(), habit.getValue());
             }
@@ -161,12 +161,19 @@ record TwoEngines(
                 .withDecision(random.nextInt(3) * 100_000L)
                 .withFaults(faults)
                 .withChurn(churn);
-        Weather weather = new Weather(
+        NoisyUnderlay underlay = new NoisyUnderlay(
                 new Plane(peers, seed),
                 random.nextBoolean() ? 0 : 0.02,
                 random.nextBoolean() ? 0 : random.nextInt(1, 30_000));
         return new TwoEngines(
-                seed, peers, seconds, protocol, policy("best-response", Map.of()), new DelayMetric(), options, weather);
+                seed,
+                peers,
+                seconds,
+                protocol,
+                policy("best-response", Map.of()),
+                new DelayMetric(),
+                options,
+                underlay);
     }
 
     /**
@@ -194,23 +201,23 @@ record TwoEngines(
                 other,
                 Metrics.registry().get(measured).create(Map.of()),
                 options.withClaims(claims),
-                weather);
+                underlay);
     }
 
     Simulator simulator(boolean quick) {
         return new Simulator(
                 Simulations.config(policy, metric, protocol),
                 peers,
-                weather,
-                weather,
+                underlay,
+                underlay,
                 new SeedStreams(seed),
                 options.withQuick(quick));
     }
 
     /** Compares the two engines at regular intervals, and returns the first difference or null. */
     @Nullable
-    String difference(long lookEveryMicros) {
-        String found = difference(this::simulator, seconds * SECOND, lookEveryMicros);
+    String difference(long intervalMicros) {
+        String found = difference(this::simulator, seconds * SECOND, intervalMicros);
         return found == null ? null : this + found;
     }
 
@@ -218,10 +225,10 @@ record TwoEngines(
      * Compares two simulations built by {@code made}, which receives false for the plain engine and true for the fast
      * path.
      */
-    static @Nullable String difference(Function<Boolean, Simulator> made, long untilMicros, long lookEveryMicros) {
+    static @Nullable String difference(Function<Boolean, Simulator> made, long untilMicros, long intervalMicros) {
         try (Simulator plain = made.apply(false);
                 Simulator quick = made.apply(true)) {
-            for (long at = lookEveryMicros; at <= untilMicros; at += lookEveryMicros) {
+            for (long at = intervalMicros; at <= untilMicros; at += intervalMicros) {
                 plain.run(at);
                 quick.run(at);
                 String expected = state(plain);

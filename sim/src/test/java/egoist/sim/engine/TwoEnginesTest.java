@@ -41,14 +41,14 @@ class TwoEnginesTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void theQuickEngineDoesWhatThePlainOneDoes(long seed) {
+    void theFastPathMatchesThePlainEngine(long seed) {
         TwoEngines run = TwoEngines.of(seed, 50, 60);
         assertNull((seed % 2 == 0 ? run : run.varied()).difference(20 * SECOND));
     }
 
     /** The fast path looks ahead at pings whose replies would fall into a future fault. */
     @Test
-    void aFaultToComeIsNotInForceYet() {
+    void aFutureFaultIsNotActiveYet() {
         assertNull(TwoEngines.of(5003, 70, 80).difference(80 * SECOND));
     }
 
@@ -61,11 +61,11 @@ class TwoEnginesTest {
                 new BestResponse(),
                 new DelayMetric(),
                 SimulatorOptions.DEFAULT.withJoinOver(5 * SECOND),
-                new TwoEngines.Weather(new Plane(CALM_PEERS, 1), 0, 0));
+                new TwoEngines.NoisyUnderlay(new Plane(CALM_PEERS, 1), 0, 0));
     }
 
     @Test
-    void countsThatRunAheadAreExactAtTheMomentNamed() {
+    void countsThatRunAheadAreExactAtTheGivenTime() {
         try (Simulator plain = calm().simulator(false);
                 Simulator quick = calm().simulator(true)) {
             quick.countAheadUntil(30 * SECOND);
@@ -82,7 +82,7 @@ class TwoEnginesTest {
 
     /** Without faults, the fast path skips most events. */
     @Test
-    void theQuickEngineHasFewerEvents() {
+    void theFastPathHasFewerEvents() {
         TwoEngines run = calm();
         try (Simulator plain = run.simulator(false);
                 Simulator quick = run.simulator(true)) {

@@ -46,7 +46,7 @@ class FaultModelsTest {
     }
 
     @Test
-    void lossLosesItsShare() {
+    void lossDropsTheConfiguredFraction() {
         Fault fault = fault("loss", Map.of("probability", 0.2));
         int[] lost = new int[1];
         forMessages(transit -> {
@@ -95,7 +95,7 @@ class FaultModelsTest {
     }
 
     @Test
-    void sharesHoldTheirShareAndGrowIntoEachOther() {
+    void percentagesHaveTheRightSizeAndAreNested() {
         PeerSet small = PeerSet.of("10%");
         PeerSet large = PeerSet.of("40%");
         PeerSet other = PeerSet.of("10%/2");

@@ -16,12 +16,12 @@ import java.util.TreeMap;
  * @param invented targets of the invented links
  * @param swallows whether the peer drops path probes
  */
-record Boaster(Environment world, int id, int[] invented, boolean swallows, Map<Long, Announcement> told)
+record LyingEnvironment(Environment world, int id, int[] invented, boolean swallows, Map<Long, Announcement> told)
         implements Lens {
     private static final int SHARE = 10;
     private static final int INVENTED_MICROS = 1000;
 
-    Boaster(Environment world, int id, int[] invented, boolean swallows) {
+    LyingEnvironment(Environment world, int id, int[] invented, boolean swallows) {
         this(world, id, invented, swallows, new HashMap<>());
     }
 
