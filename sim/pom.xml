@@ -166,6 +166,12 @@
             </goals>
             <configuration>
               <finalName>egoist-sim</finalName>
+              <relocations>
+                <relocation><!-- Jackson 3 shares this package with Jackson 2, and fails if an older copy precedes it on a class path -->
+                  <pattern>com.fasterxml.jackson.annotation</pattern>
+                  <shadedPattern>egoist.shaded.jackson.annotation</shadedPattern>
+                </relocation>
+              </relocations>
               <artifactSet>
                 <excludes>
                   <exclude>org.webjars:echarts</exclude>

@@ -81,6 +81,16 @@
             </goals>
             <configuration>
               <finalName>egoist-spark</finalName>
+              <relocations><!-- none that simulation code calls: its classes must keep their fingerprint (Build) -->
+                <relocation><!-- Spark's own jars come first on the class path, and those of Spark 4.0 are older than ours -->
+                  <pattern>com.fasterxml.jackson.annotation</pattern>
+                  <shadedPattern>egoist.shaded.jackson.annotation</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.snakeyaml.engine</pattern>
+                  <shadedPattern>egoist.shaded.snakeyaml</shadedPattern>
+                </relocation>
+              </relocations>
               <filters combine.children="append">
                 <filter><!-- Spark brings its own logging -->
                   <artifact>egoist:egoist-sim</artifact>
