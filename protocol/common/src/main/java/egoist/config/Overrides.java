@@ -5,10 +5,13 @@ import egoist.config.YamlValue.YamlMap;
 import egoist.config.YamlValue.YamlScalar;
 import egoist.protocol.parameter.Parameter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Applies {@link GivenSetting}s to a configuration before it is checked, so that the same checks apply to them. */
@@ -174,7 +177,37 @@ final class Overrides {
         YamlMap map = here instanceof YamlMap present ? present : new YamlMap(Map.of(), part.origin());
         Shape below = shape == null ? null : shape.below(map, key);
         YamlValue changed = put(below, map.get(key), parts, path.child(key), value);
-        return changed == null ? null : map.with(key, part.origin(), changed);
+        if (changed == null) {
+            return null;
+        }
+        YamlMap result = map.with(key, part.origin(), changed);
+        return shape instanceof Shape.Selected selected
+                        && key.equals(selected.discriminator())
+                        && selected.registry().names().contains(changed instanceof YamlScalar name ? name.text() : "")
+                ? withoutFormerKeys(selected, map, result)
+                : result;
+    }
+
+    /** When an override chooses another entry of a registry, drops the file's keys that only the former entry has. */
+    private static YamlMap withoutFormerKeys(Shape.Selected shape, YamlMap before, YamlMap after) {
+        Set<String> former = parameters(shape, before);
+        Set<String> present = parameters(shape, after);
+        Map<String, YamlMap.Entry> entries = new LinkedHashMap<>(after.entries());
+        entries.entrySet()
+                .removeIf(entry -> former.contains(entry.getKey())
+                        && !present.contains(entry.getKey())
+                        && entry.getValue().keyOrigin().source().kind() == Source.Kind.FILE);
+        return new YamlMap(entries, after.origin());
+    }
+
+    /** Returns the names of the parameters of the chosen entry; none for a program, which must not be opened here. */
+    private static Set<String> parameters(Shape.Selected shape, YamlMap map) {
+        return map.get(shape.discriminator()) instanceof YamlScalar name
+                        && shape.registry().names().contains(name.text())
+                ? shape.registry().get(name.text()).parameters().stream()
+                        .map(Parameter::name)
+                        .collect(Collectors.toSet())
+                : Set.of();
     }
 
     /** Sets a sweep axis. The remaining parts of the key, joined by dots, are the name of the axis. */

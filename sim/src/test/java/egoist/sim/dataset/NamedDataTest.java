@@ -121,6 +121,13 @@ class NamedDataTest {
     }
 
     @Test
+    void aModelWithoutDataSetsCanStillBeChosenOnTheCommandLine() {
+        assertEquals(
+                List.of(), read("peers=3", "network.latency.model=euclidean").data());
+        assertEquals(List.of(), server.requests);
+    }
+
+    @Test
     void aMistypedNameGetsTheNearestOne() {
         assertTrue(problem("network.latency.data=nett").contains("did you mean 'net'?"));
     }
