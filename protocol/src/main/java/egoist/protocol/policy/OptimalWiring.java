@@ -4,6 +4,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
+import java.util.Locale;
 
 /**
  * The optimal wiring, by branch and bound over all sets of links, to rate the local search. Among equally good wirings it takes
@@ -48,16 +49,17 @@ public final class OptimalWiring implements WiringPolicy {
         while (wirings(fewerCandidates, links) * fewerCandidates > LARGEST_SEARCH) {
             fewerCandidates--;
         }
-        throw new IllegalArgumentException(
-                "the optimal wiring of %d links to %d peers is out of reach (%.1e wirings); it can be found for up to %d links to %d peers, or %d links to up to %d peers"
-                        .formatted(
-                                links,
-                                candidates,
-                                wirings(candidates, links),
-                                fewerLinks,
-                                candidates,
-                                links,
-                                fewerCandidates));
+        throw new IllegalArgumentException(String.format(
+                Locale.ROOT,
+                "the optimal wiring of %d links to %d peers is out of reach (%.1e wirings);"
+                        + " it can be found for up to %d links to %d peers, or %d links to up to %d peers",
+                links,
+                candidates,
+                wirings(candidates, links),
+                fewerLinks,
+                candidates,
+                links,
+                fewerCandidates));
     }
 
     /** Number of ways to choose {@code links} of {@code candidates}. */

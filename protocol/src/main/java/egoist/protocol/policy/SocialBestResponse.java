@@ -3,6 +3,7 @@ package egoist.protocol.policy;
 import egoist.protocol.overlay.SortedLinks;
 import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
+import java.util.Locale;
 
 /**
  * Minimises the cost of all peers together, C(S) of EGOIST (ToN 2011, section II), instead of the peer's own cost, by single
@@ -114,9 +115,11 @@ public final class SocialBestResponse implements WiringPolicy {
     @Override
     public void admit(int peers, int degree) {
         if (peers > MOST_PEERS) {
-            throw new IllegalArgumentException(
-                    "the cost of all %d peers together is out of reach; it can be minimised for up to %d"
-                            .formatted(peers, MOST_PEERS));
+            throw new IllegalArgumentException(String.format(
+                    Locale.ROOT,
+                    "the cost of all %d peers together is out of reach; it can be minimised for up to %d",
+                    peers,
+                    MOST_PEERS));
         }
     }
 }

@@ -77,6 +77,8 @@ public final class SimCli implements Runnable {
 
     /** Runs the command and exits with its code. */
     public static void main(String[] args) {
+        // No command opens a window, but to draw a picture Java would connect to the X server that DISPLAY names.
+        System.setProperty("java.awt.headless", "true");
         System.exit(commandLine().execute(args));
     }
 

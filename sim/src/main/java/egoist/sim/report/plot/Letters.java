@@ -1,11 +1,16 @@
 package egoist.sim.report.plot;
 
+import egoist.cli.UserError;
 import java.awt.Font;
 import java.awt.FontFormatException;
 import java.awt.Graphics2D;
 import java.awt.font.FontRenderContext;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Properties;
 
 /**
  * The font of all pictures: one that comes with the program, so that they are the same on every machine and PDF files can carry it.
@@ -13,7 +18,6 @@ import java.io.InputStream;
  */
 final class Letters {
     private static final String FILE = "/org/apache/pdfbox/resources/ttf/LiberationSans-Regular.ttf";
-    private static final Font OURS = read();
     private static final FontRenderContext CONTEXT = new FontRenderContext(null, true, true);
 
     private Letters() {}
@@ -27,21 +31,78 @@ final class Letters {
         return file;
     }
 
-    private static Font read() {
-        try (InputStream file = open()) {
-            return Font.createFont(Font.TRUETYPE_FONT, file);
-        } catch (IOException | FontFormatException e) {
-            throw new IllegalStateException("cannot read a part of the program: " + FILE, e);
+    /**
+     * Loads the font. Call this before anything else is drawn.
+     *
+     * @throws UserError if this Java cannot draw text
+     */
+    static void load() {
+        try {
+            var unused = Bundled.FONT;
+        } catch (LinkageError e) {
+            Throwable cause = e;
+            while (cause.getCause() != null) {
+                cause = cause.getCause();
+            }
+            throw new UserError(
+                    "this Java cannot draw text (" + cause.getMessage() + "); install fontconfig, FreeType and a font,"
+                            + " on Debian the packages fontconfig and fonts-dejavu-core",
+                    e);
+        }
+    }
+
+    /** A class of its own, so that a failure to load the font can be caught. */
+    private static final class Bundled {
+        static final Font FONT = read();
+
+        private static Font read() {
+            try {
+                try {
+                    return create();
+                } catch (IOException withoutSystemFonts) {
+                    configureAsOnlyFont();
+                    return create();
+                }
+            } catch (IOException | FontFormatException e) {
+                throw new IllegalStateException("cannot load " + FILE, e);
+            }
+        }
+
+        private static Font create() throws IOException, FontFormatException {
+            try (InputStream file = open()) {
+                return Font.createFont(Font.TRUETYPE_FONT, file);
+            }
+        }
+
+        /** Java's font system does not start unless it finds a font on the machine, or a configuration that names one. */
+        private static void configureAsOnlyFont() throws IOException {
+            Path font = Files.createTempFile("egoist-font", ".ttf");
+            Path configuration = Files.createTempFile("egoist-font", ".properties");
+            font.toFile().deleteOnExit();
+            configuration.toFile().deleteOnExit();
+            try (InputStream file = open();
+                    OutputStream out = Files.newOutputStream(font)) {
+                file.transferTo(out);
+            }
+            Properties properties = new Properties();
+            properties.setProperty("version", "1");
+            properties.setProperty("sequence.allfonts", "default");
+            properties.setProperty("allfonts.default", "bundled");
+            properties.setProperty("filename.bundled", font.toString());
+            try (OutputStream out = Files.newOutputStream(configuration)) {
+                properties.store(out, null);
+            }
+            System.setProperty("sun.awt.fontconfig", configuration.toString());
         }
     }
 
     static boolean isOurs(Font font) {
-        return font.getFamily().equals(OURS.getFamily());
+        return font.getFamily().equals(Bundled.FONT.getFamily());
     }
 
     private static Font font(String text, int size) {
-        return OURS.canDisplayUpTo(text) < 0
-                ? OURS.deriveFont((float) size)
+        return Bundled.FONT.canDisplayUpTo(text) < 0
+                ? Bundled.FONT.deriveFont((float) size)
                 : new Font(Font.SANS_SERIF, Font.PLAIN, size);
     }
 

@@ -81,6 +81,7 @@ public final class PlotFiles {
         if (format == Format.GRAPHML) {
             return GraphFiles.write(Topology.all(folder, choice.at), directory, choice.epoch);
         }
+        Letters.load();
         List<Drawing> drawings = drawings(folder, choice);
         List<Map.Entry<String, Picture>> pictures = new ArrayList<>();
         if (choice.few) {
