@@ -19,7 +19,7 @@ final class ProtocolKeys {
                         "0s",
                         "0s",
                         "1h",
-                        "time from the order to leave to the departure, in which others find other paths; 0s for none"),
+                        "time that a leaving peer keeps forwarding while others find new paths; 0s for none"),
                 Parameter.duration(
                         "ping", "35s", "0s", "1d", "time in which every member is pinged once; 0s for never"),
                 Parameter.duration("ping-timeout", "3s", "1ms", "1h", "time after which an unanswered ping is lost"),
@@ -28,16 +28,20 @@ final class ProtocolKeys {
                         "0s",
                         "0s",
                         "1d",
-                        "time between pings on each own link to measure losses, which raise its cost; 0s for none;"
+                        "time between pings on each out-link to measure losses, which raise its cost; 0s for none;"
                                 + " delay only"),
                 Parameter.integer(
                         "ping-limit",
                         0,
                         0,
                         1_000_000,
-                        "greatest number of members pinged in a period, in turn; 0 for all"),
+                        "maximum number of members pinged per period, in rotation; 0 for all"),
                 Parameter.integer(
-                        "ping-burst", 64, 1, 1_000_000, "greatest number of members pinged out of turn in a second"),
+                        "ping-burst",
+                        64,
+                        1,
+                        1_000_000,
+                        "maximum number of extra pings per second, for new members and retries"),
                 Parameter.number("smoothing", 0.25, 0.001, 1, "weight of the newest sample in a link cost"),
                 Parameter.integer(
                         "indirect-probes",
@@ -45,26 +49,29 @@ final class ProtocolKeys {
                         0,
                         64,
                         "partners that also ping a silent member before it counts as dead"),
-                Parameter.integer("patience", 8, 1, 64, "greatest factor for timeouts while the peer itself is late"),
+                Parameter.integer(
+                        "patience", 8, 1, 64, "maximum multiplier for timeouts while the peer itself is slow"),
                 Parameter.flag(
                         "ignore-noise",
                         false,
                         "repeats a late ping before it counts, and ignores cost differences within the noise of pings;"
                                 + " delay only"),
                 Parameter.duration("keep-alive", "5s", "0s", "1d", "time between keep-alives on a link; 0s for none"),
-                Parameter.duration("keep-alive-donated", "1s", "0s", "1d", "the same on donated links"),
+                Parameter.duration(
+                        "keep-alive-donated", "1s", "0s", "1d", "time between keep-alives on a donated link"),
                 Parameter.integer("keep-alive-misses", 2, 1, 100, "missing keep-alives before a partner is pinged"),
-                Parameter.integer("max-in-links", 256, 1, 1_000_000, "greatest number of links accepted from others"),
+                Parameter.integer("max-in-links", 256, 1, 1_000_000, "maximum number of links accepted from others"),
                 Parameter.choice("announce", "on-change", List.of("on-change", "periodic"), "when to announce links"),
                 Parameter.choice(
                         "flooding",
                         "both",
                         List.of("both", "out"),
-                        "whether announcements travel links in both directions, or only own links"),
+                        "whether announcements travel along links in both directions, or only along out-links"),
                 Parameter.duration(
                         "announce-period", "20s", "10ms", "1d", "T_announce, time between periodic announcements"),
                 Parameter.duration("announce-interval", "5s", "0s", "1d", "time between announcements after a burst"),
-                Parameter.integer("announce-burst", 3, 1, 1000, "greatest number of announcements on change at once"),
+                Parameter.integer(
+                        "announce-burst", 3, 1, 1000, "maximum number of announcements on change without a pause"),
                 Parameter.duration(
                         "refresh", "300s", "1s", "1d", "time after which unchanged links are announced again"),
                 Parameter.number(
@@ -91,7 +98,7 @@ final class ProtocolKeys {
                         1.2,
                         1,
                         1e3,
-                        "factor by which the two costs may differ; coordinates need 2 or more"),
+                        "factor by which an announced cost may be too high or too low; coordinates need 2 or more"),
                 Parameter.duration(
                         "path-probe",
                         "0s",
@@ -104,7 +111,7 @@ final class ProtocolKeys {
                         "10m",
                         "1s",
                         "1d",
-                        "time for which a link that failed three tests counts at the cost they found"),
+                        "how long the measured cost replaces the announced one after a link fails three tests"),
                 Parameter.choice(
                         "source",
                         "measured",
@@ -119,7 +126,7 @@ final class ProtocolKeys {
                                 + " members"),
                 Parameter.duration("epoch", "60s", "0s", "7d", "T, time from one rewiring to the next; 0s for never"),
                 Parameter.number(
-                        "epoch-jitter", 0.0, 0, 0.5, "greatest random share by which an epoch is longer or shorter"),
+                        "epoch-jitter", 0.0, 0, 0.5, "maximum random share by which an epoch is longer or shorter"),
                 Parameter.choice("repair", "delayed", List.of("delayed", "immediate"), "when a lost link is replaced"),
                 Parameter.duration(
                         "decision-pause",

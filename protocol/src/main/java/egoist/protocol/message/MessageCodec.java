@@ -81,7 +81,7 @@ public final class MessageCodec {
         try {
             return decoder.decode(Envelope.parseFrom(input));
         } catch (InvalidProtocolBufferException e) {
-            throw new MalformedMessageException("no message: " + e.getMessage(), e);
+            throw new MalformedMessageException("invalid message: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new MalformedMessageException("unreadable: " + e.getMessage(), e);
         }

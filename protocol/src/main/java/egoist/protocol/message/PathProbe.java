@@ -22,7 +22,7 @@ public record PathProbe(int origin, long nonce, int[] route, int position) imple
                         .distinct()
                         .count()
                 <= route.length) {
-            throw new IllegalArgumentException("a path that leads twice to a peer");
+            throw new IllegalArgumentException("the path visits a peer twice");
         }
     }
 

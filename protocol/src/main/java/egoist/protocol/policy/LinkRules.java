@@ -10,7 +10,7 @@ final class LinkRules {
             "links",
             "one-way",
             List.of("one-way", "both-ways"),
-            "both-ways: links carry traffic both ways, so that a peer opens half as many and has those of others to it");
+            "both-ways: links carry traffic both ways, so a peer opens half as many and also sends over its in-links");
 
     /** All settings. */
     static final List<Parameter> PARAMETERS = LimitedLinks.with(LINKS, CountedHops.VALIDATION);

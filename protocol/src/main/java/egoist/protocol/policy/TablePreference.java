@@ -35,7 +35,7 @@ public final class TablePreference implements Preference {
             }
         }
         if (count == 0) {
-            throw new IllegalArgumentException(name + ": no preferences in it");
+            throw new IllegalArgumentException(name + ": the table contains no preferences");
         }
         if (count != 1 && count != read[0].length) {
             throw new IllegalArgumentException(name + ": " + count + " rows of " + read[0].length
@@ -66,7 +66,7 @@ public final class TablePreference implements Preference {
             try {
                 row[i] = Double.parseDouble(cells[i]);
             } catch (NumberFormatException e) {
-                throw new IllegalArgumentException(place + ": '" + cells[i] + "' is no number", e);
+                throw new IllegalArgumentException(place + ": '" + cells[i] + "' is not a number", e);
             }
             if (!(row[i] >= 0 && row[i] <= 1e30)) {
                 throw new IllegalArgumentException(place + ": '" + cells[i] + "' is outside 0 to 1e30");

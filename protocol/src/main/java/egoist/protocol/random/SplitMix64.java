@@ -128,6 +128,6 @@ public final class SplitMix64 implements RandomGenerator {
     }
 
     private static IllegalArgumentException empty(Number origin, Number bound) {
-        return new IllegalArgumentException("no number is at least " + origin + " and below " + bound);
+        return new IllegalArgumentException("invalid range: from " + origin + " to " + bound + " (exclusive)");
     }
 }

@@ -96,7 +96,7 @@ public final class CheckpointFile {
         verifyChecksum();
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             if (!in.readUTF().equals(MAGIC)) {
-                throw new UnusableException(file + " is no checkpoint of this version");
+                throw new UnusableException(file + " is not a checkpoint of this version");
             }
             if (!in.readUTF().equals(owner)) {
                 throw new UnusableException(
@@ -145,7 +145,7 @@ public final class CheckpointFile {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("this JDK lacks SHA-256", e);
         }
     }
 

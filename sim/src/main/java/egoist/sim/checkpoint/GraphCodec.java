@@ -56,7 +56,7 @@ public final class GraphCodec {
         try {
             return kryo.readObject(new Input(in, BUFFER), type);
         } catch (KryoException | IndexOutOfBoundsException | ClassCastException e) {
-            throw new IOException("not what was written: " + e.getMessage(), e);
+            throw new IOException("invalid checkpoint data: " + e.getMessage(), e);
         }
     }
 
@@ -90,7 +90,7 @@ public final class GraphCodec {
         public void write(Kryo kryo, Output output, Object object) {
             Integer number = numbers.get(object);
             if (number == null) {
-                throw new IllegalStateException("not of the world around: " + object);
+                throw new IllegalStateException("not a registered external object: " + object);
             }
             output.writeVarInt(number, true);
         }

@@ -131,7 +131,7 @@ final class DecisionExecutor implements AutoCloseable {
     private FutureTask<Wiring> remove(int ticket) {
         FutureTask<Wiring> task = tasks.set(ticket, null);
         if (task == null) {
-            throw new IllegalStateException("decision " + ticket + " is not under way");
+            throw new IllegalStateException("decision " + ticket + " is not pending");
         }
         tickets.release(ticket);
         return task;

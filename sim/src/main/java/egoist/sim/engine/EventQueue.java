@@ -94,8 +94,8 @@ public final class EventQueue {
 
     private void check(long micros, long payload) {
         if (micros < nowMicros() || (payload & ~PAYLOAD_MASK) != 0) {
-            throw new IllegalArgumentException(
-                    "event at " + micros + " us with payload " + payload + ", the time being " + nowMicros() + " us");
+            throw new IllegalArgumentException("cannot queue an event at " + micros + " us with payload " + payload
+                    + "; the current time is " + nowMicros() + " us");
         }
     }
 

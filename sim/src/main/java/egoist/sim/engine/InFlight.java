@@ -317,7 +317,7 @@ final class InFlight {
     private static int kindAndSize(Message message) {
         int bytes = MessageCodec.wireBytes(message);
         if (bytes >>> BYTE_BITS != 0) {
-            throw new IllegalStateException("a message of " + bytes + " bytes");
+            throw new IllegalStateException("a message of " + bytes + " bytes is too large");
         }
         return (message.kind().ordinal() << BYTE_BITS) | bytes;
     }
@@ -325,7 +325,8 @@ final class InFlight {
     private void grow() {
         int length = messages.length + messages.length / 2;
         if (length > MAX_SLOTS) {
-            throw new IllegalStateException("more than " + messages.length + " different messages under way at once");
+            throw new IllegalStateException(
+                    "more than " + messages.length + " distinct messages are in flight at once");
         }
         messages = Arrays.copyOf(messages, length);
         slots = Arrays.copyOf(slots, length * STRIDE);

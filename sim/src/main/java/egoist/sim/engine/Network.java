@@ -164,7 +164,7 @@ final class Network {
         }
         if (slowest <= -MAX_DRIFT_PPM) {
             throw new IllegalArgumentException("faults slow the clock of peer " + peer + " by " + -slowest
-                    + " millionths; together they may take less than " + MAX_DRIFT_PPM);
+                    + " ppm; the total must be less than " + MAX_DRIFT_PPM);
         }
         return drifts;
     }

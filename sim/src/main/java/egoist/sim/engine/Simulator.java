@@ -125,7 +125,8 @@ public final class Simulator implements AutoCloseable {
      */
     public void run(long untilMicros, long sampleEveryMicros, Observer observer) {
         if (sampleEveryMicros < 1) {
-            throw new IllegalArgumentException("samples every " + sampleEveryMicros + " us");
+            throw new IllegalArgumentException(
+                    "the sample interval must be positive, not " + sampleEveryMicros + " us");
         }
         long sampleAt = (nowMicros() / sampleEveryMicros + 1) * sampleEveryMicros;
         while (sampleAt <= untilMicros) {
@@ -315,7 +316,7 @@ public final class Simulator implements AutoCloseable {
     public Peer life(int id) {
         Peer peer = population.peer(id);
         if (peer == null) {
-            throw new IllegalStateException("peer " + id + " is away");
+            throw new IllegalStateException("peer " + id + " is offline");
         }
         return peer;
     }

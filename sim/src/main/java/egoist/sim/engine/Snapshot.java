@@ -60,7 +60,7 @@ public final class Snapshot<T> {
         } catch (IllegalStateException e) {
             throw new IOException(
                     e.getMessage()
-                            + ". A policy's memory is saved if it is a record declared inside the policy, of primitives, strings and arrays",
+                            + ". A policy's memory must be a record of primitives, strings and arrays, declared inside the policy",
                     e);
         }
     }

@@ -16,66 +16,72 @@ public final class FaultModels {
     /** Returns a new registry of all faults. The first entry is the default. */
     public static Registry<Fault> registry() {
         return new Registry<Fault>("fault")
-                .add("none", "nothing goes wrong", List.of(), p -> new None(new Window(0, 0)))
+                .add("none", "no fault", List.of(), p -> new None(new Window(0, 0)))
                 .add(
                         "loss",
                         "messages are lost",
                         parameters(
-                                peers("peers", "whose messages"),
-                                peers("to", "on their way to whom"),
+                                peers("peers", "the senders affected"),
+                                peers("to", "the receivers affected"),
                                 Parameter.number("probability", 0.1, 0, 1, "share of messages lost")),
                         p -> new Loss(Window.of(p), set(p, "peers"), set(p, "to"), p.number("probability")))
                 .add(
                         "partition",
-                        "nothing passes between some peers and all others",
-                        parameters(peers("peers", "one side")),
+                        "all messages between some peers and the rest are lost",
+                        parameters(peers("peers", "the peers on one side")),
                         p -> new Partition(Window.of(p), set(p, "peers")))
                 .add(
                         "cut",
-                        "nothing passes from some peers to some, while the other way stays open",
-                        parameters(peers("peers", "from whom"), peers("to", "to whom")),
+                        "all messages from some peers to others are lost, in that direction only",
+                        parameters(peers("peers", "the senders affected"), peers("to", "the receivers affected")),
                         p -> new Cut(Window.of(p), set(p, "peers"), set(p, "to")))
                 .add(
                         "slow",
                         "messages to and from some peers take longer",
                         parameters(
-                                peers("peers", "who is slow"),
+                                peers("peers", "the slow peers"),
                                 Parameter.duration("by", "300ms", "1us", "1h", "added to each message's delay")),
                         p -> new Slow(Window.of(p), set(p, "peers"), p.micros("by")))
                 .add(
                         "reorder",
                         "messages overtake each other",
                         parameters(
-                                peers("peers", "whose messages"),
-                                Parameter.number("probability", 0.5, 0, 1, "share of messages held back"),
-                                Parameter.duration("by", "500ms", "1us", "1h", "held back for up to this")),
+                                peers("peers", "the senders affected"),
+                                Parameter.number("probability", 0.5, 0, 1, "share of messages delayed"),
+                                Parameter.duration("by", "500ms", "1us", "1h", "maximum extra delay")),
                         p -> new Reorder(Window.of(p), set(p, "peers"), p.number("probability"), p.micros("by")))
                 .add(
                         "duplicate",
                         "messages arrive twice",
                         parameters(
-                                peers("peers", "whose messages"),
-                                Parameter.number("probability", 0.2, 0, 1, "share of messages repeated"),
-                                Parameter.duration("by", "500ms", "0s", "1h", "the copy is up to this much later")),
+                                peers("peers", "the senders affected"),
+                                Parameter.number("probability", 0.2, 0, 1, "share of messages duplicated"),
+                                Parameter.duration(
+                                        "by", "500ms", "0s", "1h", "maximum time between a message and its duplicate")),
                         p -> new Duplicate(Window.of(p), set(p, "peers"), p.number("probability"), p.micros("by")))
                 .add(
                         "pause",
-                        "some peers stand still, then find all that waited for them",
-                        parameters(peers("peers", "who")),
+                        "some peers freeze, then process the messages and timers that they missed",
+                        parameters(peers("peers", "the paused peers")),
                         p -> new Pause(Window.of(p), set(p, "peers")))
                 .add(
                         "drift",
-                        "clocks run fast or slow, and stay ahead or behind by what that came to",
+                        "clocks run fast or slow, and keep the accumulated offset afterwards",
                         parameters(
-                                peers("peers", "whose clocks"),
-                                Parameter.integer("ppm", 200, -200_000, 200_000, "millionths too fast")),
+                                peers("peers", "the peers whose clocks drift"),
+                                Parameter.integer(
+                                        "ppm",
+                                        200,
+                                        -200_000,
+                                        200_000,
+                                        "clock error in parts per million; negative for a slow clock")),
                         p -> new Drift(Window.of(p), set(p, "peers"), p.integer("ppm")));
     }
 
     private static List<Parameter> parameters(Parameter... own) {
         List<Parameter> parameters = new ArrayList<>();
-        parameters.add(Parameter.duration("from", "0s", "0s", LATEST, "when it begins"));
-        parameters.add(Parameter.duration("until", LATEST, "0s", LATEST, "when it ends"));
+        parameters.add(Parameter.duration("from", "0s", "0s", LATEST, "when the fault starts"));
+        parameters.add(Parameter.duration("until", LATEST, "0s", LATEST, "when the fault ends"));
         parameters.addAll(List.of(own));
         return parameters;
     }

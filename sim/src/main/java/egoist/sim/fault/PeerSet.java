@@ -33,7 +33,7 @@ public final class PeerSet {
             share = Double.parseDouble(matcher.group(1)) / 100;
             draw = matcher.group(2) == null ? 0 : Long.parseLong(matcher.group(2));
             if (share > 1) {
-                throw new IllegalArgumentException("'" + text + "' is more than all peers");
+                throw new IllegalArgumentException("'" + text + "' is more than 100%");
             }
             return;
         }
@@ -53,7 +53,7 @@ public final class PeerSet {
         int first = Integer.parseInt(matcher.group(1));
         int last = matcher.group(2) == null ? first : Integer.parseInt(matcher.group(2));
         if (last < first) {
-            throw new IllegalArgumentException("'" + part + "' runs backwards");
+            throw new IllegalArgumentException("'" + part + "' is not a valid range: the smaller id must come first");
         }
         ids.set(first, last + 1);
     }

@@ -36,35 +36,35 @@ public record Misbehaviour(
     public static final Misbehaviour NONE = new Misbehaviour(0, 1, 0, 0, 0, true, PeerConfig.Audit.NONE, 1.2);
 
     private static final List<Parameter> PARAMETERS = List.of(
-            Parameter.number("share", 0.0, 0, 1, "share of the peers that misbehave, drawn by the seed"),
+            Parameter.number("share", 0.0, 0, 1, "share of the peers that misbehave, chosen at random"),
             Parameter.number(
-                    "cost-factor", 1.0, 1e-3, 1e3, "they announce their own links at this multiple of the true cost"),
-            Parameter.number("hide", 0.0, 0, 1, "share of their own links that they do not announce"),
+                    "cost-factor",
+                    1.0,
+                    1e-3,
+                    1e3,
+                    "factor by which misbehaving peers multiply the announced costs of their links"),
+            Parameter.number("hide", 0.0, 0, 1, "share of its links that a misbehaving peer does not announce"),
             Parameter.number(
-                    "deny",
-                    0.0,
-                    0,
-                    1,
-                    "share of the links of others to them that they deny having; mode protocol only"),
+                    "deny", 0.0, 0, 1, "share of its in-links that a misbehaving peer denies; mode protocol only"),
             Parameter.number(
                     "displace",
                     0.0,
                     0,
                     1e4,
-                    "ms by which the network coordinates they announce are off their own, each in a direction of its"
-                            + " own; mode protocol only"),
-            Parameter.flag("relay", true, "whether they pass on what others send through them"),
+                    "distance in ms by which a misbehaving peer shifts its announced network coordinate, in a random"
+                            + " direction; mode protocol only"),
+            Parameter.flag("relay", true, "whether misbehaving peers forward other peers' traffic"),
             Parameter.choice(
                     "audit",
                     "none",
                     List.of("none", "far-end", "coordinates"),
-                    "what announced costs are held against: what the other end measured, or network coordinates"),
+                    "what announced costs are checked against: the far end's measurement, or network coordinates"),
             Parameter.number(
                     "tolerance",
                     1.2,
                     1,
                     1e3,
-                    "factor by which the two may differ, either way; coordinates need 2 or more"));
+                    "factor by which an announced cost may be too high or too low; coordinates need 2 or more"));
 
     public static List<Parameter> parameters() {
         return PARAMETERS;
