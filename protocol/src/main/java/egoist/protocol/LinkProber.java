@@ -374,7 +374,7 @@ final class LinkProber {
     void onAnswer(int from, long sentMicros, int remoteLoad, int kbps, boolean anew) {
         applyPrediction(from);
         if (foreseen.has(from)) {
-            // This is a late answer to an earlier ping, and counts as the answer to the foreseen one.
+            // This is a late answer to an earlier ping, and counts as the answer to the predicted one.
             environment.irregular(from);
         }
         boolean watched = losses.answered(from, sentMicros);

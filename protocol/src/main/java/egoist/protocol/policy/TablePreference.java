@@ -17,7 +17,7 @@ public final class TablePreference implements Preference {
      * target, or a single line for all peers. Empty lines and lines that start with {@code #} are skipped.
      *
      * @param name the table's name in error messages
-     * @throws IllegalArgumentException if the table is empty or not square, or a value is not a number from 0 to 1e12;
+     * @throws IllegalArgumentException if the table is empty or not square, or a value is not a number from 0 to 1e30;
      *     the message names the line if one is at fault
      */
     public TablePreference(String name, List<String> lines) {
