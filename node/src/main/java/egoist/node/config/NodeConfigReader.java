@@ -60,6 +60,7 @@ public final class NodeConfigReader {
     /** Variables with the prefix of settings but an unknown name, to report mistyped ones. */
     public List<String> strayVariables() {
         List<String> known = new ArrayList<>(List.of("EGOIST_API", "EGOIST_API_TOKEN_FILE", "EGOIST_CONFIG"));
+        known.add("EGOIST_DATA_MIRROR"); // read by the simulator, which may run in the same shell
         NodeFormat.settings().forEach(setting -> known.add(setting.variable()));
         return environment.keySet().stream()
                 .filter(name -> name.startsWith("EGOIST_") && !known.contains(name))

@@ -169,7 +169,8 @@ class NodeConfigReaderTest {
     void tellsMistakesInVariablesByTheirName() throws IOException {
         String told = told(read("k: 2", Map.of("EGOIST_LIMITS_JOINS", "many")));
         assertTrue(told.contains("$EGOIST_LIMITS_JOINS: E012 limits.joins"), told);
-        NodeConfigReader reader = new NodeConfigReader(Map.of("EGOIST_LISTN", "x", "EGOIST_API", "y", "PATH", "z"));
+        NodeConfigReader reader = new NodeConfigReader(
+                Map.of("EGOIST_LISTN", "x", "EGOIST_DATA_MIRROR", "off", "EGOIST_API", "y", "PATH", "z"));
         assertEquals(List.of("EGOIST_LISTN"), reader.strayVariables());
     }
 
