@@ -42,6 +42,14 @@ public interface Environment {
     void solve(WiringProblem problem);
 
     /**
+     * The problem with the link costs that determine when messages really arrive, for a policy that
+     * {@linkplain egoist.protocol.policy.WiringPolicy#observesDeliveries observes deliveries}. Only a simulator knows them.
+     */
+    default WiringProblem withDeliveryCosts(WiringProblem problem) {
+        return problem;
+    }
+
+    /**
      * Lets the driver predict ("foresee") pings that would change nothing at either end except the measured delay, and
      * so need not be sent. Returns the number predicted. Only a driver that simulates both ends can predict any.
      */

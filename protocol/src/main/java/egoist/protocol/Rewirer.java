@@ -167,8 +167,8 @@ final class Rewirer {
         orphans.note(problem.overlay(), problem.members(), chosen);
         choice = problem.linkable().length;
         if (choice > 0) {
-            pending = problem;
-            environment.solve(problem);
+            pending = config.policy().observesDeliveries() ? environment.withDeliveryCosts(problem) : problem;
+            environment.solve(pending);
         }
     }
 

@@ -7,6 +7,7 @@ import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -151,6 +152,26 @@ public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
     @Override
     public int degree(int configured, int members) {
         return policy.degree(configured, members);
+    }
+
+    @Override
+    public boolean explores() {
+        return policy.explores();
+    }
+
+    @Override
+    public boolean observesDeliveries() {
+        return policy.observesDeliveries();
+    }
+
+    @Override
+    public Optional<String> degreeWarning(int degree) {
+        return policy.degreeWarning(degree);
+    }
+
+    @Override
+    public int mostLinks(int degree) {
+        return policy.mostLinks(degree);
     }
 
     @Override

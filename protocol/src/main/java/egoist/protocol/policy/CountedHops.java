@@ -6,6 +6,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * A policy for messages that every peer looks at before it passes them on: each link costs that time too. The time of a message
@@ -87,5 +88,25 @@ public final class CountedHops implements WiringPolicy {
     @Override
     public LinkUse linkUse() {
         return policy.linkUse();
+    }
+
+    @Override
+    public boolean explores() {
+        return policy.explores();
+    }
+
+    @Override
+    public boolean observesDeliveries() {
+        return policy.observesDeliveries();
+    }
+
+    @Override
+    public Optional<String> degreeWarning(int degree) {
+        return policy.degreeWarning(degree);
+    }
+
+    @Override
+    public int mostLinks(int degree) {
+        return policy.mostLinks(degree);
     }
 }

@@ -58,4 +58,9 @@ public final class KClosest implements WiringPolicy {
     public Connectivity connectivity() {
         return Connectivity.RING;
     }
+
+    @Override
+    public boolean explores() {
+        return false;
+    }
 }

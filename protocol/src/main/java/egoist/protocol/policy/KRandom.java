@@ -39,4 +39,9 @@ public final class KRandom implements WiringPolicy {
     public Connectivity connectivity() {
         return Connectivity.RING;
     }
+
+    @Override
+    public boolean explores() {
+        return false;
+    }
 }

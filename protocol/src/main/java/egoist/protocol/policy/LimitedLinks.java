@@ -4,6 +4,8 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -80,5 +82,29 @@ public record LimitedLinks(WiringPolicy policy, int mostLinks, double inLinks) i
     @Override
     public LinkUse linkUse() {
         return policy.linkUse();
+    }
+
+    @Override
+    public boolean explores() {
+        return policy.explores();
+    }
+
+    @Override
+    public boolean observesDeliveries() {
+        return policy.observesDeliveries();
+    }
+
+    @Override
+    public Optional<String> degreeWarning(int degree) {
+        return policy.degreeWarning(degree);
+    }
+
+    @Override
+    public int mostLinks(int degree) {
+        int byInLinks = inLinks == 0 ? TwoWayLinks.ANY_LINKS : degree + (int) Math.floor(inLinks * degree);
+        return IntStream.of(mostLinks, byInLinks, policy.mostLinks(degree))
+                .filter(limit -> limit != TwoWayLinks.ANY_LINKS)
+                .min()
+                .orElse(TwoWayLinks.ANY_LINKS);
     }
 }

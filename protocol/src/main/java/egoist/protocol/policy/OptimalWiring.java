@@ -143,4 +143,9 @@ public final class OptimalWiring implements WiringPolicy {
             }
         }
     }
+
+    @Override
+    public boolean explores() {
+        return false;
+    }
 }

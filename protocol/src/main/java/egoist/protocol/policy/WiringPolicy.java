@@ -2,6 +2,8 @@ package egoist.protocol.policy;
 
 import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.Wiring;
+import java.util.Optional;
+import java.util.function.IntBinaryOperator;
 
 /**
  * A rule by which a peer chooses its out-neighbours. Implementations are immutable, safe for use by many threads, and pure: the
@@ -57,6 +59,31 @@ public interface WiringPolicy {
     }
 
     /**
+     * Whether a peer that kept its links may still change them later although nothing else changed, because it draws new
+     * candidates or learns. A game of such a policy plays all its epochs; any other ends at its first epoch without a change.
+     */
+    default boolean explores() {
+        return drawsLots() && !followsMembershipAlone();
+    }
+
+    /**
+     * Whether it scores neighbours by when their messages arrive. A simulator then puts the true link costs into the problem
+     * instead of the announced ones, because a false announcement changes no arrival time. A real node has only announced costs.
+     */
+    default boolean observesDeliveries() {
+        return false;
+    }
+
+    /**
+     * This policy with access to the link costs of all pairs, which only a simulator can give. Most policies do not use them.
+     *
+     * @param costs the cost of a direct link by the ids of its ends; always the same for a pair, and safe for many threads
+     */
+    default WiringPolicy withAllCosts(IntBinaryOperator costs) {
+        return this;
+    }
+
+    /**
      * The memory for the next problem, after {@link #choose} returned {@code chosen} for this one. Must be pure too.
      */
     default Memory remember(WiringProblem problem, Wiring chosen) {
@@ -90,10 +117,29 @@ public interface WiringPolicy {
 
     /**
      * The degree of a problem for a configured k and a number of members. It is k, except for a full mesh. If links carry traffic
-     * both ways it is half of k, and at least 1, so that all policies use at most k directed links for each peer.
+     * both ways it is half of k, rounded down and at least 1; see {@link #degree(int, int, int)} for an odd k.
      */
     default int degree(int configured, int members) {
         return linkUse() == LinkUse.BOTH_WAYS ? Math.max(1, configured / 2) : configured;
+    }
+
+    /**
+     * The degree of one peer in a simulation. If links carry traffic both ways and k is odd, peers with an odd id open one more
+     * link, so that all policies have k directed links for each peer.
+     */
+    default int degree(int configured, int members, int peer) {
+        int degree = degree(configured, members);
+        return linkUse() == LinkUse.BOTH_WAYS && 2 * degree + 1 == configured ? degree + peer % 2 : degree;
+    }
+
+    /** The limit on the links of a peer that opens {@code degree}, in-links included; {@link TwoWayLinks#ANY_LINKS} for none. */
+    default int mostLinks(int degree) {
+        return TwoWayLinks.ANY_LINKS;
+    }
+
+    /** What part of the rule cannot act when a peer opens only {@code degree} links; empty if all of it can. */
+    default Optional<String> degreeWarning(int degree) {
+        return Optional.empty();
     }
 
     /**

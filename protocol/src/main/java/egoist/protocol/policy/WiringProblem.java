@@ -113,7 +113,7 @@ public record WiringProblem(
     }
 
     /** The same problem at other costs. */
-    WiringProblem withCosts(Overlay known, int[] costs) {
+    public WiringProblem withCosts(Overlay known, int[] costs) {
         return new WiringProblem(
                 self, degree, algebra, known, costs, members, ring, weights, candidates, current, seed, memory, ties);
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Population {
     private final PeerConfig config;
+    private final PeerConfig oddConfig;
     private final SeedStreams seeds;
     private final SimEnvironment[] environments;
     /** The announcements whose delivery is deferred, or null without the fast path. */
@@ -38,6 +39,7 @@ final class Population {
         this.deferred = deferred;
         this.table = deferred == null ? null : deferred.table();
         this.config = setting.config();
+        this.oddConfig = setting.oddConfig();
         this.seeds = setting.seeds();
         this.environments = new SimEnvironment[setting.peers()];
         this.online = new boolean[setting.peers()];
@@ -106,9 +108,10 @@ final class Population {
         }
         long incarnation = (long) environment.incarnations() * Simulator.MAX_PEERS + id;
         RandomGenerator random = seeds.random("peer", incarnation);
+        PeerConfig own = id % 2 == 0 ? config : oddConfig;
         Peer peer = table == null
-                ? new Peer(id, config, environment, random)
-                : new Peer(id, config, environment, random, table.row(id));
+                ? new Peer(id, own, environment, random)
+                : new Peer(id, own, environment, random, table.row(id));
         environment.begin(peer);
         online[id] = true;
         present++;

@@ -10,9 +10,20 @@ import egoist.sim.random.SeedStreams;
  * The inputs of a simulation. They determine the whole run.
  *
  * @param truth the true cost of each possible link; visible to observers but never to peers
+ * @param oddConfig for peers with an odd id: {@code config}, or the same with another degree
  */
 public record Setting(
-        PeerConfig config, int peers, Underlay underlay, LinkCosts truth, SeedStreams seeds, SimulatorOptions options) {
+        PeerConfig config, int peers, Underlay underlay, LinkCosts truth, SeedStreams seeds, SimulatorOptions options, PeerConfig oddConfig) {
+    /** All peers have the same configuration. */
+    public Setting(PeerConfig config, int peers, Underlay underlay, LinkCosts truth, SeedStreams seeds, SimulatorOptions options) {
+        this(config, peers, underlay, truth, seeds, options, config);
+    }
+
+    /** The same where peers with an odd id open that many links. */
+    public Setting withOddDegree(int degree) {
+        return degree == config.degree() ? this : new Setting(config, peers, underlay, truth, seeds, options, config.withDegree(degree));
+    }
+
     /** Creates the setting for one replication's world, with true link costs in the peers' metric. */
     public static Setting of(PeerConfig config, World world, SeedStreams seeds, SimulatorOptions options) {
         return new Setting(

@@ -112,4 +112,9 @@ final class SimEnvironment implements Environment {
     public double localLoad() {
         return simulator.load(id);
     }
+
+    @Override
+    public WiringProblem withDeliveryCosts(WiringProblem problem) {
+        return simulator.withDeliveryCosts(problem);
+    }
 }

@@ -9,6 +9,7 @@ import egoist.protocol.message.Message;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringProblem;
+import egoist.sim.measure.internal.DeliveryCosts;
 import egoist.sim.network.LinkCosts;
 import egoist.sim.network.World;
 import egoist.sim.random.SeedStreams;
@@ -263,6 +264,16 @@ public final class Simulator implements AutoCloseable {
     void solve(int id, int incarnation, WiringProblem problem) {
         int ticket = decisions.begin(problem, id, incarnation);
         queue.push(queue.nowMicros() + options.decisionMicros(), Events.of(Events.DECIDED, ticket));
+    }
+
+    WiringProblem withDeliveryCosts(WiringProblem problem) {
+        long now = queue.nowMicros();
+        Overlay real = DeliveryCosts.of(
+                problem.overlay(),
+                problem.algebra(),
+                (from, to) -> truth.cost(from, to, now),
+                options.claims()::relays);
+        return problem.withCosts(real, problem.linkCosts());
     }
 
     int foresee(int id, ForeseenPings pings) {

@@ -94,6 +94,7 @@ public final class Snapshot<T> {
                         setting.seeds(),
                         setting.options().claims(),
                         config,
+                        setting.oddConfig(),
                         config.joining(),
                         config.probing(),
                         config.partnership(),

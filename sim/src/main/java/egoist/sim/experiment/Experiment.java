@@ -14,6 +14,7 @@ import egoist.sim.engine.Simulator;
 import egoist.sim.engine.SimulatorOptions;
 import egoist.sim.game.EpochSample;
 import egoist.sim.game.RewiringLog;
+import egoist.sim.measure.CostTable;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.OverlayShape;
 import egoist.sim.measure.PaperOverhead;
@@ -172,7 +173,10 @@ public final class Experiment implements CellRun {
         Metric metric = scenario.metric(cell.metric()).made();
         Scenario.Chosen<WiringPolicy> choice = scenario.policies().get(cell.policy());
         int degree = choice.made().degree(cell.degree(), cell.peers());
-        PeerConfig config = PeerConfig.from(scenario.protocol(), degree, choice.made(), metric, scenario.preference());
+        int oddDegree = choice.made().degree(cell.degree(), cell.peers(), 1);
+        CostTable costs = shared.costs(metric);
+        WiringPolicy policy = choice.made().withAllCosts((from, to) -> costs.cost(from, to, 0));
+        PeerConfig config = PeerConfig.from(scenario.protocol(), degree, policy, metric, scenario.preference());
         Scenario.Timing timing = scenario.timing();
         List<ChurnEvent> churn = scenario.churn().events(cell.peers(), timing.durationMicros(), shared.seeds);
         SimulatorOptions options = SimulatorOptions.DEFAULT
@@ -191,8 +195,11 @@ public final class Experiment implements CellRun {
         if (!claims.honest()) {
             observations.among(claims, true);
             honest.among(claims, false);
-            LongRun twin =
-                    new LongRun(cell, Setting.of(config, shared.world, shared.seeds, options), honest, CellWatch.NONE);
+            LongRun twin = new LongRun(
+                    cell,
+                    Setting.of(config, shared.world, shared.seeds, options).withOddDegree(oddDegree),
+                    honest,
+                    CellWatch.NONE);
             try (Simulator simulator = twin.simulator()) {
                 if (!twin.goOn(simulator, timing, stopped)) {
                     return null;
@@ -200,7 +207,8 @@ public final class Experiment implements CellRun {
             }
         }
         Setting setting = Setting.of(
-                scenario.misbehaviour().audited(config), shared.world, shared.seeds, options.withClaims(claims));
+                        scenario.misbehaviour().audited(config), shared.world, shared.seeds, options.withClaims(claims))
+                .withOddDegree(oddDegree);
         LongRun run = new LongRun(cell, setting, observations, watch);
         try (Simulator simulator = run.simulator()) {
             if (!run.goOn(simulator, timing, stopped)) {
@@ -211,8 +219,7 @@ public final class Experiment implements CellRun {
                     .filter(simulator::present)
                     .toArray();
             int relays = choice.made().mostRelays();
-            OverlayShape shape =
-                    OverlayShape.of(simulator.overlay(), present, shared.costs(metric), simulator.nowMicros(), relays);
+            OverlayShape shape = OverlayShape.of(simulator.overlay(), present, costs, simulator.nowMicros(), relays);
             Replication observed = observed(scenario, cell, simulator, observations, epochs)
                     .with(underChurn(scenario, cell, churn, observations))
                     .with(

@@ -138,25 +138,32 @@ final class GameRun {
     }
 
     private MisledCosts misled(Claims claims, GameResult result) {
-        List<EpochSample> samples = result.samples();
-        int measured = Math.min(scenario.game().measureEpochs(), samples.size());
         int[] all = IntStream.range(0, result.wirings().length).toArray();
         MisledCosts costs = new MisledCosts();
-        samples.subList(samples.size() - measured, samples.size())
-                .forEach(sample -> costs.add(sample.costs(), all, claims));
+        priced(result).forEach(sample -> costs.add(sample.costs(), all, claims));
         return costs;
+    }
+
+    private List<EpochSample> priced(GameResult result) {
+        return after(scenario.game().epochs() - scenario.game().measureEpochs(), result);
+    }
+
+    /** The scenario's epochs after the first {@code skipped}. A game that ended early is at rest, so its last epoch repeats. */
+    private List<EpochSample> after(int skipped, GameResult result) {
+        List<EpochSample> played = result.samples();
+        return IntStream.range(skipped, scenario.game().epochs())
+                .mapToObj(epoch -> played.get(Math.min(epoch, played.size() - 1)))
+                .toList();
     }
 
     private Replication played(GameResult result) {
         List<EpochSample> samples = result.samples();
-        int measured = Math.min(scenario.game().measureEpochs(), samples.size());
-        int warmup = Math.min(scenario.game().warmupEpochs(), samples.size());
-        List<EpochSample> counted = samples.subList(warmup, samples.size());
-        List<EpochSample> priced = samples.subList(samples.size() - measured, samples.size());
+        List<EpochSample> counted = after(scenario.game().warmupEpochs(), result);
+        RunSamples run = new RunSamples(
+                samples, priced(result), counted, 1, Double.NaN, result.converged(), result.cycleEpochs());
         return new Replication(
                 cell,
-                ResultColumn.of(
-                        new RunSamples(samples, priced, counted, 1, Double.NaN, result.converged()), ResultColumn.ALL),
+                ResultColumn.of(run, ResultColumn.ALL),
                 samples,
                 result.wirings(),
                 result.overlay(),

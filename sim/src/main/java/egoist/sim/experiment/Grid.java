@@ -30,7 +30,7 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
         }
     }
 
-    private record Twin(Point point, int peers, String metric, int policy, int links, int seed) {}
+    private record Twin(Point point, int peers, String metric, int policy, int links, boolean uneven, int seed) {}
 
     public static Grid of(Sweep sweep) {
         return new Grid(sweep.scenarios(), sweep.base().where());
@@ -114,7 +114,8 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
         for (Cell cell : cells) {
             // Newcomers open k links even in a full mesh.
             int links = scenario(cell).game().newcomers() > 0 ? cell.degree() : links(cell);
-            Twin twin = new Twin(cell.point(), cell.peers(), cell.metric(), cell.policy(), links, cell.seed());
+            Twin twin = new Twin(
+                    cell.point(), cell.peers(), cell.metric(), cell.policy(), links, hasUnevenLinks(cell), cell.seed());
             Integer earlier = first.putIfAbsent(twin, cell.index());
             twins[cell.index()] = earlier == null ? cell.index() : earlier;
         }
@@ -125,5 +126,11 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
     public int links(Cell cell) {
         WiringPolicy policy = scenario(cell).policies().get(cell.policy()).made();
         return policy.degree(cell.degree(), cell.peers());
+    }
+
+    /** Whether every other peer opens one link more than {@link #links}, to use an odd k with links used both ways. */
+    public boolean hasUnevenLinks(Cell cell) {
+        WiringPolicy policy = scenario(cell).policies().get(cell.policy()).made();
+        return policy.degree(cell.degree(), cell.peers(), 1) != links(cell);
     }
 }

@@ -74,7 +74,10 @@ public record TimeEstimate(double seconds, int known) {
             double size = peers / HOUR_PEERS;
             return LEAST_SECONDS + HOUR_SECONDS * hours * size * size * grid.links(cell) / HOUR_LINKS;
         }
-        int epochs = Math.min(GameProgress.EPOCHS_TO_REST, scenario.game().epochs());
+        boolean explores = scenario.policies().get(cell.policy()).made().explores();
+        int epochs = Math.min(
+                explores ? Integer.MAX_VALUE : GameProgress.EPOCHS_TO_REST,
+                scenario.game().epochs());
         return LEAST_SECONDS + epochs * peers * TURN_SECONDS * StrictMath.pow(peers / TURN_PEERS, TURN_POWER);
     }
 }

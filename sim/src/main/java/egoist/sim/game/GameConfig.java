@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How the game is played: the {@code game:} block of a scenario.
  *
- * @param epochs most epochs played; a game in an unchanging world ends sooner, when an epoch changes no wiring
+ * @param epochs length of the game; it ends sooner if nothing can change any more, and its final state counts for the rest
  * @param epochMicros virtual length T of an epoch, by which a changing world moves on
  * @param randomOrder whether the order of turns is drawn anew each epoch, instead of by id
  * @param start which links there are at first: {@link #RANDOM}, {@link #JOINS}, {@link #SAMPLED} or a policy by name, see {@link FirstWirings}
@@ -44,13 +44,16 @@ public record GameConfig(
 
     private static final int SAMPLED_EPOCHS = 2;
 
+    /** The default warm-up, which keeps the descent from the random start out of the count of rewirings. */
+    private static final int HALF = -1;
+
     private static final List<Parameter> PARAMETERS = List.of(
             Parameter.integer(
                     "epochs",
                     40,
                     1,
                     1_000_000,
-                    "most epochs played; ends sooner when nothing changes in an unchanging world"),
+                    "length of the game; one that comes to rest counts with its final state for the remaining epochs"),
             Parameter.duration(
                     "epoch", "60s", "1ms", "1d", "virtual length T of an epoch, by which a changing world moves on"),
             Parameter.choice("order", "id", List.of("id", "random"), "order of turns in an epoch"),
@@ -67,7 +70,12 @@ public record GameConfig(
                     1,
                     1_000_000,
                     "the cost is the mean over that many last epochs; 1: the final wiring"),
-            Parameter.integer("warmup-epochs", 1, 0, 1_000_000, "rewirings are counted after that many epochs"),
+            Parameter.integer(
+                    "warmup-epochs",
+                    HALF,
+                    HALF,
+                    1_000_000,
+                    "rewirings are counted after that many epochs; -1: half of the epochs"),
             Parameter.choice(
                     "source",
                     "measured",
@@ -126,13 +134,14 @@ public record GameConfig(
 
     /** @throws IllegalArgumentException if the warm-up or the measured epochs exceed the epochs played */
     public static GameConfig from(Parameters parameters) {
+        int warmup = parameters.integer("warmup-epochs");
         GameConfig config = new GameConfig(
                 parameters.integer("epochs"),
                 parameters.micros("epoch"),
                 parameters.choice("order").equals("random"),
                 parameters.choice("start"),
                 parameters.integer("measure-epochs"),
-                parameters.integer("warmup-epochs"),
+                warmup == HALF ? (parameters.integer("epochs") + 1) / 2 : warmup,
                 parameters.choice("source").equals("coordinates"),
                 parameters.integer("filter"),
                 parameters.integer("newcomers"));

@@ -5,6 +5,7 @@ import egoist.protocol.overlay.LinkAudit;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.sim.measure.CostTable;
+import egoist.sim.measure.internal.DeliveryCosts;
 import egoist.sim.misbehaviour.Claims;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,6 +57,11 @@ final class GameLinks {
             case COORDINATES ->
                 LinkAudit.plausible(announced, (from, to) -> foretold.cost(from, to, nowMicros), claims.tolerance());
         };
+    }
+
+    /** The links at the costs with which they deliver flooded messages. */
+    Overlay delivering() {
+        return claims.honest() ? overlay : DeliveryCosts.of(overlay, world.algebra(), overlay::cost, claims::relays);
     }
 
     /** What each peer chose, as far as it is in force. */

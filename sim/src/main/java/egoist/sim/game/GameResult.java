@@ -8,10 +8,21 @@ import java.util.List;
  * How a game went.
  *
  * @param samples one per epoch played
- * @param converged whether the last epoch changed nothing in an unchanging world
+ * @param converged whether it came to rest: nothing can change any more, or nothing did for a long time
  * @param wirings the final wiring of each peer
  * @param overlay the final links with their true costs
  * @param traceHash hash of every wiring installed, in order
+ * @param cycleEpochs the period with which the game repeats itself for ever; 0 if it is at rest or not known to repeat
  */
 public record GameResult(
-        List<EpochSample> samples, boolean converged, Wiring[] wirings, Overlay overlay, long traceHash) {}
+        List<EpochSample> samples,
+        boolean converged,
+        Wiring[] wirings,
+        Overlay overlay,
+        long traceHash,
+        int cycleEpochs) {
+    /** A game without a known cycle. */
+    public GameResult(List<EpochSample> samples, boolean converged, Wiring[] wirings, Overlay overlay, long traceHash) {
+        this(samples, converged, wirings, overlay, traceHash, 0);
+    }
+}

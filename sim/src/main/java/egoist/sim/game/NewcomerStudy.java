@@ -80,10 +80,10 @@ public final class NewcomerStudy {
             int[] linkCosts = Arrays.copyOf(row, n + 1);
             linkCosts[n] = PathAlgebra.NO_LINK;
             long seed = seeds.seed("newcomer", i);
-            best[i] = cost(reference, linkCosts, seed);
+            best[i] = cost(reference, i, linkCosts, seed);
             int column = 0;
             for (WiringPolicy policy : policies.values()) {
-                ratios[column++][i] = cost(policy, linkCosts, seed) / best[i];
+                ratios[column++][i] = cost(policy, i, linkCosts, seed) / best[i];
             }
         }
         List<Measured> measured = new ArrayList<>();
@@ -99,9 +99,9 @@ public final class NewcomerStudy {
         return measured;
     }
 
-    private double cost(WiringPolicy policy, int[] linkCosts, long seed) {
+    private double cost(WiringPolicy policy, int number, int[] linkCosts, long seed) {
         int newcomer = present.length - 1;
-        int links = policy.degree(degree, present.length);
+        int links = policy.degree(degree, present.length, number);
         WiringProblem problem = new WiringProblem(
                 newcomer, links, algebra, overlay, linkCosts, present, null, null, Wiring.EMPTY, seed, Memory.NONE);
         long[] paths = new long[present.length];

@@ -9,6 +9,7 @@ import egoist.protocol.policy.CandidateFilter;
 import egoist.protocol.policy.KRandom;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.RingDonation;
+import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
@@ -17,7 +18,6 @@ import egoist.sim.measure.CostTable;
 import egoist.sim.measure.OverlayCosts;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.random.SeedStreams;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -42,7 +42,9 @@ public final class WiringGame {
     private final CostTable world;
     private final PathAlgebra algebra;
     private final int configured;
-    private final int degree;
+    /** The number of links that each peer opens. */
+    private final int[] degrees;
+
     private final int @Nullable [] @Nullable [] weights;
     private final long penalty;
     private final SeedStreams seeds;
@@ -54,7 +56,7 @@ public final class WiringGame {
     private GameLinks links;
     private Wiring[] wirings;
     private final int[] buffer;
-    private final List<EpochSample> samples = new ArrayList<>();
+    private final GameHistory history = new GameHistory();
     private final StrongConnectivity connectivity = new StrongConnectivity();
     private final TraceHash trace = new TraceHash();
     private final boolean grows;
@@ -88,7 +90,7 @@ public final class WiringGame {
             long penalty,
             SeedStreams seeds) {
         this.config = config;
-        this.policy = policy;
+        this.policy = policy.withAllCosts(this::seenAtStart);
         this.world = world;
         this.seen = world;
         this.algebra = world.algebra();
@@ -98,15 +100,21 @@ public final class WiringGame {
         int n = world.peers();
         this.grows = config.growByJoins() && policy.connectivity() == WiringPolicy.Connectivity.SELFISH;
         this.configured = degree;
-        this.degree = policy.degree(degree, n);
+        this.degrees = IntStream.range(0, n)
+                .map(peer -> policy.degree(degree, n, peer))
+                .toArray();
         this.members = IntStream.range(0, n).toArray();
         this.chosen = new Wiring[n];
         this.memories = new Memory[n];
         Arrays.fill(chosen, Wiring.EMPTY);
         Arrays.fill(memories, Memory.NONE);
-        this.links = new GameLinks(world, world, this.degree, bothWays(), claims);
+        this.links = new GameLinks(world, world, policy.degree(degree, n), bothWays(), claims);
         this.wirings = links.wirings();
         this.buffer = new int[n];
+    }
+
+    private int seenAtStart(int from, int to) {
+        return seen.cost(from, to, 0);
     }
 
     private boolean bothWays() {
@@ -125,7 +133,7 @@ public final class WiringGame {
      */
     public WiringGame among(Claims others, CostTable foretold) {
         claims = others;
-        links = new GameLinks(world, foretold, degree, bothWays(), claims);
+        links = new GameLinks(world, foretold, policy.degree(configured, members.length), bothWays(), claims);
         wirings = links.wirings();
         return this;
     }
@@ -160,7 +168,7 @@ public final class WiringGame {
     }
 
     /**
-     * Plays until an epoch of an unchanging world changes nothing, or the epochs are used up.
+     * Plays all epochs, or until nothing can change any more.
      *
      * @param stopped asked between turns; once true the game ends early
      * @return null if it was stopped
@@ -174,15 +182,15 @@ public final class WiringGame {
                 return null;
             }
         }
-        return new GameResult(samples, converged || rests(), wirings, links.overlay(), trace.value());
+        boolean atRest = converged || (!canEndEarly() && history.staysQuiet());
+        // Links that recur prove a cycle only if the next epoch follows from the links alone.
+        int cycle = !atRest && canEndEarly() && !config.randomOrder() ? history.period() : 0;
+        return new GameResult(history.samples(), atRest, wirings, links.overlay(), trace.value(), cycle);
     }
 
-    /** In a changing world, which uses all epochs: whether no peer re-wired after the warm-up. */
-    private boolean rests() {
-        return world.changes()
-                && samples.stream()
-                        .skip(Math.min(config.warmupEpochs(), samples.size() - 1))
-                        .allMatch(sample -> sample.rewiredPeers() == 0);
+    /** Whether an epoch without a change proves that no later one has a change. A filter draws new candidates in each turn. */
+    private boolean canEndEarly() {
+        return !world.changes() && !policy.explores() && filter == null;
     }
 
     /** Puts the first links in force; false if it was stopped. */
@@ -196,23 +204,33 @@ public final class WiringGame {
             if (before == null) {
                 return false;
             }
-            startFrom(FirstWirings.of(before, degree));
+            startFrom(FirstWirings.of(before, degrees));
         } else if (!grows) {
-            startFrom(lots());
+            startFrom(randomWirings());
         } else if (algebra == PathAlgebra.ADDITIVE && weights == null && claims.honest() && !bothWays()) {
             paths = new PathSums(members.length);
         }
         return true;
     }
 
-    private void startFrom(Wiring[] first) {
+    private void startFrom(Wiring[] unlimited) {
+        int[] room = Arrays.stream(degrees).map(this::inLinkLimit).toArray();
+        IntFunction<int[]> linkable = peer -> problem(peer, seen.row(peer, 0, buffer), members, Wiring.EMPTY, 0, 0)
+                .withCandidates(null)
+                .linkable();
+        Wiring[] first = FirstWirings.limited(unlimited, room, linkable, seeds.random("start-limits", 0));
         for (int peer : members) {
             chosen[peer] = first[peer];
             install(peer, chosen[peer], Rewiring.Cause.START, members, 0);
         }
     }
 
-    private Wiring[] lots() {
+    private int inLinkLimit(int degree) {
+        int limit = policy.mostLinks(degree);
+        return limit == TwoWayLinks.ANY_LINKS ? Integer.MAX_VALUE : limit - degree;
+    }
+
+    private Wiring[] randomWirings() {
         KRandom random = new KRandom();
         Wiring[] drawn = new Wiring[members.length];
         for (int peer : members) {
@@ -244,7 +262,7 @@ public final class WiringGame {
             }
             TurnsAhead.Decision decision = ahead.take(i, turns.length, decide);
             anyChosen |= decision != null && adopt(decision, nowMicros);
-            watch.turned(new GameProgress(epoch, config.epochs(), !world.changes(), i + 1, turns.length));
+            watch.turned(new GameProgress(epoch, config.epochs(), canEndEarly(), i + 1, turns.length));
         }
         paths = null;
         if (joining && policy.followsMembershipAlone()) {
@@ -257,7 +275,7 @@ public final class WiringGame {
             enforceRing(nowMicros);
         }
         record(nowMicros, before);
-        converged = !anyChosen && !joining && !world.changes();
+        converged = !anyChosen && !joining && canEndEarly();
         return true;
     }
 
@@ -318,9 +336,9 @@ public final class WiringGame {
     private WiringProblem problem(int peer, int[] linkCosts, int[] present, Wiring current, long seed, long nowMicros) {
         return new WiringProblem(
                 peer,
-                degree,
+                degrees[peer],
                 algebra,
-                links.believed(nowMicros),
+                policy.observesDeliveries() ? links.delivering() : links.believed(nowMicros),
                 linkCosts,
                 present,
                 weights == null ? null : weights[peer],
@@ -368,10 +386,14 @@ public final class WiringGame {
             linksChanged += fresh;
             rewired += fresh > 0 ? 1 : 0;
         }
+        List<EpochSample> samples = history.samples();
         boolean same = rewired == 0 && !world.changes() && !samples.isEmpty();
         OverlayCosts costs = same ? samples.get(samples.size() - 1).costs() : costs(nowMicros);
         List<Rewiring> rewirings = log == null ? List.of() : log.drain();
-        samples.add(new EpochSample(nowMicros + config.epochMicros(), costs, rewired, linksChanged, rewirings));
+        history.add(
+                new EpochSample(nowMicros + config.epochMicros(), costs, rewired, linksChanged, rewirings),
+                chosen,
+                wirings);
     }
 
     private OverlayCosts costs(long nowMicros) {

@@ -201,6 +201,48 @@ public record ResultColumn(
             0,
             RunSamples::directedLinks);
 
+    /** Has a value only for a game that came to rest. */
+    public static final ResultColumn REST_EPOCH = new ResultColumn(
+            "rest-epoch",
+            "rest_epoch",
+            "",
+            "the epoch from which no peer changed links, if the game came to rest",
+            false,
+            Form.WHOLE,
+            OverSeeds.NOTHING,
+            "",
+            "",
+            0,
+            RunSamples::restEpoch);
+
+    /** Has a value only for a game that cycles. */
+    public static final ResultColumn CYCLE_EPOCHS = new ResultColumn(
+            "cycle-epochs",
+            "cycle_epochs",
+            "",
+            "the period of a game that repeats itself for ever",
+            false,
+            Form.WHOLE,
+            OverSeeds.NOTHING,
+            "",
+            "",
+            0,
+            RunSamples::cycle);
+
+    /** Shows whether it matters that a game did not come to rest. */
+    public static final ResultColumn COST_RANGE = new ResultColumn(
+            "cost-range",
+            "cost_range",
+            "",
+            "highest minus lowest cost after the warm-up, as a share of the mean",
+            false,
+            Form.NUMBER,
+            OverSeeds.NOTHING,
+            "",
+            "",
+            0,
+            RunSamples::costRange);
+
     /** Every figure, in the order of the files. */
     public static final List<ResultColumn> ALL = List.of(
             COST,
@@ -237,7 +279,10 @@ public record ResultColumn(
             UNREACHABLE_SHARE,
             PENALTY_SHARE,
             PENALTY,
-            DIRECTED_LINKS);
+            DIRECTED_LINKS,
+            REST_EPOCH,
+            CYCLE_EPOCHS,
+            COST_RANGE);
 
     /** The values of a run by figure. */
     public static Map<ResultColumn, Double> of(RunSamples run, List<ResultColumn> columns) {

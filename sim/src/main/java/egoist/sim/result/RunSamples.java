@@ -1,6 +1,7 @@
 package egoist.sim.result;
 
 import egoist.sim.game.EpochSample;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
@@ -9,10 +10,11 @@ import java.util.function.ToDoubleFunction;
  *
  * @param all one sample per epoch of a game or observation of a simulation
  * @param priced samples for mean costs
- * @param counted samples for changes of links; empty if a game came to rest during its warm-up
+ * @param counted samples for changes of links: those after the warm-up
  * @param perEpoch samples in an epoch, by which changes per sample become changes per epoch
  * @param bitsPerSecond of protocol messages, per present peer; NaN without messages
- * @param converged whether the last epoch of a game changed nothing
+ * @param converged whether a game came to rest
+ * @param cycleEpochs the period of a game that repeats itself; otherwise 0
  */
 public record RunSamples(
         List<EpochSample> all,
@@ -20,7 +22,19 @@ public record RunSamples(
         List<EpochSample> counted,
         double perEpoch,
         double bitsPerSecond,
-        boolean converged) {
+        boolean converged,
+        int cycleEpochs) {
+    /** A run without a known cycle. */
+    public RunSamples(
+            List<EpochSample> all,
+            List<EpochSample> priced,
+            List<EpochSample> counted,
+            double perEpoch,
+            double bitsPerSecond,
+            boolean converged) {
+        this(all, priced, counted, perEpoch, bitsPerSecond, converged, 0);
+    }
+
     /** Over the samples in which the figure has a value. */
     public static double mean(List<EpochSample> samples, ToDoubleFunction<EpochSample> figure) {
         return samples.stream()
@@ -70,5 +84,26 @@ public record RunSamples(
     /** 1 or 0; NaN for a simulation, which only its duration ends. */
     double atRest() {
         return Double.isNaN(bitsPerSecond) ? converged ? 1 : 0 : Double.NaN;
+    }
+
+    /** The first epoch, from 1, of the final run of epochs without a change. */
+    double restEpoch() {
+        int epoch = all.size();
+        while (epoch > 1 && all.get(epoch - 2).rewiredPeers() == 0) {
+            epoch--;
+        }
+        return converged ? epoch : Double.NaN;
+    }
+
+    double cycle() {
+        return cycleEpochs == 0 ? Double.NaN : cycleEpochs;
+    }
+
+    double costRange() {
+        DoubleSummaryStatistics costs = counted.stream()
+                .mapToDouble(sample -> sample.costs().mean())
+                .filter(cost -> !Double.isNaN(cost))
+                .summaryStatistics();
+        return costs.getCount() == 0 ? Double.NaN : (costs.getMax() - costs.getMin()) / costs.getAverage();
     }
 }

@@ -87,7 +87,8 @@ public final class CellKeys {
         Scenario scenario = grid.scenario(cell);
         String text = shared.get(cell.point()) + tried(scenario, cell) + "policy "
                 + given(scenario.policies().get(cell.policy())) + "\nmetric " + given(scenario.metric(cell.metric()))
-                + "\nn " + cell.peers() + " links " + grid.links(cell) + " seed " + cell.seed();
+                + "\nn " + cell.peers() + " links " + grid.links(cell) + (grid.hasUnevenLinks(cell) ? ".5" : "")
+                + " seed " + cell.seed();
         return Hash.of(text).substring(0, 40);
     }
 

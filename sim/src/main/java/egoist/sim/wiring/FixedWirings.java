@@ -80,7 +80,6 @@ public final class FixedWirings implements WiringPolicy {
         List<List<Integer>> targets = new ArrayList<>();
         boolean[] known = new boolean[wanted.names.size()];
         wanted.names.forEach(name -> targets.add(new ArrayList<>()));
-        int most = degree(wanted.degree, known.length);
         for (Ends link : chosen(wanted)) {
             int from = peer(link.from(), link, wanted.names);
             int to = peer(link.to(), link, wanted.names);
@@ -92,7 +91,7 @@ public final class FixedWirings implements WiringPolicy {
             if (!targets.get(from).contains(to)) {
                 targets.get(from).add(to);
             }
-            if (targets.get(from).size() > most) {
+            if (targets.get(from).size() > degree(wanted.degree, known.length, from)) {
                 throw new DataException(link.place() + ": peer " + link.from() + " has more than k = " + wanted.degree
                         + " links" + (bothWays ? ", each of which counts twice because it leads both ways" : "")
                         + (links.columns().contains("k") ? "" : "; give k at least as many"));

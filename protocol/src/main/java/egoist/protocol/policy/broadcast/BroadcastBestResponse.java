@@ -76,4 +76,9 @@ public final class BroadcastBestResponse implements WiringPolicy {
     public LinkUse linkUse() {
         return LinkUse.BOTH_WAYS;
     }
+
+    @Override
+    public boolean explores() {
+        return false;
+    }
 }

@@ -52,4 +52,9 @@ public final class WidestOfRandom implements WiringPolicy {
     public LinkUse linkUse() {
         return LinkUse.BOTH_WAYS;
     }
+
+    @Override
+    public boolean explores() {
+        return false;
+    }
 }

@@ -5,6 +5,7 @@ import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import java.util.Optional;
 
 /**
  * CougaR (Kolyvas and Voulgaris, DEBS 2022, arXiv 2207.04911): C links to the closest peers by round trip and R to random ones,
@@ -50,5 +51,24 @@ public final class CloseAndRandom implements WiringPolicy {
     @Override
     public LinkUse linkUse() {
         return LinkUse.BOTH_WAYS;
+    }
+
+    @Override
+    public boolean explores() {
+        return false;
+    }
+
+    @Override
+    public int mostLinks(int degree) {
+        return mostLinks;
+    }
+
+    @Override
+    public Optional<String> degreeWarning(int degree) {
+        long closest = Math.round(close * degree);
+        boolean mixes = close > 0 && close < 1;
+        return mixes && (closest == 0 || closest == degree)
+                ? Optional.of("has no " + (closest == 0 ? "close" : "random") + " link")
+                : Optional.empty();
     }
 }

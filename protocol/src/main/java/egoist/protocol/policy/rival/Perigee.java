@@ -6,6 +6,7 @@ import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * Perigee (Mao, Deb, Venkatakrishnan, Kannan, Srinivasan, PODC 2020, arXiv 2006.14186): after each round of blocks, outgoing
@@ -81,8 +82,7 @@ public final class Perigee implements WiringPolicy {
             return next.add(present).fill().wiring();
         }
         Deliveries heard = Deliveries.of(problem, blocks);
-        int kept =
-                present.length - Math.min(present.length - 1, (int) Math.max(1, Math.round(explored * present.length)));
+        int kept = kept(present.length);
         int[] order = switch (score) {
             case VANILLA -> Ranking.ascending(present, peer -> percentileOf(heard.lateness(index(present, peer))));
             case SUBSET -> greedy(heard, present);
@@ -97,6 +97,10 @@ public final class Perigee implements WiringPolicy {
         int[] refused = Arrays.copyOf(last, last.length + givenUp.length);
         System.arraycopy(givenUp, 0, refused, last.length, givenUp.length);
         return next.add(Arrays.copyOf(order, kept)).fill(refused).wiring();
+    }
+
+    private int kept(int degree) {
+        return degree - Math.min(degree - 1, (int) Math.max(1, Math.round(explored * degree)));
     }
 
     private static int index(int[] peers, int peer) {
@@ -195,5 +199,22 @@ public final class Perigee implements WiringPolicy {
     @Override
     public LinkUse linkUse() {
         return LinkUse.BOTH_WAYS;
+    }
+
+    @Override
+    public boolean observesDeliveries() {
+        return true;
+    }
+
+    @Override
+    public Optional<String> degreeWarning(int degree) {
+        if (degree == 1) {
+            return Optional.of("never replaces a link");
+        }
+        if (score == Score.UCB || kept(degree) > 1) {
+            return Optional.empty();
+        }
+        return Optional.of("keeps only one scored link and replaces " + (degree - 1) + " of " + degree
+                + " in each epoch (the paper: 2 of 8), so subset and vanilla scoring are the same");
     }
 }

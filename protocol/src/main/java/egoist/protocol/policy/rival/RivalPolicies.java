@@ -5,12 +5,16 @@ import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.CountedHops;
 import egoist.protocol.policy.LimitedLinks;
+import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The rival policies by name: their part of {@link egoist.protocol.policy.WiringPolicies}. */
 public final class RivalPolicies {
+    /** A peer that opens D / 2 links accepts twice as many, which gives D_hi = 1.5 D: 12 for D = 8, as in Ethereum. */
+    private static final double GOSSIP_IN_LINKS = 2;
+
     private RivalPolicies() {}
 
     /** Adds all of them; returns the registry. */
@@ -54,7 +58,7 @@ public final class RivalPolicies {
                         p -> new TMan(p.integer("view"), p.integer("foremost"), p.integer("strangers")))
                 .add(
                         "short-random-rings",
-                        "DGRO: rings over all members, some short, some in random order; both ways",
+                        "DGRO's baseline, without its learning: nearest-neighbour rings and random rings; both ways",
                         List.of(Parameter.number("short", 0.5, 0, 1, "share of the rings that are short")),
                         p -> new ShortAndRandomRings(p.number("short")));
     }
@@ -92,7 +96,7 @@ public final class RivalPolicies {
                         p -> judged(new Scramble(p.number("close"), p.number("random"), p.integer("blocks")), p))
                 .add(
                         "gossipsub",
-                        "GossipSub 1.1: a random mesh that keeps the neighbours that deliver first; both ways",
+                        "a tuned GossipSub 1.1 with scores: keeps the neighbours that deliver first; both ways",
                         judging(
                                 blocks,
                                 Parameter.number(
@@ -105,7 +109,12 @@ public final class RivalPolicies {
                                         p.number("threshold"),
                                         p.number("best"),
                                         p.number("decay")),
-                                p));
+                                p))
+                .add(
+                        "gossipsub-unscored",
+                        "GossipSub as deployed by default: a random mesh without scores, of at most 1.5 k links; both ways",
+                        List.of(),
+                        p -> new LimitedLinks(new CloseAndRandom(0), TwoWayLinks.ANY_LINKS, GOSSIP_IN_LINKS));
     }
 
     private static WiringPolicy perigee(Perigee.Score score, Parameters p, double explored, double confidenceMs) {

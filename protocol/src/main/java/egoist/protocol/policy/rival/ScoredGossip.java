@@ -5,9 +5,11 @@ import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
- * GossipSub 1.1 (libp2p specifications, pubsub/gossipsub): a random mesh whose members score with every message that they deliver
+ * A tuned variant of GossipSub 1.1 (libp2p specifications, pubsub/gossipsub) with topic scores, which deployed routers have only if
+ * they are configured: a random mesh whose members score with every message that they deliver
  * first (P2, decaying). If the median score of the mesh is below a threshold, two peers are added (opportunistic grafting). A
  * mesh that is too large keeps its D_score best members and random others.
  *
@@ -101,5 +103,15 @@ public final class ScoredGossip implements WiringPolicy {
     @Override
     public LinkUse linkUse() {
         return LinkUse.BOTH_WAYS;
+    }
+
+    @Override
+    public boolean observesDeliveries() {
+        return true;
+    }
+
+    @Override
+    public Optional<String> degreeWarning(int degree) {
+        return Math.round(best * degree) >= degree ? Optional.of("never replaces a link") : Optional.empty();
     }
 }

@@ -5,6 +5,7 @@ import egoist.protocol.policy.KClosest;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * SCRamble (Kolyvas, Antonov, Voulgaris, ICDCN 2026, arXiv 2601.10277): C links to the closest peers, S + R scored ones. For each
@@ -48,12 +49,17 @@ public final class Scramble implements WiringPolicy {
         long[] earned =
                 earned(Deliveries.of(problem, blocks), scored, problem.overlay().peers());
         int[] best = Ranking.descending(scored, peer -> earned[peer]);
-        int fresh = (int) Math.ceil(Math.max(1, Math.round(random * problem.degree())) / 2.0);
-        int kept = Math.max(0, problem.degree() - closest.length - fresh);
+        int kept = kept(problem.degree(), closest.length);
         int[] refused = Arrays.copyOfRange(best, Math.min(kept, best.length), best.length);
         return next.add(Arrays.copyOf(best, Math.min(kept, best.length)))
                 .fill(refused)
                 .wiring();
+    }
+
+    /** The number of links that stay because of their scores. */
+    private int kept(int degree, int closest) {
+        int fresh = (int) Math.ceil(Math.max(1, Math.round(random * degree)) / 2.0);
+        return Math.max(0, degree - closest - fresh);
     }
 
     /** The earnings by peer id. */
@@ -96,5 +102,17 @@ public final class Scramble implements WiringPolicy {
     @Override
     public LinkUse linkUse() {
         return LinkUse.BOTH_WAYS;
+    }
+
+    @Override
+    public boolean observesDeliveries() {
+        return true;
+    }
+
+    @Override
+    public Optional<String> degreeWarning(int degree) {
+        return kept(degree, (int) Math.round(close * degree)) == 0
+                ? Optional.of("keeps no scored link, so its scores are never used")
+                : Optional.empty();
     }
 }

@@ -6,35 +6,58 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.IntBinaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Rings after DGRO (Wu, Raghavan, Di, Chen, Cappello 2024, arXiv 2410.11142): each peer is on several rings over all members.
- * Some have a random order, as in RAPID, others are short. A random ring orders the members by a hash. The short ring is the
- * preorder walk of the minimum spanning tree of the announced links, so all peers with the same view find the same ring. Further
- * short rings are the same walk with longer strides.
+ * The baseline of DGRO (Wu, Raghavan, Di, Chen, Cappello 2024, arXiv 2410.11142): each peer is on several rings over all members.
+ * Some have a random order, as in RAPID, others are short. A random ring orders the members by a hash. Short rings are
+ * {@link NearestNeighbourRings}, built from the costs of all pairs.
  *
- * <p>This follows the abstract of the paper. It lacks the learned ring (deep Q-learning). The share of short rings is a
- * parameter, while the original compares mean latencies. The original knows the latencies of all pairs, this one only the
- * announced links.
+ * <p>This follows the abstract of the paper. It is not DGRO itself, which learns its rings (deep Q-learning) and selects the share
+ * of short ones by comparing mean latencies.
+ *
+ * <p>A real node does not know the costs of all pairs. There the short ring is the preorder walk of the minimum spanning tree of
+ * the announced links, which is much longer, and further short rings are the same walk with longer strides.
  */
 public final class ShortAndRandomRings implements WiringPolicy {
     private final double shortShare;
+    private final @Nullable NearestNeighbourRings nearest;
 
     /** @param shortShare share of the rings that are short, 0 to 1 */
     public ShortAndRandomRings(double shortShare) {
+        this(shortShare, null);
+    }
+
+    private ShortAndRandomRings(double shortShare, @Nullable NearestNeighbourRings nearest) {
         this.shortShare = shortShare;
+        this.nearest = nearest;
+    }
+
+    @Override
+    public WiringPolicy withAllCosts(IntBinaryOperator costs) {
+        return new ShortAndRandomRings(shortShare, new NearestNeighbourRings(costs));
     }
 
     @Override
     public Wiring choose(WiringProblem problem) {
         Neighbours next = new Neighbours(problem);
         int shortRings = (int) Math.round(shortShare * problem.degree());
-        int[] tour = shortRings == 0 ? new int[0] : tour(problem);
-        for (int ring = 0; ring < shortRings; ring++) {
-            next.add(ahead(tour, problem.self(), ring + 1));
+        if (nearest != null) {
+            nearest.of(problem, shortRings).forEach(ring -> next.add(ahead(ring, problem.self(), 1)));
+        } else if (shortRings > 0) {
+            int[] tour = tour(problem);
+            for (int ring = 0; ring < shortRings; ring++) {
+                next.add(ahead(tour, problem.self(), ring + 1));
+            }
         }
         for (int ring = 0; ring < problem.degree() - shortRings; ring++) {
             next.add(nextOnRandomRing(problem, ring));
+        }
+        if (nearest != null) {
+            // Where two rings have the same successor, the spare link stays instead of being drawn again.
+            next.add(Neighbours.present(problem));
         }
         return next.fill().wiring();
     }
@@ -106,5 +129,19 @@ public final class ShortAndRandomRings implements WiringPolicy {
     @Override
     public LinkUse linkUse() {
         return LinkUse.BOTH_WAYS;
+    }
+
+    @Override
+    public boolean explores() {
+        return nearest == null;
+    }
+
+    @Override
+    public Optional<String> degreeWarning(int degree) {
+        long shortRings = Math.round(shortShare * degree);
+        boolean mixes = shortShare > 0 && shortShare < 1;
+        return mixes && (shortRings == 0 || shortRings == degree)
+                ? Optional.of("has no " + (shortRings == 0 ? "short" : "random") + " ring")
+                : Optional.empty();
     }
 }

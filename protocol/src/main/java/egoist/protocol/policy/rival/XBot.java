@@ -9,6 +9,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -106,5 +107,10 @@ public final class XBot implements WiringPolicy {
     @Override
     public LinkUse linkUse() {
         return LinkUse.BOTH_WAYS;
+    }
+
+    @Override
+    public Optional<String> degreeWarning(int degree) {
+        return Math.round(untouched * degree) >= degree ? Optional.of("optimises no link") : Optional.empty();
     }
 }

@@ -5,7 +5,7 @@
  *
  * <p>Most of these overlays use each link both ways, so it counts as two directed links. With a degree of k, a peer opens k / 2
  * links and gets k / 2 from others on average. Rules that score neighbours by their deliveries use the times at which floods
- * would arrive over the overlay in the peer's view.
+ * would arrive: at the true link costs in a simulation, and at the announced ones in a real node.
  */
 @NullMarked
 package egoist.protocol.policy.rival;

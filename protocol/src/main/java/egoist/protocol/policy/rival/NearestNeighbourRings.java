@@ -1,0 +1,79 @@
+package egoist.protocol.policy.rival;
+
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.policy.WiringProblem;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntBinaryOperator;
+
+/**
+ * Rings that start at the first member and always continue to the nearest member not yet visited. A later ring avoids the links of
+ * earlier ones where it can. Building a ring takes n squared steps, so the rings of the last membership are kept.
+ */
+final class NearestNeighbourRings {
+    private static final long IMPOSSIBLE = 1L << 40;
+    private static final long ALREADY_LINKED = 1L << 32;
+
+    private final IntBinaryOperator costs;
+    private final List<int[]> rings = new ArrayList<>();
+    /** For each ring, the successor of each peer id. */
+    private final List<int[]> successors = new ArrayList<>();
+
+    private int[] members = {};
+
+    NearestNeighbourRings(IntBinaryOperator costs) {
+        this.costs = costs;
+    }
+
+    /** The first {@code count} rings over the members of a problem. */
+    synchronized List<int[]> of(WiringProblem problem, int count) {
+        if (!Arrays.equals(members, problem.members())) {
+            members = problem.members().clone();
+            rings.clear();
+            successors.clear();
+        }
+        while (rings.size() < count) {
+            addRing(problem.algebra());
+        }
+        return List.copyOf(rings.subList(0, count));
+    }
+
+    private void addRing(PathAlgebra algebra) {
+        int[] ring = members.clone();
+        for (int visited = 1; visited < ring.length; visited++) {
+            int best = visited;
+            long least = Long.MAX_VALUE;
+            for (int i = visited; i < ring.length; i++) {
+                long length = length(algebra, ring[visited - 1], ring[i]);
+                if (length < least) {
+                    least = length;
+                    best = i;
+                }
+            }
+            int next = ring[best];
+            ring[best] = ring[visited];
+            ring[visited] = next;
+        }
+        int[] successor = new int[members[members.length - 1] + 1];
+        for (int i = 0; i < ring.length; i++) {
+            successor[ring[i]] = ring[(i + 1) % ring.length];
+        }
+        rings.add(ring);
+        successors.add(successor);
+    }
+
+    private long length(PathAlgebra algebra, int from, int to) {
+        int cost = costs.applyAsInt(from, to);
+        if (cost == PathAlgebra.NO_LINK) {
+            return IMPOSSIBLE;
+        }
+        long length = algebra == PathAlgebra.ADDITIVE ? cost : PathAlgebra.MAX_WIDTH - cost;
+        for (int[] successor : successors) {
+            if (successor[from] == to || successor[to] == from) {
+                return ALREADY_LINKED + length;
+            }
+        }
+        return length;
+    }
+}

@@ -1,0 +1,37 @@
+package egoist.sim.measure.internal;
+
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.Overlay;
+import java.util.function.IntBinaryOperator;
+import java.util.function.IntPredicate;
+
+/** The link costs that determine when flooded messages really arrive, whatever peers announce. */
+public final class DeliveryCosts {
+    /**
+     * Added to the links out of a peer that relays nothing: 10 s. Every other path is then faster, while the peer's own messages
+     * still arrive and its links still count.
+     */
+    private static final int WITHHELD = 10_000_000;
+
+    private DeliveryCosts() {}
+
+    /** The same links at their true costs. */
+    public static Overlay of(Overlay links, PathAlgebra algebra, IntBinaryOperator truth, IntPredicate relays) {
+        Overlay real = new Overlay(links.peers(), links.stride());
+        for (int from = 0; from < links.peers(); from++) {
+            int first = from * links.stride();
+            for (int link = first; link < first + links.degree(from); link++) {
+                int to = links.targets()[link];
+                int cost = truth.applyAsInt(from, to);
+                if (cost != PathAlgebra.NO_LINK) {
+                    real.add(from, to, relays.test(from) ? cost : withheld(cost, algebra));
+                }
+            }
+        }
+        return real;
+    }
+
+    private static int withheld(int cost, PathAlgebra algebra) {
+        return algebra == PathAlgebra.ADDITIVE ? Math.min(cost + WITHHELD, PathAlgebra.MAX_LINK_COST) : 1;
+    }
+}
