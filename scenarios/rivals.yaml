@@ -24,6 +24,7 @@ policies:
   - scramble
   - x-bot
   - gossipsub
+  - gossipsub-unscored
   - t-man
   - short-random-rings
   - full-mesh

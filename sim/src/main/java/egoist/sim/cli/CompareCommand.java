@@ -8,6 +8,7 @@ import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.MeasuredFigure;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.result.ResultColumn;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
@@ -129,11 +130,32 @@ final class CompareCommand implements Callable<Integer> {
             }
             spec.commandLine().getOut().print(ComparisonTable.of(comparison, names(), output.format()));
             spec.commandLine().getOut().flush();
+            printNotes();
             boolean failed = failOn == Outcome.WORSE ? comparison.regressed() : comparison.outdone();
             return failed ? SimExitCodes.FAILED : ExitCodes.OK;
         } catch (InvalidResultsException e) {
             throw new UserError(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** Says what the compared figure includes that its name does not show. */
+    private void printNotes() {
+        PrintWriter err = spec.commandLine().getErr();
+        if (quantity.equals(ResultColumn.COST) && (hasPenalty(before) || (after != null && hasPenalty(after)))) {
+            err.println("note: the cost includes a penalty for pairs without a path; --figure path-cost and --figure"
+                    + " unreachable-share compare the two parts separately");
+        }
+        if (quantity.equals(ResultColumn.BITS)) {
+            err.println("note: every policy runs inside Egoist's protocol, so its traffic includes link state and pings"
+                    + " that other systems do not send");
+        }
+        err.flush();
+    }
+
+    private static boolean hasPenalty(Path folder) {
+        return ResultFolder.open(folder).runs().stream()
+                .filter(run -> !run.treatment().widerIsBetter())
+                .anyMatch(run -> run.value(ResultColumn.PENALTY_SHARE) > 0 || run.value(ResultColumn.UNREACHABLE) > 0);
     }
 
     private ComparisonTable.Names names() {

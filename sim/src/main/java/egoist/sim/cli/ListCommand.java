@@ -12,6 +12,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.churn.ChurnModel;
 import egoist.sim.network.LatencyModel;
 import egoist.sim.program.OwnPrograms;
+import egoist.sim.report.internal.PolicyProfile;
 import egoist.sim.run.ShippedScenarios;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioReader;
@@ -62,7 +63,7 @@ final class ListCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "FILE",
             description =
-                    "a name from the list, or a policy, metric or model of your own: what it is, and its parameters")
+                    "a name from the list, or a policy, metric or model of your own: what it is, its source and its parameters")
     private @Nullable Path file;
 
     @Mixin
@@ -121,6 +122,13 @@ final class ListCommand implements Callable<Integer> {
 
     private static List<Line> described(String kind, Registry.Entry<?> entry) {
         List<Line> lines = new ArrayList<>(List.of(new Line(kind, entry.name(), entry.description())));
+        if (kind.equals("policy")) {
+            PolicyProfile.of(entry.name())
+                    .ifPresent(profile -> lines.addAll(List.of(
+                            new Line("background", "source", profile.source()),
+                            new Line("background", "knows", profile.knows().toString()),
+                            new Line("background", "differences", profile.differences()))));
+        }
         for (Parameter parameter : entry.parameters()) {
             Object value = parameter.defaultValue();
             String otherwise = value == null ? ", must be given" : value.equals("") ? "" : ", default " + value;

@@ -12,6 +12,7 @@ import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.InvalidResultsException;
+import egoist.sim.report.internal.PolicyNotes;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.run.Manifest;
 import egoist.sim.run.ProgramCopies;
@@ -223,7 +224,7 @@ final class MergeCommand implements Callable<Integer> {
             String reference = grid.scenarios().values().iterator().next().reference();
             List<Summary.Row> rows = folder.summary(reference);
             folder.finish(reference, rows, 0, false);
-            spec.commandLine().getOut().print(ResultTable.of(rows, output.format()));
+            spec.commandLine().getOut().print(ResultTable.of(rows, output.format(), PolicyNotes.of(sweep)));
             spec.commandLine().getOut().flush();
             if (!quiet) {
                 err.println(cells.size() + " cells of " + byIndex.size() + " parts; results in " + out + otherBuild);

@@ -9,6 +9,7 @@ import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.MeasureTable;
 import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
+import egoist.sim.report.internal.PolicyNotes;
 import egoist.sim.run.DryRun;
 import egoist.sim.run.Engine;
 import egoist.sim.run.Interruption;
@@ -244,7 +245,11 @@ final class RunCommand implements Callable<Integer> {
             boolean interrupted = interruption.happened();
             List<Summary.Row> rows = run.rows();
             folder.finish(run.reference(), rows, watch.seconds(), interrupted);
-            out.print(ResultTable.of(rows, output.format()));
+            List<String> notes = PolicyNotes.of(job.sweep);
+            out.print(ResultTable.of(rows, output.format(), notes));
+            if (output.format() == ResultTable.Format.CSV || output.format() == ResultTable.Format.JSON) {
+                notes.forEach(note -> words.say("note: " + note));
+            }
             if (output.format() == ResultTable.Format.TABLE) {
                 out.print(MeasureTable.of(folder.measures(run.reference())));
             }

@@ -13,15 +13,29 @@ import egoist.sim.random.SeedStreams;
  * @param oddConfig for peers with an odd id: {@code config}, or the same with another degree
  */
 public record Setting(
-        PeerConfig config, int peers, Underlay underlay, LinkCosts truth, SeedStreams seeds, SimulatorOptions options, PeerConfig oddConfig) {
+        PeerConfig config,
+        int peers,
+        Underlay underlay,
+        LinkCosts truth,
+        SeedStreams seeds,
+        SimulatorOptions options,
+        PeerConfig oddConfig) {
     /** All peers have the same configuration. */
-    public Setting(PeerConfig config, int peers, Underlay underlay, LinkCosts truth, SeedStreams seeds, SimulatorOptions options) {
+    public Setting(
+            PeerConfig config,
+            int peers,
+            Underlay underlay,
+            LinkCosts truth,
+            SeedStreams seeds,
+            SimulatorOptions options) {
         this(config, peers, underlay, truth, seeds, options, config);
     }
 
     /** The same where peers with an odd id open that many links. */
     public Setting withOddDegree(int degree) {
-        return degree == config.degree() ? this : new Setting(config, peers, underlay, truth, seeds, options, config.withDegree(degree));
+        return degree == config.degree()
+                ? this
+                : new Setting(config, peers, underlay, truth, seeds, options, config.withDegree(degree));
     }
 
     /** Creates the setting for one replication's world, with true link costs in the peers' metric. */

@@ -275,7 +275,7 @@ public final class WiringGame {
             enforceRing(nowMicros);
         }
         record(nowMicros, before);
-        converged = !anyChosen && !joining && canEndEarly();
+        converged = !anyChosen && !joining && Arrays.equals(before, wirings) && canEndEarly();
         return true;
     }
 

@@ -1,8 +1,5 @@
 package egoist.sim.report;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.Column;
-import com.github.freva.asciitable.HorizontalAlign;
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
 import egoist.sim.report.results.Treatment;
@@ -21,10 +18,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The summary on standard output, in the format asked for. */
 public final class ResultTable {
-    private static final String[] HEADERS = {
-        "metric", "n", "k", "policy", "seeds", "mean cost", "+-95 %", "ratio to BR", "+-95 %"
-    };
-
     private ResultTable() {}
 
     /** The formats by the names users write. */
@@ -43,131 +36,89 @@ public final class ResultTable {
 
     /** The rows as text ending in a newline. */
     public static String of(List<Summary.Row> rows, Format format) {
+        return of(rows, format, List.of());
+    }
+
+    /** The same with further notes, which the formats for people print below the table. */
+    public static String of(List<Summary.Row> rows, Format format, List<String> notes) {
+        List<String> all =
+                Stream.concat(ResultNotes.of(rows).stream(), notes.stream()).toList();
         return switch (format) {
-            case TABLE -> table(rows);
+            case TABLE -> TerminalTable.of(rows, all);
             case CSV -> csv(rows);
             case JSON -> json(rows);
-            case MARKDOWN -> markdown(rows);
+            case MARKDOWN -> markdown(rows, all);
         };
     }
 
-    private static List<String> axes(List<Summary.Row> rows) {
+    static List<String> axes(List<Summary.Row> rows) {
         return rows.isEmpty()
                 ? List.of()
                 : List.copyOf(rows.get(0).point().values().keySet());
     }
 
     /** The figures that have a heading. */
-    private static List<ResultColumn> shown(List<Summary.Row> rows) {
+    static List<ResultColumn> shown(List<Summary.Row> rows) {
         return Summary.columns(rows).stream()
                 .filter(column -> !column.heading().isEmpty())
                 .toList();
     }
 
-    private static String[] headers(List<Summary.Row> rows) {
-        List<String> headers = new ArrayList<>(axes(rows));
-        boolean wide = !rows.isEmpty() && rows.stream().allMatch(row -> Treatment.widerIsBetter(row.metric()));
-        Stream.of(HEADERS)
-                .map(header -> wide ? header.replace("mean cost", "mean bandwidth") : header)
-                .forEach(headers::add);
-        shown(rows).forEach(column -> headers.add(column.heading()));
-        return headers.toArray(String[]::new);
+    static String costHeader(List<Summary.Row> rows) {
+        if (!rows.isEmpty() && rows.stream().allMatch(row -> Treatment.widerIsBetter(row.metric()))) {
+            return "mean bandwidth";
+        }
+        return rows.stream().anyMatch(ResultNotes::isPenalised) ? "cost with penalty" : "mean cost";
     }
 
-    private static String[] cells(Summary.Row row, boolean winner) {
+    static String withInterval(Interval figure, int decimals) {
+        String mean = Numbers.fixed(figure.mean(), decimals);
+        return Double.isNaN(figure.halfWidth()) ? mean : mean + " +-" + Numbers.fixed(figure.halfWidth(), decimals);
+    }
+
+    /** The metric with its unit. */
+    static String metric(Summary.Row row) {
+        String unit = Treatment.unit(row.metric());
+        return row.metric() + (unit.isEmpty() ? "" : " (" + unit + ")");
+    }
+
+    private static String markdown(List<Summary.Row> rows, List<String> notes) {
+        List<String> headers = new ArrayList<>(axes(rows));
+        headers.addAll(
+                List.of("metric", "n", "k", "policy", "seeds", costHeader(rows), "+-95 %", "ratio to BR", "+-95 %"));
+        shown(rows).forEach(column -> headers.add(column.heading()));
+        headers.addAll(List.of("paths only", "no path %", "links", "verdict"));
+        StringBuilder text = new StringBuilder(MarkdownText.row(headers.toArray(String[]::new)));
+        text.append('|').append(" --- |".repeat(headers.size())).append('\n');
+        List<Verdict> verdicts = Verdict.of(rows, ResultColumn.COST);
+        for (int i = 0; i < rows.size(); i++) {
+            text.append(MarkdownText.row(cells(rows.get(i), verdicts.get(i))));
+        }
+        notes.forEach(note -> text.append('\n')
+                .append(MarkdownText.escaped(note.replace("\n ", "")))
+                .append('\n'));
+        return text.toString();
+    }
+
+    private static String[] cells(Summary.Row row, Verdict verdict) {
         List<String> cells = new ArrayList<>(row.point().values().values());
         cells.addAll(List.of(
-                row.metric() + unit(row.metric()),
+                metric(row),
                 Integer.toString(row.peers()),
                 Integer.toString(row.degree()),
-                row.policy() + (winner ? " *" : ""),
+                row.policy() + (verdict == Verdict.BEST ? " *" : ""),
                 Integer.toString(row.cost().count()),
                 Numbers.fixed(row.cost().mean(), 2),
                 Numbers.fixed(row.cost().halfWidth(), 2),
                 Numbers.fixed(row.ratio().mean(), 3),
                 Numbers.fixed(row.ratio().halfWidth(), 3)));
         shown(List.of(row)).forEach(column -> cells.add(withInterval(row.figure(column), column.decimals())));
+        cells.addAll(List.of(
+                withInterval(row.figure(ResultColumn.PATH_COST), 2),
+                Numbers.fixed(100 * row.value(ResultColumn.UNREACHABLE_SHARE), 3),
+                Numbers.fixed(row.value(ResultColumn.DIRECTED_LINKS), 0),
+                verdict.word));
         return cells.toArray(String[]::new);
-    }
-
-    /** In one cell, as these columns have room for both under their headings. */
-    private static String withInterval(Interval figure, int decimals) {
-        String mean = Numbers.fixed(figure.mean(), decimals);
-        return Double.isNaN(figure.halfWidth()) ? mean : mean + " +-" + Numbers.fixed(figure.halfWidth(), decimals);
-    }
-
-    private static String unit(String metric) {
-        String unit = Treatment.unit(metric);
-        return unit.isEmpty() ? "" : " (" + unit + ")";
-    }
-
-    private static List<String[]> lines(List<Summary.Row> rows) {
-        List<String[]> lines = new ArrayList<>();
-        for (Summary.Row row : rows) {
-            lines.add(cells(row, isWinner(row, rows)));
-        }
-        return lines;
-    }
-
-    /** The best policy of its metric, n and k that keeps to k links, meshes therefore not counted. */
-    private static boolean isWinner(Summary.Row row, List<Summary.Row> rows) {
-        boolean widerIsBetter = Treatment.widerIsBetter(row.metric());
-        for (Summary.Row other : rows) {
-            boolean sameGroup = other.metric().equals(row.metric())
-                    && other.peers() == row.peers()
-                    && other.degree() == row.degree()
-                    && other.point().equals(row.point())
-                    && !Treatment.isMesh(other.policy());
-            double lead = other.cost().mean() - row.cost().mean();
-            if (sameGroup && (widerIsBetter ? lead > 0 : lead < 0)) {
-                return false;
-            }
-        }
-        return !Treatment.isMesh(row.policy()) && row.cost().count() > 0;
-    }
-
-    private static String table(List<Summary.Row> rows) {
-        String[] headers = headers(rows);
-        Column[] columns = new Column[headers.length];
-        int before = axes(rows).size();
-        for (int i = 0; i < columns.length; i++) {
-            columns[i] = new Column()
-                    .header(headers[i])
-                    .headerAlign(HorizontalAlign.CENTER)
-                    .dataAlign(i == before || i == before + 3 ? HorizontalAlign.LEFT : HorizontalAlign.RIGHT);
-        }
-        String[][] data = lines(rows).toArray(new String[0][]);
-        return AsciiTable.getTable(AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS, columns, data)
-                + "\n* best policy of its metric, n and k that keeps to k links\n" + unsettled(rows);
-    }
-
-    /** One line for each policy with games that did not come to rest, or nothing. */
-    private static String unsettled(List<Summary.Row> rows) {
-        Map<String, int[]> counts = new LinkedHashMap<>();
-        for (Summary.Row row : rows) {
-            int[] count = counts.computeIfAbsent(row.policy(), policy -> new int[2]);
-            count[0] += (int) row.value(ResultColumn.UNCONVERGED); // 0 for NaN
-            count[1] += row.cost().count();
-        }
-        StringBuilder text = new StringBuilder();
-        counts.forEach((policy, count) -> {
-            if (count[0] > 0) {
-                text.append(policy).append(": ").append(count[0]).append(" of ").append(count[1]);
-                text.append(" games were still re-wiring when their epochs were used up\n");
-            }
-        });
-        return text.toString();
-    }
-
-    private static String markdown(List<Summary.Row> rows) {
-        StringBuilder text = new StringBuilder();
-        String[] headers = headers(rows);
-        text.append(MarkdownText.row(headers)).append('|');
-        text.append(" --- |".repeat(headers.length)).append('\n');
-        for (String[] line : lines(rows)) {
-            text.append(MarkdownText.row(line));
-        }
-        return text.toString();
     }
 
     private static String csv(List<Summary.Row> rows) {

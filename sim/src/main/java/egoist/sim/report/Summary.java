@@ -26,6 +26,7 @@ public final class Summary {
      *     there is no reference
      * @param figures the other figures as their columns sum up the seeds; NaN where one does not apply. Counts have no interval
      * @param point its values on the axes of the sweep
+     * @param runs the figures of each replication, by its seed
      */
     public record Row(
             String policy,
@@ -35,7 +36,29 @@ public final class Summary {
             Interval cost,
             Interval ratio,
             Map<ResultColumn, Interval> figures,
-            Point point) {
+            Point point,
+            Map<Integer, Map<ResultColumn, Double>> runs) {
+        /** A row without its replications. */
+        public Row(
+                String policy,
+                int degree,
+                int peers,
+                String metric,
+                Interval cost,
+                Interval ratio,
+                Map<ResultColumn, Interval> figures,
+                Point point) {
+            this(policy, degree, peers, metric, cost, ratio, figures, point, Map.of());
+        }
+
+        /** The values of a figure by seed, without the seeds to which it does not apply. */
+        public Map<Integer, Double> bySeed(ResultColumn column) {
+            Map<Integer, Double> values = new LinkedHashMap<>();
+            runs.forEach((seed, run) -> values.put(seed, run.getOrDefault(column, Double.NaN)));
+            values.values().removeIf(value -> value.isNaN());
+            return values;
+        }
+
         /** NaN where the figure does not apply. */
         public double value(ResultColumn column) {
             return figure(column).mean();
@@ -103,6 +126,8 @@ public final class Summary {
                 .toArray();
         Map<ResultColumn, Interval> figures = new LinkedHashMap<>();
         beside(group.get(0).figures().keySet()).forEach(column -> figures.put(column, summed(column, group)));
+        Map<Integer, Map<ResultColumn, Double>> runs = new LinkedHashMap<>();
+        group.forEach(replication -> runs.put(replication.cell().seed(), replication.figures()));
         return new Row(
                 cell.label(),
                 cell.degree(),
@@ -111,7 +136,8 @@ public final class Summary {
                 Interval.of(values(group, ResultColumn.COST)),
                 Interval.of(ratios),
                 figures,
-                cell.point());
+                cell.point(),
+                runs);
     }
 
     private static Interval summed(ResultColumn column, List<Replication> group) {

@@ -105,6 +105,20 @@ public record ResultColumn(
             0,
             RunSamples::efficiency);
 
+    /** Counts the last sample only; {@link #UNREACHABLE_SHARE} covers the same samples as the cost. */
+    public static final ResultColumn UNREACHABLE = new ResultColumn(
+            "unreachable",
+            "unreachable_pairs",
+            "",
+            "ordered pairs without a path at the end",
+            false,
+            Form.WHOLE,
+            OverSeeds.MEAN,
+            "pairs without a path",
+            "unreachable",
+            0,
+            RunSamples::unreachablePairs);
+
     public static final ResultColumn BITS = new ResultColumn(
             "bits",
             "control_bits_per_s",
@@ -249,18 +263,7 @@ public record ResultColumn(
             REWIRED,
             LINKS,
             EFFICIENCY,
-            new ResultColumn(
-                    "unreachable",
-                    "unreachable_pairs",
-                    "",
-                    "ordered pairs without a path at the end",
-                    false,
-                    Form.WHOLE,
-                    OverSeeds.MEAN,
-                    "pairs without a path",
-                    "unreachable",
-                    0,
-                    RunSamples::unreachablePairs),
+            UNREACHABLE,
             BITS,
             new ResultColumn(
                     "epochs",

@@ -5,6 +5,7 @@ import egoist.cli.Version;
 import egoist.sim.data.FileSummary;
 import egoist.sim.data.Understood;
 import egoist.sim.program.KeptProgram;
+import egoist.sim.report.internal.PolicyNotes;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.ManifestPaths;
 import egoist.sim.scenario.Scenario;
@@ -127,6 +128,7 @@ public final class Manifest {
         document.put("wall_seconds", Math.round(seconds * 100) / 100.0);
         document.put("data", data(sweep));
         document.put("notes", notes);
+        document.put("policy_notes", PolicyNotes.of(sweep));
         String json = new JsonMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
         Path half = directory.resolve(FILE + ".tmp");
         Files.writeString(half, json, StandardCharsets.UTF_8);

@@ -11,8 +11,9 @@ import java.util.Map;
 
 /** How a policy stands to the best of its setting, by cost. Meshes have no standing: they break the limit of k links. */
 public enum Standing {
+    /** It has the best mean. It is the winner only if no other policy is {@link #CLOSE}. */
     BEST,
-    /** The seeds do not tell it from the best. */
+    /** Its difference from the best is not significant. */
     CLOSE,
     /** It differs from the best by more than chance explains. */
     WORSE;
@@ -27,7 +28,11 @@ public enum Standing {
      * at, as {@link Comparison} does.
      */
     public static Map<Treatment, Standing> of(ResultFolder run) {
-        Map<Treatment, Map<Integer, Double>> values = Comparison.values(run, ResultColumn.COST);
+        return of(Comparison.values(run, ResultColumn.COST));
+    }
+
+    /** The same from the cost of each policy by seed. */
+    public static Map<Treatment, Standing> of(Map<Treatment, Map<Integer, Double>> values) {
         Map<Treatment.Setting, List<Treatment>> settings = new LinkedHashMap<>();
         values.keySet().stream()
                 .filter(treatment -> !Treatment.isMesh(treatment.policy()))

@@ -85,6 +85,7 @@ final class ReportData {
         meta.put("scenario", manifest.path("scenario").asString(""));
         List<String> notes = new ArrayList<>();
         manifest.path("notes").forEach(note -> notes.add(note.asString("")));
+        manifest.path("policy_notes").forEach(note -> notes.add(note.asString("")));
         meta.put("notes", notes);
         meta.put("command", Origins.command(manifest, folder.directory()));
         return meta;

@@ -104,6 +104,8 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
     private Summary.Row summaryRow(Row row, List<ResultRows.Run> runs) {
         int seeds = row.integer("seeds");
         double ratio = row.number("ratio_to_br");
+        Map<Integer, Map<ResultColumn, Double>> bySeed = new LinkedHashMap<>();
+        runs.forEach(run -> bySeed.put(run.seed(), run.figures()));
         return new Summary.Row(
                 row.text("policy"),
                 row.integer("k"),
@@ -112,7 +114,8 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
                 new Interval(seeds, row.number("cost_mean"), row.number("cost_ci95")),
                 Double.isNaN(ratio) ? Interval.NONE : new Interval(seeds, ratio, row.number("ratio_ci95")),
                 intervals(row.figures(Summary.beside(figures), ResultColumn::summaryColumn), seeds, runs),
-                row.point());
+                row.point(),
+                bySeed);
     }
 
     private static Map<ResultColumn, Interval> intervals(

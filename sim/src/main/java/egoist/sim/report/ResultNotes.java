@@ -1,0 +1,166 @@
+package egoist.sim.report;
+
+import egoist.sim.report.results.Treatment;
+import egoist.sim.result.ResultColumn;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** What the means of a summary hide: the penalty, unequal numbers of links, and games that did not come to rest. */
+final class ResultNotes {
+    /** Two peers that open a link to each other lose one, so budgets differ a little by chance. */
+    private static final double EQUAL_LINKS = 0.95;
+
+    private ResultNotes() {}
+
+    static List<String> of(List<Summary.Row> rows) {
+        List<String> notes = new ArrayList<>();
+        addPenalty(rows, notes);
+        addUnequalLinks(rows, notes);
+        addSettling(rows, notes);
+        return notes;
+    }
+
+    /** Whether the cost includes the penalty. Older results know only the pairs without a path at the end. */
+    static boolean isPenalised(Summary.Row row) {
+        return !Treatment.widerIsBetter(row.metric()) && isDisconnected(row);
+    }
+
+    static boolean isDisconnected(Summary.Row row) {
+        return row.value(ResultColumn.UNREACHABLE_SHARE) > 0 || row.value(ResultColumn.UNREACHABLE) > 0;
+    }
+
+    private static void addPenalty(List<Summary.Row> rows, List<String> notes) {
+        if (rows.stream().anyMatch(row -> isDisconnected(row) && !isPenalised(row))) {
+            notes.add("A pair without a path counts with a bandwidth of 0; 'paths only' leaves these pairs out.");
+        }
+        groups(rows.stream().filter(ResultNotes::isPenalised).toList(), Summary.Row::metric)
+                .forEach((metric, penalised) -> notes.add(penalty(metric, penalised)));
+        if (rows.stream().noneMatch(ResultNotes::isDisconnected)) {
+            return;
+        }
+        List<Verdict> byCost = Verdict.of(rows, ResultColumn.COST);
+        List<Verdict> byPaths = Verdict.of(rows, ResultColumn.PATH_COST);
+        String others = IntStream.range(0, rows.size())
+                .filter(i -> byPaths.get(i) == Verdict.BEST && byCost.get(i) != Verdict.BEST)
+                .mapToObj(i -> rows.get(i).policy() + " ("
+                        + Verdict.treatment(rows.get(i)).setting() + ")")
+                .collect(Collectors.joining("; "));
+        if (!others.isEmpty()) {
+            notes.add("Significantly best by paths only: " + others + ".");
+        }
+    }
+
+    private static String penalty(String metric, List<Summary.Row> rows) {
+        double[] penalties = sorted(runs(rows), ResultColumn.PENALTY);
+        if (penalties.length == 0) {
+            return "The cost includes a penalty for pairs without a path.";
+        }
+        double[] shares = rows.stream()
+                .mapToDouble(row -> 100 * row.value(ResultColumn.PENALTY_SHARE))
+                .sorted()
+                .toArray();
+        return "The cost includes a penalty of " + (range(penalties, 0) + " " + Treatment.unit(metric)).strip()
+                + " for each pair without a path. It makes up " + range(shares, 1)
+                + " % of the cost in the rows that have such pairs; 'paths only' is the mean without them.";
+    }
+
+    private static void addUnequalLinks(List<Summary.Row> rows, List<String> notes) {
+        List<Summary.Row> competitors = rows.stream()
+                .filter(row -> !Treatment.isMesh(row.policy()) && row.value(ResultColumn.DIRECTED_LINKS) > 0)
+                .toList();
+        Map<Treatment.Setting, Double> most = competitors.stream()
+                .collect(Collectors.toMap(
+                        row -> Verdict.treatment(row).setting(),
+                        row -> row.value(ResultColumn.DIRECTED_LINKS),
+                        Math::max));
+        String fewer = competitors.stream()
+                .filter(row -> row.value(ResultColumn.DIRECTED_LINKS)
+                        < EQUAL_LINKS * most.getOrDefault(Verdict.treatment(row).setting(), 0.0))
+                .map(Summary.Row::policy)
+                .distinct()
+                .collect(Collectors.joining(", "));
+        if (!fewer.isEmpty()) {
+            notes.add("The policies differ in links. These have over 5 % fewer than another at the same k: " + fewer
+                    + ".");
+        }
+    }
+
+    private static void addSettling(List<Summary.Row> rows, List<String> notes) {
+        List<String> alwaysAtRest = new ArrayList<>();
+        groups(rows, Summary.Row::policy).forEach((policy, own) -> {
+            List<Map<ResultColumn, Double>> games = runs(own).stream()
+                    .filter(run -> !run.getOrDefault(ResultColumn.UNCONVERGED, Double.NaN)
+                            .isNaN())
+                    .toList();
+            List<Map<ResultColumn, Double>> restless = games.stream()
+                    .filter(run -> run.getOrDefault(ResultColumn.UNCONVERGED, Double.NaN) == 0)
+                    .toList();
+            double[] rests = sorted(games, ResultColumn.REST_EPOCH);
+            if (!restless.isEmpty()) {
+                notes.add(
+                        policy + ": " + (games.size() - restless.size()) + " of " + games.size() + " games came to rest"
+                                + (rests.length == 0 ? "" : " (median: epoch " + median(rests, 1, 0) + ")") + ", "
+                                + restless(restless));
+            } else if (rests.length > 0) {
+                alwaysAtRest.add(policy + " " + median(rests, 1, 0));
+            }
+        });
+        if (!alwaysAtRest.isEmpty()) {
+            notes.add("At rest in every game, from epoch (median): " + String.join(", ", alwaysAtRest) + ".");
+        }
+    }
+
+    private static String restless(List<Map<ResultColumn, Double>> games) {
+        double[] periods = sorted(games, ResultColumn.CYCLE_EPOCHS);
+        List<String> kinds = new ArrayList<>();
+        if (periods.length > 0) {
+            kinds.add(periods.length + (periods.length == 1 ? " repeats" : " repeat") + " a cycle of "
+                    + range(periods, 0) + " epochs");
+        }
+        int changing = games.size() - periods.length;
+        if (changing > 0) {
+            kinds.add(changing + (changing == 1 ? " keeps" : " keep") + " changing");
+        }
+        double[] ranges = sorted(games, ResultColumn.COST_RANGE);
+        if (ranges.length == 0) {
+            return String.join(" and ", kinds) + ".";
+        }
+        return String.join(" and ", kinds) + ". Where not at rest, " + median(sorted(games, ResultColumn.REWIRED), 1, 1)
+                + " peers re-wire in an epoch and the cost moves by " + median(ranges, 100, 2) + " % (medians; at most "
+                + Numbers.fixed(100 * ranges[ranges.length - 1], 2) + " %).";
+    }
+
+    private static Map<String, List<Summary.Row>> groups(List<Summary.Row> rows, Function<Summary.Row, String> key) {
+        return rows.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    private static List<Map<ResultColumn, Double>> runs(List<Summary.Row> rows) {
+        return rows.stream().flatMap(row -> row.runs().values().stream()).toList();
+    }
+
+    private static double[] sorted(Collection<Map<ResultColumn, Double>> runs, ResultColumn column) {
+        return runs.stream()
+                .mapToDouble(run -> run.getOrDefault(column, Double.NaN))
+                .filter(value -> !Double.isNaN(value))
+                .sorted()
+                .toArray();
+    }
+
+    private static String median(double[] sorted, double factor, int decimals) {
+        double[] middle = Arrays.copyOfRange(sorted, (sorted.length - 1) / 2, sorted.length / 2 + 1);
+        return Numbers.fixed(factor * Interval.of(middle).mean(), decimals);
+    }
+
+    private static String range(double[] sorted, int decimals) {
+        String low = Numbers.fixed(sorted[0], decimals);
+        String high = Numbers.fixed(sorted[sorted.length - 1], decimals);
+        return low.equals(high) ? low : low + " to " + high;
+    }
+}

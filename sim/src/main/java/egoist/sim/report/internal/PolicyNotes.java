@@ -1,0 +1,109 @@
+package egoist.sim.report.internal;
+
+import egoist.protocol.parameter.Registry;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.rival.RivalPolicies;
+import egoist.sim.report.internal.PolicyProfile.Knowledge;
+import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.Sweep;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Where the policies of a scenario do not compete on equal terms, or are not quite what their names suggest. */
+public final class PolicyNotes {
+    private static final Set<String> RIVALS =
+            RivalPolicies.addTo(new Registry<>("policy")).names();
+
+    private PolicyNotes() {}
+
+    /** The notes for all points of a sweep, each once. */
+    public static List<String> of(Sweep sweep) {
+        return sweep.scenarios().values().stream()
+                .filter(scenario -> !scenario.floods())
+                .flatMap(scenario -> of(scenario).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static List<String> of(Scenario scenario) {
+        List<String> notes = new ArrayList<>();
+        String bothWays = labels(scenario, policy -> policy.made().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS);
+        if (!bothWays.isEmpty()
+                && !labels(scenario, PolicyNotes::competesOneWay).isEmpty()) {
+            notes.add(
+                    "The policies differ in direction. These use a link both ways, so it counts twice and a peer opens half as many: "
+                            + bothWays + ". The others open k links and use them one way.");
+        }
+        addKnowledge(scenario, notes);
+        for (Scenario.Chosen<WiringPolicy> policy : scenario.policies()) {
+            if (policy.name().equals("gossipsub")) {
+                notes.add(policy.label() + " is a tuned GossipSub with scores (threshold "
+                        + policy.selection().values().getOrDefault("threshold", 0.1)
+                        + "); the deployed default is gossipsub-unscored.");
+            }
+            addWarnings(scenario, policy, notes);
+        }
+        String rivals = labels(scenario, policy -> RIVALS.contains(policy.name()));
+        if (scenario.simulated() && !rivals.isEmpty()) {
+            notes.add(
+                    "The control traffic of " + rivals + " is measured inside Egoist's protocol. It includes link state"
+                            + " and pings to all peers, which the original systems do not send.");
+        }
+        return notes;
+    }
+
+    private static boolean competesOneWay(Scenario.Chosen<WiringPolicy> policy) {
+        return policy.made().linkUse() == WiringPolicy.LinkUse.ONE_WAY && knowledge(policy) != Knowledge.MESH;
+    }
+
+    /** A user's own policy is given the whole problem. */
+    private static Knowledge knowledge(Scenario.Chosen<WiringPolicy> policy) {
+        boolean onlyRandom = policy.name().equals("close-random")
+                && String.valueOf(policy.selection().values().get("close")).matches("0(\\.0*)?");
+        return onlyRandom
+                ? Knowledge.MEMBERS
+                : PolicyProfile.of(policy.name()).map(PolicyProfile::knows).orElse(Knowledge.LINK_STATE);
+    }
+
+    private static void addKnowledge(Scenario scenario, List<String> notes) {
+        Map<Knowledge, String> groups = new LinkedHashMap<>();
+        for (Knowledge knows : Knowledge.values()) {
+            String labels = labels(scenario, policy -> knowledge(policy) == knows);
+            if (knows != Knowledge.MESH && !labels.isEmpty()) {
+                groups.put(knows, labels);
+            }
+        }
+        if (groups.size() > 1) {
+            notes.add(groups.entrySet().stream()
+                    .map(group -> "\n  " + group.getValue() + ": " + group.getKey())
+                    .collect(Collectors.joining(";", "The policies differ in what a peer knows.", ".")));
+        }
+    }
+
+    private static void addWarnings(Scenario scenario, Scenario.Chosen<WiringPolicy> policy, List<String> notes) {
+        int peers = scenario.peers().get(0);
+        for (int k : scenario.degrees()) {
+            IntStream.of(0, 1)
+                    .map(peer -> policy.made().degree(k, peers, peer))
+                    .distinct()
+                    .forEach(opened -> policy.made()
+                            .degreeWarning(opened)
+                            .ifPresent(warning -> notes.add(
+                                    "Warning: k = " + k + " is too small for " + policy.label() + ". A peer that opens "
+                                            + opened + (opened == 1 ? " link " : " links ") + warning + ".")));
+        }
+    }
+
+    private static String labels(Scenario scenario, Predicate<Scenario.Chosen<WiringPolicy>> which) {
+        return scenario.policies().stream()
+                .filter(which)
+                .map(Scenario.Chosen::label)
+                .collect(Collectors.joining(", "));
+    }
+}
