@@ -9,6 +9,7 @@ k: 4
 metric: delay
 policies:
   - best-response
+  - {policy: best-response, links: both-ways, most-links: 7, as: best-response-both-ways}
   - hybrid-best-response
   - k-random
   - k-closest
@@ -17,6 +18,7 @@ policies:
   - scramble
   - x-bot
   - gossipsub
+  - gossipsub-unscored
   - t-man
 seeds: 3
 seed: 1

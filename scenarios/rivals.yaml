@@ -10,6 +10,7 @@ k: [4, 8]
 metric: delay
 policies:
   - best-response
+  - {policy: best-response, links: both-ways, as: best-response-both-ways}
   - epsilon-best-response
   - hybrid-best-response
   - sampled-best-response

@@ -11,7 +11,9 @@ metric: delay
 policies:
   - {policy: epsilon-best-response, epsilon: 0.01, swaps: block}
   - {policy: epsilon-best-response, epsilon: 0.003, swaps: block, as: "BR(0.003)"}
+  - {policy: epsilon-best-response, epsilon: 0.003, swaps: block, links: both-ways, as: best-response-both-ways}
   - {policy: sampled-best-response, epsilon: 0.01}
+  - {policy: sampled-best-response, links: both-ways, as: sampled-both-ways}
   - {policy: topology-biased-best-response, epsilon: 0.01}
   - k-random
   - k-closest

@@ -72,7 +72,7 @@ class SweepTest {
         Run outcome = run("whole").expect(ExitCodes.OK);
         assertTrue(outcome.out().contains("| game.epochs | eps |"), outcome.out());
         List<String> runs = Files.readAllLines(folder.resolve("whole/runs.csv"));
-        assertTrue(runs.get(0).endsWith(",trace_hash,game.epochs,eps"), runs.get(0));
+        assertTrue(runs.get(0).matches(".*,converged,trace_hash,.*,game.epochs,eps"), runs.get(0));
         assertEquals(1 + CELLS, runs.size());
         assertTrue(runs.stream().noneMatch(row -> row.matches("[^,]*,3,.*,0\\.2")), "'where' was not heeded");
         for (String name : List.of("summary", "wirings", "timeseries", "paths", "rewirings", "peers", "overhead")) {

@@ -33,6 +33,11 @@ class SameGameTest {
         public Connectivity connectivity() {
             return policy.connectivity();
         }
+
+        @Override
+        public boolean explores() {
+            return policy.explores();
+        }
     }
 
     private static GameResult play(WiringPolicy policy, int threads, long seed) {
