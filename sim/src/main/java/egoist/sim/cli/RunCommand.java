@@ -247,11 +247,10 @@ final class RunCommand implements Callable<Integer> {
             folder.finish(run.reference(), rows, watch.seconds(), interrupted);
             List<String> notes = PolicyNotes.of(job.sweep);
             out.print(ResultTable.of(rows, output.format(), notes));
-            if (output.format() == ResultTable.Format.CSV || output.format() == ResultTable.Format.JSON) {
-                notes.forEach(note -> words.say("note: " + note));
-            }
             if (output.format() == ResultTable.Format.TABLE) {
                 out.print(MeasureTable.of(folder.measures(run.reference())));
+            } else {
+                notes.forEach(note -> words.say("note: " + note));
             }
             out.flush();
             words.close(job.sweep.base(), folder, run, watch.seconds(), failFast, interrupted);

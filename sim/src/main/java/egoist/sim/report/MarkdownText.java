@@ -9,10 +9,8 @@ public final class MarkdownText {
 
     /** A row and its line end. */
     public static String row(String... cells) {
-        return Arrays.stream(cells).map(MarkdownText::escaped).collect(Collectors.joining(" | ", "| ", " |\n"));
-    }
-
-    static String escaped(String text) {
-        return text.replace("\\", "\\\\").replace("|", "\\|").replace("<", "&lt;");
+        return Arrays.stream(cells)
+                .map(cell -> cell.replace("\\", "\\\\").replace("|", "\\|").replace("<", "&lt;"))
+                .collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 }

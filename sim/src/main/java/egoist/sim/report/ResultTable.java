@@ -39,15 +39,17 @@ public final class ResultTable {
         return of(rows, format, List.of());
     }
 
-    /** The same with further notes, which the formats for people print below the table. */
+    /** The same with further notes, which only {@link Format#TABLE} prints. */
     public static String of(List<Summary.Row> rows, Format format, List<String> notes) {
-        List<String> all =
-                Stream.concat(ResultNotes.of(rows).stream(), notes.stream()).toList();
         return switch (format) {
-            case TABLE -> TerminalTable.of(rows, all);
+            case TABLE ->
+                TerminalTable.of(
+                        rows,
+                        Stream.concat(ResultNotes.of(rows).stream(), notes.stream())
+                                .toList());
             case CSV -> csv(rows);
             case JSON -> json(rows);
-            case MARKDOWN -> markdown(rows, all);
+            case MARKDOWN -> markdown(rows);
         };
     }
 
@@ -82,7 +84,7 @@ public final class ResultTable {
         return row.metric() + (unit.isEmpty() ? "" : " (" + unit + ")");
     }
 
-    private static String markdown(List<Summary.Row> rows, List<String> notes) {
+    private static String markdown(List<Summary.Row> rows) {
         List<String> headers = new ArrayList<>(axes(rows));
         headers.addAll(
                 List.of("metric", "n", "k", "policy", "seeds", costHeader(rows), "+-95 %", "ratio to BR", "+-95 %"));
@@ -94,9 +96,6 @@ public final class ResultTable {
         for (int i = 0; i < rows.size(); i++) {
             text.append(MarkdownText.row(cells(rows.get(i), verdicts.get(i))));
         }
-        notes.forEach(note -> text.append('\n')
-                .append(MarkdownText.escaped(note.replace("\n ", "")))
-                .append('\n'));
         return text.toString();
     }
 

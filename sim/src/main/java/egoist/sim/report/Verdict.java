@@ -11,7 +11,9 @@ import java.util.Map;
 /** What the seeds show about a policy among the others of its setting. */
 enum Verdict {
     BEST("best", "* best: significantly better than every other policy (paired t-tests, Holm's correction, p < 0.05)"),
-    TIED("tied", "tied: has the best mean or is not significantly worse than it, so there is no single winner"),
+    UNCLEAR(
+            "unclear",
+            "unclear: has the best mean or is not significantly worse than it; more seeds may find a winner"),
     WORSE("worse", "worse: significantly worse than the policy with the best mean"),
     UNTESTED("1 seed", "1 seed: a test for a winner needs at least two seeds"),
     BOUND("bound", "bound: links to all peers whatever k is, so it does not compete"),
@@ -54,7 +56,7 @@ enum Verdict {
                     if (standing == Standing.WORSE) {
                         return WORSE;
                     }
-                    return leaders.getOrDefault(treatment.setting(), 0) == 1 ? BEST : TIED;
+                    return leaders.getOrDefault(treatment.setting(), 0) == 1 ? BEST : UNCLEAR;
                 })
                 .toList();
     }

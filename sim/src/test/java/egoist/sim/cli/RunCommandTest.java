@@ -61,7 +61,8 @@ class RunCommandTest {
         Path out = folder.resolve("results");
         Outcome outcome = run(out);
         assertEquals(ExitCodes.OK, outcome.code(), outcome.err());
-        assertTrue(outcome.out().contains("best-response *"), outcome.out());
+        assertTrue(outcome.out().contains("| 2 | best-response |"), outcome.out());
+        assertTrue(outcome.out().contains("| unclear |"), "three seeds show no winner: " + outcome.out());
         assertTrue(outcome.err().contains("30 cells: 30 ok, 0 failed, 0 skipped"), outcome.err());
         assertEquals(1 + 10, Files.readAllLines(out.resolve("summary.csv")).size());
         assertEquals(1 + 30, Files.readAllLines(out.resolve("runs.csv")).size());
