@@ -9,7 +9,7 @@ import java.util.PriorityQueue;
 /**
  * The swarming of n-way broadcast, chunk by chunk (INFOCOM 2008): every peer has a file for everybody else, all equally large
  * and cut into chunks. A link carries one chunk at a time, at its bandwidth; once free it takes, of the chunks its far end
- * lacks and is not being sent, the rarest, where chunks under way count as there already; the earliest in an order drawn by lot
+ * lacks and is not being sent, the rarest, where chunks under way count as there already; the earliest in a random order
  * among equals; and it waits if there is none.
  *
  * <p>Not in the model: signalling, the start of transfers, and links that share a bottleneck. A chunk under way is not asked for

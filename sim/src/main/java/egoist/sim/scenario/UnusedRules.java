@@ -135,12 +135,12 @@ final class UnusedRules {
     }
 
     private void policies() {
-        if (!is("game.start", "random")) {
-            for (Scenario.Chosen<WiringPolicy> policy : scenario.policies()) {
-                if (policy.made().connectivity() == WiringPolicy.Connectivity.RING) {
-                    partly(policy.label(), "game.start", "a policy that relies on the ring starts from random links");
-                }
-            }
+        String withRing = scenario.policies().stream()
+                .filter(policy -> policy.made().connectivity() == WiringPolicy.Connectivity.RING)
+                .map(Scenario.Chosen::label)
+                .collect(Collectors.joining(", "));
+        if (!is("game.start", "random") && !withRing.isEmpty()) {
+            partly("a policy with the ring", "game.start", "these start from random links: " + withRing);
         }
         if (!scenario.simulated() && scenario.game().newcomers() > 0) {
             partly("the study of newcomers", "preferences|misbehaviour", "");

@@ -270,14 +270,14 @@ class OwnScriptsTest {
         assertTrue(Run.egoist("list", "policies", file)
                 .expect(0)
                 .out()
-                .contains("links drawn by lot (a whole number from 0 to 64, default 1)"));
+                .contains("number of random links (a whole number from 0 to 64, default 1)"));
         assertTrue(Run.egoist("check", file).expect(0).out().contains("1,000 peers: "));
         String java = own.folder.resolve("MyPolicy.java").toString();
         Run.egoist("init", java).expect(0);
         assertTrue(Run.egoist("list", "policies", java)
                 .expect(0)
                 .out()
-                .contains("links drawn by lot (a whole number, default 1)"));
+                .contains("number of random links (a whole number, default 1)"));
         run("best-response, my-policy.py, {policy: my-policy.py, lots: 2, as: two lots}, MyPolicy.java")
                 .expect(0);
         assertEquals(2, lines("my-policy.py").size());

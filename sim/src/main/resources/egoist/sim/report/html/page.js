@@ -67,13 +67,15 @@ function showHeadline() {
   byId('headline').replaceChildren(make('p', {}, sentence(chosen)), ...notes);
 }
 
+const isPart = column => ['path-cost', 'unreachable-share'].includes(column.name);
+const partsFirst = [...data.columns.filter(isPart), ...data.columns.filter(column => !isPart(column))];
 const shownRows = () => rowsOf({ point: chosen.point, metric: chosen.metric, n: chosen.n });
 const columns = [
   ['policy', () => 'policy'], ['k', () => 'k'],
   ['cost', metric => 'mean ' + (wider(metric) ? 'bandwidth' : 'cost') + (shownRows().some(row => row.penalized) ? ' including penalty' : '')
     + (unitOf(metric) ? ' (' + unitOf(metric) + ')' : '')],
   ['ratio', () => 'ratio to best response'],
-  ...data.columns.map(({ name, title }) => [name, metric => name === 'path-cost' && unitOf(metric) ? title + ' (' + unitOf(metric) + ')'
+  ...partsFirst.map(({ name, title }) => [name, metric => name === 'path-cost' && unitOf(metric) ? title + ' (' + unitOf(metric) + ')'
     : metric === 'delay' ? title : title.replace(' (1/ms)', '')]),
   ['seeds', () => 'seeds']
 ];
@@ -103,7 +105,7 @@ function cellsOf(row, key, withInterval) {
 function showSummary() {
   const rows = shownRows();
   const used = columns.filter(([key]) => rows.some(row => row[key] !== null && !(['unreachable', 'unreachable-share', 'bits'].includes(key) && row[key] === 0)
-    && (key !== 'path-cost' || row['unreachable-share'] > 0)));
+    && (key !== 'path-cost' || row['unreachable-share'] > 0) && !(key === 'unreachable' && row['unreachable-share'] > 0)));
   const spread = new Set(used.map(([key]) => key).filter(key => rows.some(row => halfOf(row, key) !== null && halfOf(row, key) !== undefined)));
   if (order.key) {
     rows.sort((a, b) => (order.down ? -1 : 1) * (typeof a[order.key] === 'string' ? a[order.key].localeCompare(b[order.key])
