@@ -8,6 +8,7 @@ import egoist.config.Key;
 import egoist.config.Shape;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameter;
+import egoist.sim.Effort;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Grid;
@@ -259,14 +260,20 @@ class EverySettingTest {
         return Optional.of(fault);
     }
 
+    /** All modes get the same policies and network models. The profile 'thorough' tries the models in each mode all the same. */
+    private static boolean isSameInEveryMode(Leaf leaf) {
+        return leaf.id.startsWith("policies/")
+                || (!Effort.THOROUGH && leaf.id.matches("network.(latency|load|bandwidth)/.*"));
+    }
+
     @ParameterizedTest
     @EnumSource(Mode.class)
     void everyKeyTakesEffectOrIsReported(Mode mode) {
         List<String> faults = new ArrayList<>();
         List<Leaf> leaves = leaves();
         for (Leaf leaf : leaves) {
-            if (values(leaf).equals(List.of("exempt")) || (mode != Mode.GAME && leaf.id.startsWith("policies/"))) {
-                continue; // a policy is the same object in every mode
+            if (values(leaf).equals(List.of("exempt")) || (mode != Mode.GAME && isSameInEveryMode(leaf))) {
+                continue;
             }
             List<String> context = with(
                     leaf.selection,
