@@ -5,13 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Nodes in processes of their own whose entry reaches its exit over a relay alone: it looks up the exit's name in a file that gives an
  * address where nobody is. No delays are emulated, which would cost processor time.
  */
 final class ForcedRelay implements AutoCloseable {
-    private static final int NET = 131;
     private static final String EXIT = "exit.example";
     private static final int FIRST_SERVICE = 80;
     private static final int NODES = 4;
@@ -27,18 +27,33 @@ final class ForcedRelay implements AutoCloseable {
     private final List<Integer> relayed = new ArrayList<>();
     private final int direct;
 
+    /** The members, in the order of their numbers. */
+    enum Role {
+        ENTRY,
+        EXIT,
+        RELAY
+    }
+
+    ForcedRelay(Path directory, List<String> options, int... services) throws Exception {
+        this(directory, 131, Map.of(), options, services);
+    }
+
     /**
+     * @param net second byte of the nodes' loopback addresses
+     * @param jars the nodes that run another version
      * @param options of Java, for every node
      * @param services ports of this machine that the exit exposes
      */
-    ForcedRelay(Path directory, List<String> options, int... services) throws Exception {
+    ForcedRelay(Path directory, int net, Map<Role, String> jars, List<String> options, int... services)
+            throws Exception {
         direct = StreamOverlay.freePort();
         for (int i = 0; i < NODES; i++) {
             Path hosts = Files.writeString(
-                    directory.resolve("hosts" + i), "127." + NET + ".0." + (i == 1 ? NOBODY : 3) + " " + EXIT + "\n");
+                    directory.resolve("hosts" + i), "127." + net + ".0." + (i == 1 ? NOBODY : 3) + " " + EXIT + "\n");
             List<String> java = new ArrayList<>(options);
             java.add("-Djdk.net.hosts.file=" + hosts);
-            processes.add(new NodeProcess(i, NET, 2, directory, new QuickStart(java, ClassPath.text()))
+            String classPath = i == 0 ? ClassPath.text() : jars.getOrDefault(Role.values()[i - 1], ClassPath.text());
+            processes.add(new NodeProcess(i, net, 2, directory, new QuickStart(java, classPath))
                     .with("limits.streams", MANY)
                     .with("limits.relayed", MANY)
                     .with("limits.relay-rate", FAST));

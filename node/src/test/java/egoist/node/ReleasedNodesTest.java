@@ -1,17 +1,13 @@
 package egoist.node;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,8 +22,6 @@ import tools.jackson.databind.JsonNode;
 @Tag("live")
 class ReleasedNodesTest {
     private static final String COMMIT = "915b121";
-    private static final Path SOURCES = Path.of("target", "released-" + COMMIT);
-    private static final Path JAR = SOURCES.resolve("node/target/egoist-node.jar");
     private static final int MEMBERS = 4;
     private static final int NET = 95;
     private static final long SEED = 1;
@@ -35,39 +29,8 @@ class ReleasedNodesTest {
     @TempDir
     private Path directory;
 
-    @BeforeAll
-    static void build() throws IOException, InterruptedException {
-        if (Files.exists(JAR)) {
-            return;
-        }
-        assumeTrue(
-                run("git", "cat-file", "-e", COMMIT + "^{commit}") == 0,
-                "no commit " + COMMIT + " in this copy of the project");
-        Files.createDirectories(SOURCES);
-        assertEquals(0, run("sh", "-c", "git -C .. archive " + COMMIT + " | tar -x -C " + SOURCES));
-        String maven = SOURCES.resolve("mvnw").toAbsolutePath().toString();
-        assertEquals(
-                0,
-                run(
-                        maven,
-                        "-B",
-                        "-ntp",
-                        "-q",
-                        "-f",
-                        SOURCES.toString(),
-                        "-Dmaven.test.skip",
-                        "-pl",
-                        "node",
-                        "-am",
-                        "package"));
-    }
-
-    private static int run(String... command) throws IOException, InterruptedException {
-        return new ProcessBuilder(command).inheritIO().start().waitFor();
-    }
-
-    private NodeProcess node(int number, boolean released) throws IOException {
-        String classPath = released ? JAR.toAbsolutePath().toString() : ClassPath.text();
+    private NodeProcess node(int number, boolean released) throws IOException, InterruptedException {
+        String classPath = released ? ReleasedJar.of(COMMIT) : ClassPath.text();
         return new NodeProcess(number, NET, 2, directory, new QuickStart(NodeProcess.OPTIONS, classPath))
                 .with("protocol.epoch", "5s")
                 .with("protocol.ping", "3s")

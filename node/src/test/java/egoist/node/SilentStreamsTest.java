@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that was told nothing of streams has nothing to do with them. */
+/** A node without stream rules spends no resources on streams. */
 @Timeout(600)
 class SilentStreamsTest {
     private static final String LISTENS = "0A";
@@ -85,7 +85,7 @@ class SilentStreamsTest {
             try (Socket leg = new Socket(node.endpoint().host(), node.endpoint().port())) {
                 leg.setSoTimeout(20_000);
                 leg.getOutputStream().write(0xE6);
-                assertEquals(-1, leg.getInputStream().read(), "hung up on without an answer");
+                assertEquals(-1, leg.getInputStream().read(), "closed without an answer");
             }
             overlay.await(
                     "counting it",
@@ -95,7 +95,7 @@ class SilentStreamsTest {
             int port = StreamOverlay.freePort();
             node.streams().follow(StreamOverlay.rules("", port + " -> n2:1", ""));
             assertEquals(listeners + 1, listeners());
-            assertEquals(threads.size() + 2, threads().size(), "one accepts, one looks after streams");
+            assertEquals(threads.size() + 2, threads().size(), "one accepts, one runs the timers");
             node.streams().follow(StreamRules.NONE);
             overlay.await("their end", Await.DEADLINE, () -> threads().equals(threads));
             assertEquals(listeners, listeners(), String.format(Locale.ROOT, "port %d is free again", port));

@@ -19,7 +19,7 @@ final class TestService implements AutoCloseable {
     interface Work {
         void serve(Socket socket) throws IOException;
 
-        /** Says back what it is told, to the end. */
+        /** Echoes all input. */
         static void echo(Socket socket) throws IOException {
             byte[] buffer = new byte[64 * 1024];
             int read = socket.getInputStream().read(buffer);

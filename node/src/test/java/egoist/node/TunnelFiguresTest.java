@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -76,6 +77,10 @@ class TunnelFiguresTest {
         /** Of the quietest round: other work on the machine only adds. */
         private static double least(List<Double> values) {
             return Collections.min(values);
+        }
+
+        private double cpuSeconds() {
+            return median(relay) + median(ends);
         }
 
         private static double median(List<Double> values) {
@@ -164,6 +169,34 @@ class TunnelFiguresTest {
             assertTrue(Figures.least(relayed.relay) <= 0.8, "a relay takes .8 s a GB at most");
             assertTrue(Figures.least(relayed.ends) <= 3.5, "entry and exit take 3.5 s a GB at most");
             assertTrue(relayed.p50 - all.get(1).p50 <= 150, "a relay adds 150 us to an echo at most");
+        }
+    }
+
+    @Test
+    void besideTheReleasedVersion() throws Exception {
+        String jar = ReleasedJar.of("3876b80");
+        Map<ForcedRelay.Role, String> jars =
+                Map.of(ForcedRelay.Role.ENTRY, jar, ForcedRelay.Role.EXIT, jar, ForcedRelay.Role.RELAY, jar);
+        List<String> java = new ArrayList<>(NodeProcess.OPTIONS);
+        java.add("-Xmx192m"); // as packaged
+        try (TestService service = new TestService(TunnelFiguresTest::serve);
+                ForcedRelay released = new ForcedRelay(
+                        Files.createDirectory(directory.resolve("released")), 132, jars, java, service.port());
+                ForcedRelay current = new ForcedRelay(directory, java, service.port())) {
+            List<Figures> both = List.of(new Figures(released.relayed()), new Figures(current.relayed()));
+            for (Figures one : both) {
+                send(one.tunnel.port(), 3 * MEGABYTES); // warms up the compiler
+                echoNanos(one.tunnel.port(), 3 * ECHOES);
+            }
+            for (int round = 0; round < ROUNDS; round++) {
+                for (Figures one : both) {
+                    one.transfer(MEGABYTES);
+                    one.echo();
+                }
+            }
+            System.out.println("| released, then current | relay, CPU s a GB | ends | MB/s | echo p50, us | p99 |");
+            both.forEach(one -> System.out.println(one + " " + one.ends));
+            assertTrue(both.get(1).cpuSeconds() <= 1.1 * both.get(0).cpuSeconds(), "at most 10 % more CPU time");
         }
     }
 

@@ -21,7 +21,7 @@ final class Forwards {
     private static final long THREADLESS_MILLIS = 100;
 
     private final NodeThreads threads;
-    private final Map<Endpoint, Door> doors = new HashMap<>();
+    private final Map<Endpoint, Listener> listeners = new HashMap<>();
     private final AtomicLong numbers = new AtomicLong();
 
     Forwards(NodeThreads threads) {
@@ -29,20 +29,20 @@ final class Forwards {
     }
 
     /**
-     * The use of a port's connections.
+     * What is done with a port's connections.
      *
-     * @param rule the operator's; connections are reset when it is removed or replaced
+     * @param rule the rule that opened the port; connections are reset when it is removed or replaced
      */
     record Use(Object rule, Consumer<Socket> carry) {}
 
-    /** One port, and the use of its connections. */
-    private final class Door {
+    /** One listening port and its open connections. */
+    private final class Listener {
         private final ServerSocket server;
         private final NodeThreads.Standing acceptor;
-        private final Set<Socket> inside = ConcurrentHashMap.newKeySet();
+        private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
         private final Use use;
 
-        private Door(ServerSocket server, Use use) {
+        private Listener(ServerSocket server, Use use) {
             this.server = server;
             this.use = use;
             this.acceptor = threads.standing("accept at " + server.getLocalPort(), "accept-failed", this::accept);
@@ -57,17 +57,17 @@ final class Forwards {
         }
 
         private void carry(Socket socket) {
-            inside.add(socket);
+            connections.add(socket);
             try {
                 use.carry.accept(socket);
             } finally {
-                inside.remove(socket);
+                connections.remove(socket);
             }
         }
 
         private void close() {
             acceptor.end();
-            inside.forEach(OutboundStreams::abort);
+            connections.forEach(OutboundStreams::abort);
             try {
                 server.close();
             } catch (IOException e) {
@@ -84,7 +84,7 @@ final class Forwards {
      * @return the problems of ports that cannot be opened; empty if there are none
      */
     synchronized List<String> follow(Map<Endpoint, Use> wanted) {
-        doors.entrySet().removeIf(entry -> {
+        listeners.entrySet().removeIf(entry -> {
             Use now = wanted.get(entry.getKey());
             boolean gone = now == null || !now.rule.equals(entry.getValue().use.rule);
             if (gone) {
@@ -94,13 +94,13 @@ final class Forwards {
         });
         List<String> problems = new ArrayList<>();
         wanted.forEach((at, use) -> {
-            if (doors.containsKey(at)) {
+            if (listeners.containsKey(at)) {
                 return;
             }
             try {
-                Door made = new Door(bind(at), use);
+                Listener made = new Listener(bind(at), use);
                 made.acceptor.start();
-                doors.put(at, made);
+                listeners.put(at, made);
             } catch (IOException e) {
                 problems.add("cannot listen on " + at + ": " + e.getMessage());
             }

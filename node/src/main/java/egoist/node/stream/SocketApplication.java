@@ -178,7 +178,7 @@ abstract class SocketApplication implements Application {
      * Throws if the end of input is really a reset. The system reports a reset once: if a write gets the error, reads see a normal
      * end. A write in progress is therefore awaited, unless it is blocked, which shows that there was no reset.
      */
-    private void checkEndIsGenuine() throws IOException, InterruptedException {
+    void checkEndIsGenuine() throws IOException, InterruptedException {
         if (writing.tryLock(WRITE_RESULT_MILLIS, TimeUnit.MILLISECONDS)) {
             writing.unlock();
         }

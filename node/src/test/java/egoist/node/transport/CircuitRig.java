@@ -30,13 +30,13 @@ final class CircuitRig implements AutoCloseable {
     private final Deadlines deadlines =
             new Deadlines(new NodeThreads("rig", new NodeCounters(), event -> {}), System::nanoTime);
     private final List<Socket> sockets = new ArrayList<>();
-    private volatile Mischief mischief = (data, length, out) -> out.write(data, 0, length);
+    private volatile Tampering tampering = (data, length, out) -> out.write(data, 0, length);
     final Socket application;
     final Socket service;
     final Circuit entry;
 
-    /** What a relay does with some bytes on their way to the exit. */
-    interface Mischief {
+    /** Forwards, changes or drops bytes that go to the exit. */
+    interface Tampering {
         void pass(byte[] data, int length, OutputStream out) throws IOException;
     }
 
@@ -141,19 +141,19 @@ final class CircuitRig implements AutoCloseable {
                     read >= 0;
                     read = from.getInputStream().read(buffer)) {
                 if (there) {
-                    mischief.pass(buffer, read, to.getOutputStream());
+                    tampering.pass(buffer, read, to.getOutputStream());
                 } else {
                     to.getOutputStream().write(buffer, 0, read);
                 }
             }
         } catch (IOException e) {
-            // One of the ends has hung up.
+            // One end has closed its connection.
         }
     }
 
     /** From now on the relay does this. */
-    void relayDoes(Mischief next) {
-        mischief = next;
+    void relayDoes(Tampering next) {
+        tampering = next;
     }
 
     @Override

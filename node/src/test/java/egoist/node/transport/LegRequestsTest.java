@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member's request for a circuit counts once, so that nobody who overhears it can make others connect, and leads to exits alone. */
+/** A request for a circuit is valid once, so an eavesdropper cannot replay it, and it leads only to exits. */
 @Timeout(600)
 class LegRequestsTest {
     private static final String OVERLAY = "test";
@@ -115,7 +115,7 @@ class LegRequestsTest {
         return node.traffic().rejected().getOrDefault("leg", 0L);
     }
 
-    /** Sends it twice: the first is waited for, the second hung up on. */
+    /** Sends it twice: the first connection stays open, the second is closed. */
     private void assertCountsOnce(byte[] record) throws Exception {
         try (Socket first = send(record)) {
             assertThrows(
@@ -125,7 +125,7 @@ class LegRequestsTest {
                 assertEquals(-1, second.getInputStream().read());
             }
             for (int i = 0; i < 3000 && refusedLegs() == 0; i++) {
-                Thread.sleep(20); // it counts after it has hung up
+                Thread.sleep(20); // the node counts the refusal after it closes the connection
             }
             assertEquals(1, refusedLegs());
         }

@@ -21,49 +21,49 @@ class TamperingRelayTest {
     private static final int BLOCK = 1000;
     private static final int BLOCKS = 2000;
 
-    /** Sends good bytes, lets the relay do its mischief once, and sends more until somebody resets. */
-    private static void assertReset(CircuitRig.Mischief mischief) throws Exception {
+    /** Sends good bytes, lets the relay tamper once, and sends more until the stream is reset. */
+    private static void assertReset(CircuitRig.Tampering tampering) throws Exception {
         try (CircuitRig rig = new CircuitRig()) {
-            say(rig.application, 0, GOOD);
-            assertEquals(GOOD, hear(rig.service, GOOD));
-            CircuitRig.Mischief honest = (data, length, out) -> out.write(data, 0, length);
+            send(rig.application, 0, GOOD);
+            assertEquals(GOOD, receive(rig.service, GOOD));
+            CircuitRig.Tampering honest = (data, length, out) -> out.write(data, 0, length);
             rig.relayDoes((data, length, out) -> {
                 rig.relayDoes(honest);
-                mischief.pass(data, length, out);
+                tampering.pass(data, length, out);
             });
             assertThrows(SocketException.class, () -> {
                 for (int i = 0; i < BLOCKS; i++) {
-                    say(rig.application, GOOD + i * BLOCK, BLOCK);
+                    send(rig.application, GOOD + i * BLOCK, BLOCK);
                 }
                 rig.application.getInputStream().read();
             });
-            assertThrows(SocketException.class, () -> hear(rig.service, Integer.MAX_VALUE));
+            assertThrows(SocketException.class, () -> receive(rig.service, Integer.MAX_VALUE));
         }
     }
 
-    private static byte at(int place) {
-        return (byte) (place * 31 + place / 251);
+    private static byte at(int position) {
+        return (byte) (position * 31 + position / 251);
     }
 
-    private static void say(Socket socket, int from, int length) throws IOException {
-        byte[] said = new byte[length];
+    private static void send(Socket socket, int from, int length) throws IOException {
+        byte[] data = new byte[length];
         for (int i = 0; i < length; i++) {
-            said[i] = at(from + i);
+            data[i] = at(from + i);
         }
-        socket.getOutputStream().write(said);
+        socket.getOutputStream().write(data);
     }
 
     /** Checks each byte as if it were the first; a clean end counts as one too. */
-    private static int hear(Socket socket, int most) throws IOException {
+    private static int receive(Socket socket, int most) throws IOException {
         InputStream in = socket.getInputStream();
-        byte[] heard = new byte[BLOCK];
-        int place = most == GOOD ? 0 : GOOD;
+        byte[] buffer = new byte[BLOCK];
+        int position = most == GOOD ? 0 : GOOD;
         int all = 0;
         while (all < most) {
-            int read = in.read(heard, 0, Math.min(heard.length, most - all));
+            int read = in.read(buffer, 0, Math.min(buffer.length, most - all));
             assertTrue(read >= 0, "a clean end after " + all + " bytes");
             for (int i = 0; i < read; i++) {
-                assertEquals(at(place + all + i), heard[i], "a wrong byte");
+                assertEquals(at(position + all + i), buffer[i], "a wrong byte");
             }
             all += read;
         }

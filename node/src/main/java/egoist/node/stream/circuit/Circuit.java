@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * programs that were written against it.
  */
 public final class Circuit implements AutoCloseable {
-    private static final long SIGN_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long KEPT_SILENT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final int OPEN_BYTES = 10;
@@ -35,11 +35,11 @@ public final class Circuit implements AutoCloseable {
     private final InputStream in;
     private final OutputStream out;
     private final ReentrantLock writing = new ReentrantLock();
-    private final Object turn = new Object();
+    private final Object state = new Object();
     private @Nullable StreamUser user;
-    private boolean saidLast;
+    private boolean sentLast;
     private boolean heardLast;
-    private volatile boolean deaf;
+    private volatile boolean discarding;
     private volatile boolean closed;
     private volatile boolean reading;
     private volatile long heardNanos = System.nanoTime();
@@ -66,7 +66,7 @@ public final class Circuit implements AutoCloseable {
      * @param leg the connection below the circuit
      * @param tls the same connection after the handshake
      * @param other the node at its other end
-     * @param way how it goes
+     * @param way its route
      */
     public Circuit(Leg leg, SSLSocket tls, GlobalId other, Way way, Owner owner) throws IOException {
         this.leg = leg;
@@ -116,7 +116,7 @@ public final class Circuit implements AutoCloseable {
     }
 
     private @Nullable StreamUser user() {
-        synchronized (turn) {
+        synchronized (state) {
             return user;
         }
     }
@@ -126,7 +126,7 @@ public final class Circuit implements AutoCloseable {
         switch (frame.kind()) {
             case PING -> {
                 if (now == null) {
-                    say(Frame.of(FrameKind.PONG, frame.data()));
+                    send(Frame.of(FrameKind.PONG, frame.data()));
                 }
             }
             case PONG -> ponged(frame);
@@ -137,8 +137,8 @@ public final class Circuit implements AutoCloseable {
                 }
             }
             case DATA -> {
-                if (now != null && !deaf) {
-                    deaf = !now.data(frame.bytes(), Frame.HEADER, frame.length());
+                if (now != null && !discarding) {
+                    discarding = !now.data(frame.bytes(), Frame.HEADER, frame.length());
                 }
             }
             case END, RESET, REFUSED -> {
@@ -151,7 +151,7 @@ public final class Circuit implements AutoCloseable {
 
     private void last(Frame frame, StreamUser now) {
         boolean free;
-        synchronized (turn) {
+        synchronized (state) {
             heardLast = true;
             free = isOver();
         }
@@ -166,7 +166,7 @@ public final class Circuit implements AutoCloseable {
     }
 
     private boolean isOver() {
-        boolean over = user != null && saidLast && heardLast;
+        boolean over = user != null && sentLast && heardLast;
         if (over) {
             user = null;
             freeNanos = System.nanoTime();
@@ -178,8 +178,8 @@ public final class Circuit implements AutoCloseable {
         if (isBusyWhenWritten() || frame.length() < OPEN_BYTES) {
             throw new IOException("a stream that begins out of turn");
         }
-        ByteBuffer said = ByteBuffer.wrap(frame.data());
-        owner.opened(this, said.getShort() & 0xFFFF, said.getLong());
+        ByteBuffer body = ByteBuffer.wrap(frame.data());
+        owner.opened(this, body.getShort() & 0xFFFF, body.getLong());
     }
 
     /** The last frame of the former stream was written, but that may not be recorded yet. */
@@ -201,7 +201,7 @@ public final class Circuit implements AutoCloseable {
 
     // Frames of this end.
 
-    private void say(Frame frame) throws IOException {
+    private void send(Frame frame) throws IOException {
         boolean free = false;
         writing.lock();
         try {
@@ -211,8 +211,8 @@ public final class Circuit implements AutoCloseable {
             frame.write(out);
             saidNanos = System.nanoTime();
             if (frame.kind().isLast()) {
-                synchronized (turn) {
-                    saidLast = true;
+                synchronized (state) {
+                    sentLast = true;
                     free = isOver();
                 }
             }
@@ -225,53 +225,53 @@ public final class Circuit implements AutoCloseable {
     }
 
     private void use(StreamUser by) throws IOException {
-        synchronized (turn) {
+        synchronized (state) {
             if (user != null || closed) {
                 throw new IOException("the circuit is not free");
             }
             user = by;
-            saidLast = false;
+            sentLast = false;
             heardLast = false;
-            deaf = false;
+            discarding = false;
         }
     }
 
     /** Starts a stream. Its user receives the result. */
     public void open(StreamUser by, int service, long number) throws IOException {
         use(by);
-        byte[] said = ByteBuffer.allocate(OPEN_BYTES)
+        byte[] body = ByteBuffer.allocate(OPEN_BYTES)
                 .putShort((short) service)
                 .putLong(number)
                 .array();
-        say(Frame.of(FrameKind.OPEN, said));
+        send(Frame.of(FrameKind.OPEN, body));
     }
 
     /** Accepts the stream that {@link Owner#opened} reported. */
     public void accept(StreamUser by) throws IOException {
         use(by);
-        say(Frame.of(FrameKind.OK, new byte[0]));
+        send(Frame.of(FrameKind.OK, new byte[0]));
     }
 
     /** Refuses that stream. */
     public void refuse(Refusal why) throws IOException {
         use(StreamUser.NOBODY);
-        say(Frame.of(FrameKind.REFUSED, why.encode()));
+        send(Frame.of(FrameKind.REFUSED, why.encode()));
     }
 
     /** Sends one frame of an application's data. */
     public void tell(StreamUser by, byte[] data) throws IOException {
-        say(by, Frame.of(FrameKind.DATA, data));
+        send(by, Frame.of(FrameKind.DATA, data));
     }
 
     /** Sends a frame of that user's stream, unless this end has closed it. */
-    void say(StreamUser by, Frame frame) throws IOException {
+    void send(StreamUser by, Frame frame) throws IOException {
         if (!isSilenced(by)) {
-            say(frame);
+            send(frame);
         }
     }
 
     /** Sends data of that user's stream, unless this end has closed it. */
-    void say(StreamUser by, DataFrames data) throws IOException {
+    void send(StreamUser by, DataFrames data) throws IOException {
         if (isSilenced(by)) {
             return;
         }
@@ -294,37 +294,37 @@ public final class Circuit implements AutoCloseable {
     }
 
     private boolean isSilenced(StreamUser by) {
-        synchronized (turn) {
-            return saidLast || user != by;
+        synchronized (state) {
+            return sentLast || user != by;
         }
     }
 
     /** Aborts that user's stream at this end. Without effect if it is over. */
     public void reset(StreamUser by) {
-        synchronized (turn) {
+        synchronized (state) {
             if (user != by) {
                 return;
             }
-            deaf = true;
+            discarding = true;
         }
         try {
-            say(by, Frame.of(FrameKind.RESET, new byte[0]));
+            send(by, Frame.of(FrameKind.RESET, new byte[0]));
         } catch (IOException e) {
             close();
         }
     }
 
     /** Sends a keep-alive, unless this end sent something recently or is sending. */
-    void sign() throws IOException {
-        if (System.nanoTime() - saidNanos > SIGN_NANOS && !writing.isLocked()) {
-            say(Frame.of(FrameKind.PING, new byte[0]));
+    void keepAlive() throws IOException {
+        if (System.nanoTime() - saidNanos > KEEP_ALIVE_NANOS && !writing.isLocked()) {
+            send(Frame.of(FrameKind.PING, new byte[0]));
         }
     }
 
     /** Measures the round trip of a free circuit. */
     public void ping() {
         try {
-            say(Frame.of(
+            send(Frame.of(
                     FrameKind.PING,
                     ByteBuffer.allocate(Long.BYTES).putLong(System.nanoTime()).array()));
         } catch (IOException e) {

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 final class Frame {
     static final int HEADER = 3;
     /** With the header, this fills a TLS record. */
-    static final int MOST_DATA = 16_384 - HEADER;
+    static final int MAX_DATA = 16_384 - HEADER;
 
     private final byte[] bytes;
     private int length;
     private FrameKind kind = FrameKind.DATA;
 
     Frame() {
-        this(MOST_DATA);
+        this(MAX_DATA);
     }
 
     /** A buffer for that number of bytes. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * programs that were written against it.
  */
 public final class Splice implements StreamUser {
-    private static final int SIGN_MILLIS = 5000;
+    private static final int KEEP_ALIVE_MILLIS = 5000;
     /** Time limit for a stream that one side has ended while the other is silent. */
     private static final long HALF_CLOSED_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -122,13 +122,13 @@ public final class Splice implements StreamUser {
      */
     public void pump(Circuit circuit, StreamUser as, boolean ended) {
         try {
-            socket.setSoTimeout(SIGN_MILLIS);
+            socket.setSoTimeout(KEEP_ALIVE_MILLIS);
             DataFrames data = new DataFrames();
             boolean more = !ended;
             while (more) {
                 more = carry(circuit, as, data);
             }
-            circuit.say(as, Frame.of(FrameKind.END, new byte[0]));
+            circuit.send(as, Frame.of(FrameKind.END, new byte[0]));
             awaitEnd(circuit);
             if (broken.get() == null) {
                 close();
@@ -151,14 +151,14 @@ public final class Splice implements StreamUser {
             read = data.read(in);
         } catch (SocketTimeoutException e) {
             data.rest();
-            circuit.sign();
-            notForEver(farEnded);
+            circuit.keepAlive();
+            checkHalfClosedTimeout(farEnded);
             return true;
         }
         if (read < 0) {
             return false;
         }
-        circuit.say(as, data);
+        circuit.send(as, data);
         sent.addAndGet(read);
         movedNanos = System.nanoTime();
         return true;
@@ -167,15 +167,15 @@ public final class Splice implements StreamUser {
     private void awaitEnd(Circuit circuit) throws IOException, InterruptedException {
         movedNanos = System.nanoTime();
         while (!awaitEnd()) {
-            circuit.sign();
-            notForEver(true);
+            circuit.keepAlive();
+            checkHalfClosedTimeout(true);
         }
     }
 
     /** Waits a limited time for the end of the other application's data. True if they ended or the stream broke. */
     private synchronized boolean awaitEnd() throws InterruptedException {
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SIGN_MILLIS);
-        for (long left = SIGN_MILLIS; left > 0 && !isDecided(); left = millisUntil(end)) {
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(KEEP_ALIVE_MILLIS);
+        for (long left = KEEP_ALIVE_MILLIS; left > 0 && !isDecided(); left = millisUntil(end)) {
             wait(left);
         }
         return isDecided();
@@ -189,7 +189,7 @@ public final class Splice implements StreamUser {
         return TimeUnit.NANOSECONDS.toMillis(nanos - System.nanoTime());
     }
 
-    private void notForEver(boolean halfClosed) throws IOException {
+    private void checkHalfClosedTimeout(boolean halfClosed) throws IOException {
         if (halfClosed && System.nanoTime() - movedNanos > HALF_CLOSED_NANOS) {
             throw new IOException("one side ended, the other is silent");
         }

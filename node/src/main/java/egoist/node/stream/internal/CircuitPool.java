@@ -25,7 +25,7 @@ final class CircuitPool implements CircuitEnd.Owner {
 
     private static final int MAX_IDLE = 32;
     /** Handshakes at a time on one route. By default a node admits 16 unidentified connections from one address. */
-    private static final int MAX_DIALS = 6;
+    private static final int MAX_DIALS = 12;
 
     private final Overlay overlay;
     private final Listener listener;

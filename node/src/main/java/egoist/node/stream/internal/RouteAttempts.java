@@ -18,6 +18,7 @@ final class RouteAttempts {
     private final Deque<Try> fresh;
     private final Deque<Try> tried = new ArrayDeque<>();
     private long nextNanos;
+    private long timeoutNanos;
 
     /**
      * A route to try.
@@ -46,10 +47,16 @@ final class RouteAttempts {
             return null;
         }
         long timeout = next.timeoutNanos;
-        nextNanos = nowNanos + (fresh.isEmpty() ? Math.max(timeout, AGAIN_NANOS) : timeout);
+        timeoutNanos = fresh.isEmpty() ? Math.max(timeout, AGAIN_NANOS) : timeout;
+        restartTimeout(nowNanos);
         exclude(next.route);
         tried.addLast(new Try(next.route, Math.max(2 * timeout, AGAIN_NANOS)));
         return next.route;
+    }
+
+    /** Gives the latest attempt its full time again, because it has only now got a circuit. */
+    void restartTimeout(long nowNanos) {
+        nextNanos = nowNanos + timeoutNanos;
     }
 
     /** Makes a route the next one to try, because only one of its circuits broke. */

@@ -80,6 +80,7 @@ final class RouteSearch implements CircuitPool.Waiter {
     @Override
     public void granted(CircuitEnd circuit) {
         requested.remove(circuit.route());
+        attempts.restartTimeout(stream.overlay.nanos());
         stream.ask(circuit);
     }
 

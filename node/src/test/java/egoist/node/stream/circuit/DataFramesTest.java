@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class DataFramesTest {
     @Test
     void everyLengthArrives() throws IOException {
-        for (int length : new int[] {1, 100, Frame.MOST_DATA, Frame.MOST_DATA + 1, 9 * Frame.MOST_DATA + 5}) {
+        for (int length : new int[] {1, 100, Frame.MAX_DATA, Frame.MAX_DATA + 1, 9 * Frame.MAX_DATA + 5}) {
             byte[] said = new byte[length];
             new Random(length).nextBytes(said);
             InputStream application = new ByteArrayInputStream(said);

@@ -23,7 +23,7 @@ class FrameTest {
     @Test
     void whatIsWrittenIsRead() throws IOException {
         for (FrameKind kind : FrameKind.values()) {
-            for (int length : new int[] {0, 1, 255, 256, Frame.MOST_DATA}) {
+            for (int length : new int[] {0, 1, 255, 256, Frame.MAX_DATA}) {
                 byte[] data = new byte[length];
                 Arrays.fill(data, (byte) length);
                 byte[] bytes = written(Frame.of(kind, data));
@@ -39,7 +39,7 @@ class FrameTest {
     }
 
     @Test
-    void aFrameThatIsCutOffIsNoEnd() throws IOException {
+    void aTruncatedFrameIsAnError() throws IOException {
         byte[] bytes = written(Frame.of(FrameKind.DATA, new byte[10]));
         for (int length = 1; length < bytes.length; length++) {
             ByteArrayInputStream in = new ByteArrayInputStream(bytes, 0, length);
@@ -48,7 +48,7 @@ class FrameTest {
     }
 
     @Test
-    void whatIsNoFrameIsRefused() {
+    void malformedFramesAreRejected() {
         for (byte[] bytes : new byte[][] {{99, 0, 0}, {-1, 0, 0}, {3, -1, -1}, {3, 0x3F, -2}}) {
             assertThrows(IOException.class, () -> new Frame().read(new ByteArrayInputStream(bytes)));
         }

@@ -83,7 +83,7 @@ class StreamScenariosTest {
         network.await("all answers", 100, () -> burst.get(599).client.observed().bytes() > 0);
         network.run(2);
         assertTrue(burst.stream().allMatch(pair -> pair.client.observed().equals(new Observed(100, Ending.NONE))));
-        assertTrue(network.maxDials <= 8, network.maxDials + " handshakes at a time");
+        assertTrue(network.maxDials < 16, network.maxDials + " handshakes at a time");
     }
 
     @ParameterizedTest

@@ -13,48 +13,48 @@ class FairRateLimiterTest {
     private static final int PIECE = 1000;
 
     @Test
-    void whoBringsMuchWaitsNoLessThanWhoBringsLittle() {
-        FairRateLimiter<String> turns = new FairRateLimiter<>(PIECE, PIECE, 0);
+    void aHeavySenderGetsNoMoreTurnsThanALightOne() {
+        FairRateLimiter<String> limiter = new FairRateLimiter<>(PIECE, PIECE, 0);
         List<FairRateLimiter.Piece> greedy = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            greedy.add(turns.enqueue("greedy", PIECE));
+            greedy.add(limiter.enqueue("greedy", PIECE));
         }
-        FairRateLimiter.Piece modest = turns.enqueue("modest", PIECE);
-        turns.serve(0);
+        FairRateLimiter.Piece modest = limiter.enqueue("modest", PIECE);
+        limiter.serve(0);
         assertTrue(greedy.get(0).isServed());
         assertFalse(modest.isServed());
-        long wait = turns.serve(0);
+        long wait = limiter.serve(0);
         assertTrue(wait > 0);
-        turns.serve(wait);
+        limiter.serve(wait);
         assertTrue(modest.isServed(), "next after the first");
         assertFalse(greedy.get(1).isServed());
     }
 
     @Test
     void noMorePassesThanTheRate() {
-        FairRateLimiter<String> turns = new FairRateLimiter<>(PIECE, 2 * PIECE, 0);
+        FairRateLimiter<String> limiter = new FairRateLimiter<>(PIECE, 2 * PIECE, 0);
         List<FairRateLimiter.Piece> all = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
-            all.add(turns.enqueue("one", PIECE));
+            all.add(limiter.enqueue("one", PIECE));
         }
         for (int second = 0; second <= 20; second++) {
-            turns.serve(TimeUnit.SECONDS.toNanos(second));
+            limiter.serve(TimeUnit.SECONDS.toNanos(second));
         }
         assertEquals(22, all.stream().filter(FairRateLimiter.Piece::isServed).count());
-        turns.serve(TimeUnit.HOURS.toNanos(1));
+        limiter.serve(TimeUnit.HOURS.toNanos(1));
         assertEquals(0, new FairRateLimiter<String>(1, 1, 0).serve(1), "nobody waits");
     }
 
     @Test
-    void oneEntryHasAQuarterOfAllPlaces() {
-        RelayPermits<String> places = new RelayPermits<>();
-        assertTrue(places.take("a", 8));
-        assertTrue(places.take("a", 8));
-        assertFalse(places.take("a", 8));
-        assertTrue(places.take("b", 8));
-        places.release("a");
-        assertTrue(places.take("a", 8));
-        assertFalse(places.take("c", 3), "as many as there may be");
-        assertEquals(3, places.taken());
+    void oneEntryGetsAQuarterOfThePermits() {
+        RelayPermits<String> permits = new RelayPermits<>();
+        assertTrue(permits.take("a", 8));
+        assertTrue(permits.take("a", 8));
+        assertFalse(permits.take("a", 8));
+        assertTrue(permits.take("b", 8));
+        permits.release("a");
+        assertTrue(permits.take("a", 8));
+        assertFalse(permits.take("c", 3), "as many as there may be");
+        assertEquals(3, permits.taken());
     }
 }

@@ -38,12 +38,12 @@ class WayChoiceTest {
 
     @ParameterizedTest
     @CsvSource({"90, 100, true", "91, 100, false", "35, 40, true", "36, 40, false", "4, 8, false", "100, 90, false"})
-    void aChangeIsWorthATenthAndFiveMilliseconds(double shorter, double longer, boolean worth) {
+    void aChangeNeedsTenPercentAndFiveMilliseconds(double shorter, double longer, boolean worth) {
         assertEquals(worth, WayChoice.isWorthIt(ms(shorter), ms(longer)));
     }
 
     @Test
-    void aRelayIsTakenAfterThreeProofsInARow() {
+    void aRelayIsChosenAfterThreeBetterMeasurements() {
         measured(Way.DIRECT, 100);
         promise(60, 80);
         assertEquals(NEAR, choice.candidate(relay -> true));
@@ -60,7 +60,7 @@ class WayChoiceTest {
     }
 
     @Test
-    void aPromiseThatIsNotKeptIsNoticed() {
+    void aWrongPredictionIsNoticed() {
         measured(Way.DIRECT, 100);
         promise(60, 80);
         choice.candidate(relay -> true);
@@ -73,7 +73,7 @@ class WayChoiceTest {
     }
 
     @Test
-    void aRelayThatPromisedTooMuchIsLeftAloneForTenMinutes() {
+    void aRelayThatIsSlowerThanPredictedIsPausedForTenMinutes() {
         RelayPauses pauses = new RelayPauses();
         measured(Way.DIRECT, 100);
         promise(60, 200);
@@ -104,7 +104,7 @@ class WayChoiceTest {
     }
 
     @Test
-    void whoPromisesTooLittleIsKeptReadyButNotProved() {
+    void anUnpromisingRelayIsKeptReadyButMeasuredRarely() {
         measured(Way.DIRECT, 100);
         promise(95, 120);
         assertEquals(NEAR, choice.candidate(relay -> true));
@@ -117,7 +117,7 @@ class WayChoiceTest {
     }
 
     @Test
-    void whoIsReadyStaysWhileOthersPromiseHardlyMore() {
+    void theCandidateStaysUnlessAnotherIsClearlyBetter() {
         measured(Way.DIRECT, 100);
         promise(95, 96);
         assertEquals(NEAR, choice.candidate(relay -> true));
@@ -153,7 +153,7 @@ class WayChoiceTest {
     }
 
     @Test
-    void aRelayThatIsNoBetterThanTheDirectWayIsLeft() {
+    void aRelayThatIsNoBetterThanTheDirectRouteIsLeft() {
         takeNear();
         now += TimeUnit.MINUTES.toNanos(1);
         measured(Way.DIRECT, 55);
@@ -164,7 +164,7 @@ class WayChoiceTest {
     }
 
     @Test
-    void whatFailsIsLeftAtOnce() {
+    void aFailedRouteIsLeftAtOnce() {
         takeNear();
         assertEquals(WayChoice.Outcome.CHANGED, choice.failed(BY_NEAR, now));
         assertEquals(Way.DIRECT, choice.current());
@@ -180,7 +180,7 @@ class WayChoiceTest {
     }
 
     @Test
-    void relaysAreLeftAloneForAWhile() {
+    void relaysArePausedForAWhile() {
         RelayPauses pauses = new RelayPauses();
         pauses.pause(NEAR, RelayPauses.Cause.BUSY, now);
         assertTrue(pauses.isPaused(NEAR, now + TimeUnit.SECONDS.toNanos(29)));

@@ -1,0 +1,66 @@
+package egoist.node.stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.stream.internal.StreamMemory;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What the system's TCP does with the socket of an application. */
+@Timeout(600)
+class SocketApplicationTest {
+    @AutoClose
+    private Socket atApplication;
+
+    @AutoClose
+    private Socket atNode;
+
+    @BeforeEach
+    void connect() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            atApplication = new Socket(server.getInetAddress(), server.getLocalPort());
+            atNode = server.accept();
+        }
+        SocketApplication.configure(atNode);
+    }
+
+    /** The kernel closes the sockets of a killed process in the same way. */
+    @Test
+    void anUnpreparedCloseIsAReset() throws IOException {
+        assertTrue(atNode.getKeepAlive());
+        atNode.close();
+        assertThrows(SocketException.class, () -> atApplication.getInputStream().read());
+    }
+
+    @Test
+    void aNormalCloseDeliversTheLastData() throws IOException {
+        atNode.getOutputStream().write(new byte[1000]);
+        SocketApplication.close(atNode, true);
+        assertEquals(1000, atApplication.getInputStream().readAllBytes().length);
+    }
+
+    @Test
+    void aResetThatOnlyTheWriterSawIsNotTakenForAnEnd() {
+        SocketApplication application = new SocketApplication(new CoreLock(), new StreamMemory(1 << 30), atNode) {
+            @Override
+            void greet() {}
+        };
+        SocketApplication.close(atApplication, false);
+        while (application.deliver(new byte[1], 0, 1)) {
+            Thread.onSpinWait();
+        }
+        assertThrows(IOException.class, () -> {
+            assertEquals(-1, atNode.getInputStream().read());
+            application.checkEndIsGenuine();
+        });
+    }
+}
