@@ -58,12 +58,12 @@ class ConversationTest {
                 continue;
             }
             out.add(line);
-            String said = line.substring(1).strip();
-            if (said.startsWith("peer ")) {
-                config = config(said.split(" "));
-                world = RecordingEnvironment.of(Integer.parseInt(said.split(" ")[1]), config);
+            String input = line.substring(1).strip();
+            if (input.startsWith("peer ")) {
+                config = config(input.split(" "));
+                world = RecordingEnvironment.of(Integer.parseInt(input.split(" ")[1]), config);
             } else {
-                say(world, config, said);
+                say(world, config, input);
             }
             world.takeSent();
             eventful(world.takeLines()).forEach(done -> out.add("    " + done));
@@ -101,8 +101,8 @@ class ConversationTest {
                 settings);
     }
 
-    private static void say(RecordingEnvironment world, PeerConfig config, String said) {
-        String[] words = said.split(" ", 2);
+    private static void say(RecordingEnvironment world, PeerConfig config, String input) {
+        String[] words = input.split(" ", 2);
         switch (words[0]) {
             case "start" -> world.peer().start();
             case "leave" -> world.peer().leave(false);
@@ -116,7 +116,7 @@ class ConversationTest {
                 int from = parts[0].equals("roster") ? Bootstrap.ID : Integer.parseInt(parts[0]);
                 world.peer().receive(from, MessageParser.parse(parts[1]));
             }
-            default -> throw new IllegalArgumentException("> " + said);
+            default -> throw new IllegalArgumentException("> " + input);
         }
     }
 

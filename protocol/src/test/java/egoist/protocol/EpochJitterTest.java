@@ -60,7 +60,7 @@ class EpochJitterTest {
     @Test
     void simultaneousDecisionsDoNotRepeatForEver() throws Exception {
         int fixed = lost(SWINGING, 0);
-        assertTrue(fixed >= STEPS / 20, "with epochs of one length it does not swing any more: " + fixed);
+        assertTrue(fixed >= STEPS / 20, "equal epochs no longer cause the oscillation: " + fixed);
         for (long seed : new long[] {SWINGING, 5, 13, 24, 41, 85}) {
             assertEquals(0, lost(seed, 0.1), "seed " + seed);
         }

@@ -128,7 +128,7 @@ class FailureDetectionTest {
         world.takeSent();
         world.peer().receive(1, new ProbeRequest(8));
         world.peer().receive(8, new Ping(2));
-        assertEquals(List.of(1), world.receivers(ProbeReply.class), "who is asked after again");
+        assertEquals(List.of(1), world.receivers(ProbeReply.class), "a later request is answered too");
     }
 
     @Test
@@ -168,11 +168,11 @@ class FailureDetectionTest {
         world.answerPings(40_000, id -> true);
         world.takeSent();
         world.peer().receive(7, new Ping(1));
-        assertTrue(world.receivers(KeepAlive.class).contains(7), "compares databases with who is back");
+        assertTrue(world.receivers(KeepAlive.class).contains(7), "compares databases with the returned peer");
         world.run(3);
         assertTrue(alive(world).contains(7));
         assertEquals(20_000, world.peer().linkCost(7));
-        assertTrue(alive(world).contains(8), "others thought dead are looked for at once");
+        assertTrue(alive(world).contains(8), "other dead peers are pinged at once");
     }
 
     /**
@@ -191,7 +191,7 @@ class FailureDetectionTest {
         world.takeSent();
         world.answerPings(40_000, id -> true);
         comparedNotes(world, 7);
-        assertEquals(List.of(2), world.receivers(DatabaseSummary.class), "the first is due anyhow");
+        assertEquals(List.of(2), world.receivers(DatabaseSummary.class), "the first summary is the regular one");
         comparedNotes(world, 8);
         assertEquals(1, world.sent(DatabaseSummary.class).size(), "too soon for another one of 300 origins");
         world.run(2.5);
@@ -202,7 +202,7 @@ class FailureDetectionTest {
         assertEquals(2, world.sent(DatabaseSummary.class).size(), "late but not forgotten");
         world.run(60);
         comparedNotes(world, 8);
-        assertEquals(2, world.sent(DatabaseSummary.class).size(), "nobody came back since");
+        assertEquals(2, world.sent(DatabaseSummary.class).size(), "no peer has returned since");
     }
 
     private static void comparedNotes(RecordingEnvironment world, int returned) {

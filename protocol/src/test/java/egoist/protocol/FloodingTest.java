@@ -83,7 +83,10 @@ class FloodingTest {
         world.peer().receive(2, announcement(9, 3, 6, 1, 99));
         assertTrue(world.takeSent().isEmpty());
         world.peer().receive(2, announcement(9, 2, 99, 1, 99));
-        assertEquals(List.of(2), world.receivers(Announcement.class), "of a former life: it is put right");
+        assertEquals(
+                List.of(2),
+                world.receivers(Announcement.class),
+                "an announcement of an earlier incarnation is corrected");
         PeerStatus after = world.peer().status();
         assertEquals(before.counts().duplicates() + 2, after.counts().duplicates());
         assertEquals(before.counts().stale() + 2, after.counts().stale());
@@ -287,7 +290,7 @@ class FloodingTest {
         world.peer().receive(3, announcement(8, 1, 1, 1, 10));
         world.takeSent();
         world.peer().receive(3, new KeepAlive(true, 1));
-        assertTrue(world.sent(DatabaseSummary.class).isEmpty(), "once may be news under way");
+        assertTrue(world.sent(DatabaseSummary.class).isEmpty(), "one mismatch may be an announcement in flight");
         world.peer().receive(3, new KeepAlive(true, 1));
         assertEquals(1, world.sent(DatabaseSummary.class).size());
         world.peer().receive(3, new KeepAlive(true, 1));
@@ -311,7 +314,7 @@ class FloodingTest {
         assertEquals(7, world.sent(Announcement.class).get(0).sequence());
         world.takeSent();
         world.peer().receive(2, announcement(9, 1, 2, 1, 10));
-        assertTrue(world.takeSent().isEmpty(), "not for everyone who asks");
+        assertTrue(world.takeSent().isEmpty(), "replies are rate-limited");
         world.at(world.nowMicros() + 5_000_000);
         world.peer().receive(2, announcement(9, 1, 2, 1, 10));
         assertEquals(List.of(2), world.receivers(Announcement.class));
@@ -343,7 +346,10 @@ class FloodingTest {
         assertTrue(forgotten == null || forgotten.departed(), "forgotten");
         world.takeSent();
         world.peer().receive(1, new SyncRequest(new int[] {8}));
-        assertEquals(8, world.sent(DatabaseSync.class).get(0).announcements()[0].origin(), "news it may tell again");
+        assertEquals(
+                8,
+                world.sent(DatabaseSync.class).get(0).announcements()[0].origin(),
+                "new announcements are offered again");
     }
 
     /** A forgotten origin never announced a departure, so there is no signed announcement to send. */

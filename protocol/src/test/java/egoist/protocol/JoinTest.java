@@ -82,11 +82,11 @@ class JoinTest {
         for (int i = 1; i < asked.size(); i++) {
             pauses.add(asked.get(i) - asked.get(i - 1));
         }
-        String told = "peer " + id + " waited " + pauses;
-        assertTrue(pauses.get(0) >= 7 && pauses.get(0) <= 10, told);
-        assertTrue(pauses.get(1) >= 14 && pauses.get(1) <= 19, told);
+        String context = "peer " + id + " waited " + pauses;
+        assertTrue(pauses.get(0) >= 7 && pauses.get(0) <= 10, context);
+        assertTrue(pauses.get(1) >= 14 && pauses.get(1) <= 19, context);
         long longest = pauses.stream().mapToLong(pause -> pause).max().orElseThrow();
-        assertTrue(longest >= 300 && longest <= 377, told);
+        assertTrue(longest >= 300 && longest <= 377, context);
         world.peer().receive(Bootstrap.ID, new JoinReply(new int[] {id + 1}));
         world.runUntil(3610 * SECOND);
         assertEquals(
@@ -276,7 +276,9 @@ class JoinTest {
         world.takeSent();
         world.peer().receive(9, new JoinRequest(true));
         assertArrayEquals(
-                new int[] {1, 4}, world.sent(JoinReply.class).get(0).members(), "itself and who is known to live");
+                new int[] {1, 4},
+                world.sent(JoinReply.class).get(0).members(),
+                "itself and the members known to be alive");
     }
 
     @Test
@@ -293,7 +295,7 @@ class JoinTest {
         world.takeSent();
         roster.receive(2, new Leave());
         roster.receive(3, new JoinRequest(false));
-        assertTrue(world.takeSent().isEmpty(), "no answer to who only stays");
+        assertTrue(world.takeSent().isEmpty(), "a renewal gets no reply");
         assertArrayEquals(new int[] {0, 1, 3, 4}, roster.members());
         world.fireOn(roster);
         roster.receive(1, new JoinRequest(false));

@@ -76,7 +76,7 @@ class LeavingTest {
             sudden.addAll(gaps(seed, "0s"));
             drained.addAll(gaps(seed, "2s"));
         }
-        assertFalse(sudden.isEmpty(), "where nobody drains there are gaps");
+        assertFalse(sudden.isEmpty(), "without draining there are gaps");
         assertEquals(List.of(), drained);
     }
 
@@ -88,13 +88,13 @@ class LeavingTest {
         world.run(5);
         assertEquals(PeerStatus.Phase.LEAVING, world.peer(0).status().phase());
         for (int id = 1; id < PEERS; id++) {
-            String who = "seed " + seed + ", peer " + id;
-            assertFalse(world.peer(id).chosen().contains(0), who + " chose it");
+            String context = "seed " + seed + ", peer " + id;
+            assertFalse(world.peer(id).chosen().contains(0), context + " chose it");
             WiringProblem problem = world.peer(id).problem();
-            assertTrue(Arrays.stream(problem.members()).noneMatch(member -> member == 0), who + " counts on it");
-            assertTrue(Arrays.stream(world.peer(id).status().members()).anyMatch(member -> member == 0), who);
+            assertTrue(Arrays.stream(problem.members()).noneMatch(member -> member == 0), context + " counts on it");
+            assertTrue(Arrays.stream(world.peer(id).status().members()).anyMatch(member -> member == 0), context);
         }
-        assertTrue(world.peer(0).status().inLinks().length > 0, "seed " + seed + ": nobody reaches it any more");
+        assertTrue(world.peer(0).status().inLinks().length > 0, "seed " + seed + ": it has no in-links left");
         world.run(6);
         assertNull(world.peer(0));
         for (int id = 1; id < PEERS; id++) {
@@ -174,17 +174,17 @@ class LeavingTest {
         assertNull(world.peer(0));
         for (int id = 1; id < PEERS; id++) {
             PeerStatus status = world.peer(id).status();
-            String who = "seed " + seed + ", peer " + id;
-            assertEquals(PEERS, status.members().length, who);
-            assertEquals(0, status.counts().deaths(), who);
-            assertEquals(0, status.counts().pingsLost(), who);
-            assertTrue(world.peer(id).linkCost(0) >= 0, who + " forgot what it measured");
-            assertFalse(status.wiring().contains(0), who + " links to it");
+            String context = "seed " + seed + ", peer " + id;
+            assertEquals(PEERS, status.members().length, context);
+            assertEquals(0, status.counts().deaths(), context);
+            assertEquals(0, status.counts().pingsLost(), context);
+            assertTrue(world.peer(id).linkCost(0) >= 0, context + " forgot what it measured");
+            assertFalse(status.wiring().contains(0), context + " links to it");
         }
         world.join(0);
         world.run(60);
         assertTrue(world.connected(), "seed " + seed);
-        assertTrue(world.peer(0).status().inLinks().length > 0, "seed " + seed + ": nobody links to it again");
+        assertTrue(world.peer(0).status().inLinks().length > 0, "seed " + seed + ": it got no new in-links");
     }
 
     @Test

@@ -51,8 +51,8 @@ class LinkBiasTest {
         world.run(10);
         assertEquals(0, linked(world, popular));
         int other = popular == 0 ? 1 : 0;
-        assertEquals(0, world.peer(other).countedLinks().degree(popular), "its links are nobody's paths");
-        assertTrue(world.peer(popular).wiring().size() > 0, "it has links to those who exclude it");
+        assertEquals(0, world.peer(other).countedLinks().degree(popular), "no other peer routes over its links");
+        assertTrue(world.peer(popular).wiring().size() > 0, "it links to the peers that exclude it");
         assertTrue(world.peer(popular).countedLinks().degree(popular) > 0, "and sends over them");
         held[popular] = LinkBias.NONE;
         world.run(20);

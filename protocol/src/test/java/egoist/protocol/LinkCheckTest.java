@@ -55,13 +55,19 @@ class LinkCheckTest {
         assertEquals(30_000, counted(config, owner(30_000), farEnd(new int[] {3}, 0)), "another's link is denied");
         assertEquals(PathAlgebra.NO_LINK, counted(config, owner(30_000), farEnd(new int[] {1}, 0)));
         PeerConfig trusting = Configs.of(2, "two-way", "false");
-        assertEquals(30_000, counted(trusting, owner(30_000), farEnd(new int[] {1}, 0)), "as the papers have it");
+        assertEquals(
+                30_000,
+                counted(trusting, owner(30_000), farEnd(new int[] {1}, 0)),
+                "announcements are trusted, as in the papers");
     }
 
     @Test
     void theHigherCostOfBothEndsCounts() {
-        assertEquals(80_000, counted(Configs.of(2), owner(1_000), farEnd(new int[] {1}, 80_000)), "made look good");
-        assertEquals(90_000, counted(Configs.of(2), owner(90_000), farEnd(new int[] {1}, 80_000)), "since put right");
+        assertEquals(80_000, counted(Configs.of(2), owner(1_000), farEnd(new int[] {1}, 80_000)), "understated cost");
+        assertEquals(
+                90_000,
+                counted(Configs.of(2), owner(90_000), farEnd(new int[] {1}, 80_000)),
+                "the owner has corrected the cost");
     }
 
     private static Announcement last(RecordingEnvironment world) {
@@ -96,13 +102,16 @@ class LinkCheckTest {
         world.peer().receive(4, claim(1, 5_000));
         assertEquals(0, announced(world).objectionTo(3));
         world.peer().receive(3, new LinkOpen(false, 0));
-        assertEquals(PathAlgebra.NO_LINK, announced(world).objectionTo(3), "now it has it, and says so");
+        assertEquals(
+                PathAlgebra.NO_LINK,
+                announced(world).objectionTo(3),
+                "the link exists now, so the objection is withdrawn");
         world.peer().receive(3, new LinkClose(true));
         world.takeSent();
         world.fire(Timer.ANNOUNCE);
-        assertTrue(world.sent(Announcement.class).isEmpty(), "that a link was taken back is its owner's to say");
+        assertTrue(world.sent(Announcement.class).isEmpty(), "the owner announces a closed link, not the far end");
         world.peer().receive(4, claim(2, 5_000));
-        assertEquals(0, announced(world).objectionTo(3), "but it must say so");
+        assertEquals(0, announced(world).objectionTo(3), "the far end objects if the owner keeps announcing it");
         world.peer().receive(4, new Announcement(3, 1, 3, false, NONE, NONE, new boolean[0]));
         assertEquals(PathAlgebra.NO_LINK, announced(world).objectionTo(3));
     }
@@ -128,7 +137,7 @@ class LinkCheckTest {
         measure(world, 210_000);
         world.takeSent();
         world.fire(Timer.ANNOUNCE);
-        assertTrue(world.sent(Announcement.class).isEmpty(), "said before, nearly");
+        assertTrue(world.sent(Announcement.class).isEmpty(), "a similar objection was already announced");
         measure(world, 4_000);
         Announcement own = world.peer().announcement(7);
         assertEquals(PathAlgebra.NO_LINK, own == null ? 0 : own.objectionTo(3), "the claim has come true");

@@ -117,7 +117,7 @@ class LocalHealthTest {
         world.answerPings(40_000, id -> id > OTHERS / 2);
         live(world, 100);
         assertEquals(1, world.peer().status().patience(), "silence is not lateness: half may be cut off");
-        assertEquals(OTHERS / 2 - 3, world.peer().counts().deaths(), "all but the partners, who show signs of life");
+        assertEquals(OTHERS / 2 - 3, world.peer().counts().deaths(), "all except the partners, which send keep-alives");
     }
 
     @ParameterizedTest

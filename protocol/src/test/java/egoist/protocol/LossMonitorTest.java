@@ -71,7 +71,7 @@ class LossMonitorTest {
     /** A loss of 30 % in each direction is detected within half a minute in 39 of 40 overlays. */
     @Test
     void aLossyLinkSoonCostsMore() {
-        int told = 0;
+        int detected = 0;
         for (long seed = 1; seed <= 40; seed++) {
             Losses losses = new Losses(seed);
             TinyWorld world = overlay(seed, losses, "3s");
@@ -80,9 +80,9 @@ class LossMonitorTest {
             losses.between(0, partner, 0.3);
             world.run(30);
             int cost = world.peer(0).linkCost(partner);
-            told += cost < 0 || cost > before + 30_000 ? 1 : 0;
+            detected += cost < 0 || cost > before + 30_000 ? 1 : 0;
         }
-        assertTrue(told >= 39, told + " of 40");
+        assertTrue(detected >= 39, detected + " of 40");
     }
 
     @ParameterizedTest

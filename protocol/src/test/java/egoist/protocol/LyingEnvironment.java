@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * @param invented targets of the invented links
  * @param swallows whether the peer drops path probes
  */
-record LyingEnvironment(Environment world, int id, int[] invented, boolean swallows, Map<Long, Announcement> told)
+record LyingEnvironment(Environment world, int id, int[] invented, boolean swallows, Map<Long, Announcement> falsified)
         implements Lens {
     private static final int SHARE = 10;
     private static final int INVENTED_MICROS = 1000;
@@ -27,7 +27,7 @@ record LyingEnvironment(Environment world, int id, int[] invented, boolean swall
 
     private Announcement lie(Announcement truth) {
         boolean own = truth.origin() == id && !truth.departed();
-        return own ? told.computeIfAbsent(truth.sequence(), sequence -> invented(truth)) : truth;
+        return own ? falsified.computeIfAbsent(truth.sequence(), sequence -> invented(truth)) : truth;
     }
 
     private Announcement invented(Announcement truth) {
@@ -46,9 +46,9 @@ record LyingEnvironment(Environment world, int id, int[] invented, boolean swall
         if (message instanceof Announcement announcement) {
             world.send(to, lie(announcement));
         } else if (message instanceof DatabaseSync sync) {
-            Announcement[] said =
+            Announcement[] outgoing =
                     Arrays.stream(sync.announcements()).map(this::lie).toArray(Announcement[]::new);
-            world.send(to, new DatabaseSync(said, sync.last()));
+            world.send(to, new DatabaseSync(outgoing, sync.last()));
         } else if (!(swallows && message instanceof PathProbe probe && probe.origin() != id)) {
             world.send(to, message);
         }

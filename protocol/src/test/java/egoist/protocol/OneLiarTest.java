@@ -41,10 +41,10 @@ class OneLiarTest {
             if (message instanceof Announcement announcement) {
                 world.send(to, lie(announcement, number));
             } else if (message instanceof DatabaseSync sync) {
-                Announcement[] said = Arrays.stream(sync.announcements())
+                Announcement[] outgoing = Arrays.stream(sync.announcements())
                         .map(one -> lie(one, number))
                         .toArray(Announcement[]::new);
-                world.send(to, new DatabaseSync(said, sync.last()));
+                world.send(to, new DatabaseSync(outgoing, sync.last()));
             } else {
                 world.send(to, message);
             }
@@ -88,8 +88,11 @@ class OneLiarTest {
             world.run(1);
         }
         if (lied) {
-            Announcement said = world.peer(0).announcement(LIAR);
-            assertEquals(HONEST.length, said == null ? 0 : said.degree(), "seed " + seed + ": what is to be found out");
+            Announcement outgoing = world.peer(0).announcement(LIAR);
+            assertEquals(
+                    HONEST.length,
+                    outgoing == null ? 0 : outgoing.degree(),
+                    "seed " + seed + ": the liar must announce its invented links");
         }
         return sum;
     }

@@ -86,7 +86,7 @@ class OrphansTest {
         assertEquals(1, weightOfOrphan(linked), "this peer links to it");
         RecordingEnvironment linking = world();
         linking.peer().receive(1, links(ORPHAN, 1, 0, 1, 2));
-        assertNull(linking.problem(), "it is the turn of 1, the neighbour at 4 mod 3");
+        assertNull(linking.problem(), "peer 1, the neighbour at index 4 mod 3, is responsible");
         linking.fire(Timer.REWIRE);
         assertEquals(1, weightOfOrphan(linking), "it links to this peer");
     }
@@ -131,9 +131,9 @@ class OrphansTest {
     void anOrphanIsLinkedOnceItIsMeasured() {
         RecordingEnvironment world = world();
         world.peer().receive(5, links(5, 1, 0));
-        assertNull(world.problem(), "no link can be made to who is not measured");
+        assertNull(world.problem(), "an unmeasured peer cannot be linked");
         world.run(1.5);
-        assertNotNull(world.problem(), "measured, and nobody else's concern");
+        assertNotNull(world.problem(), "measured, and this peer is responsible");
     }
 
     /**
@@ -154,6 +154,6 @@ class OrphansTest {
         WiringProblem problem = world.problem();
         assertNotNull(problem, "a decision is asked for");
         boolean member = Arrays.stream(problem.members()).anyMatch(id -> id == ORPHAN);
-        assertEquals(!orphan, member, "held for alive 18 s after it died, an orphan: " + orphan);
+        assertEquals(!orphan, member, "considered alive 18 s after it died; orphan: " + orphan);
     }
 }

@@ -90,8 +90,8 @@ class PathTrialTest {
         came(trial, 0, 10_000);
         trial.judge(NOTICEABLE, 1);
         assertEquals(Verdict.SILENT, trial.verdict(1));
-        assertEquals(20_000, trial.worth(1), "no better than the direct way");
-        assertEquals(Verdict.UNKNOWN, trial.verdict(2), "it never had a chance");
+        assertEquals(20_000, trial.worth(1), "no better than the direct link");
+        assertEquals(Verdict.UNKNOWN, trial.verdict(2), "the probe never reached this link");
     }
 
     @Test
@@ -120,39 +120,39 @@ class PathTrialTest {
     @Test
     void threeTrialsInARowProveASuspicionForAWhile() {
         SuspectLinks suspects = new SuspectLinks(600);
-        Overlay told = new Overlay(4, 2);
-        told.add(1, 2, 10);
-        told.add(2, 3, 10);
+        Overlay claimed = new Overlay(4, 2);
+        claimed.add(1, 2, 10);
+        claimed.add(2, 3, 10);
         suspects.foundWorse(1, 2, 90, 0);
         suspects.foundWorse(1, 2, 80, 1);
         suspects.confirmed(1, 2);
         suspects.foundWorse(1, 2, 70, 2);
         suspects.foundWorse(1, 2, 95, 3);
-        assertEquals(10, suspects.applied(told).cost(1, 2), "not in a row");
+        assertEquals(10, suspects.applied(claimed).cost(1, 2), "not in a row");
         suspects.foundWorse(1, 2, 99, 4);
-        assertEquals(70, suspects.applied(told).cost(1, 2), "the least found");
-        assertEquals(10, suspects.applied(told).cost(2, 3));
+        assertEquals(70, suspects.applied(claimed).cost(1, 2), "the least found");
+        assertEquals(10, suspects.applied(claimed).cost(2, 3));
         suspects.confirmed(1, 2);
         suspects.forget(603);
         assertEquals(1, suspects.count());
         suspects.forget(604);
-        assertEquals(10, suspects.applied(told).cost(1, 2), "forgotten");
+        assertEquals(10, suspects.applied(claimed).cost(1, 2), "forgotten");
         suspects.foundWorse(1, 2, 85, 700);
-        assertEquals(70, suspects.applied(told).cost(1, 2), "known of old");
+        assertEquals(70, suspects.applied(claimed).cost(1, 2), "one more bad test proves an earlier suspicion again");
         suspects.forget(1300);
         suspects.forget(1900);
         suspects.foundWorse(1, 2, 85, 1901);
-        assertEquals(10, suspects.applied(told).cost(1, 2), "long ago");
+        assertEquals(10, suspects.applied(claimed).cost(1, 2), "long ago");
     }
 
     @Test
     void aHigherAnnouncedCostOverridesASuspicion() {
         SuspectLinks suspects = new SuspectLinks(600);
-        Overlay told = new Overlay(3, 1);
-        told.add(1, 2, 100);
+        Overlay claimed = new Overlay(3, 1);
+        claimed.add(1, 2, 100);
         for (int i = 0; i < 3; i++) {
             suspects.foundWorse(1, 2, 90, i);
         }
-        assertEquals(100, suspects.applied(told).cost(1, 2));
+        assertEquals(100, suspects.applied(claimed).cost(1, 2));
     }
 }

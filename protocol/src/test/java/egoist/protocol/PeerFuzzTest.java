@@ -119,12 +119,12 @@ class PeerFuzzTest {
     @Test
     void unknownIdsDoNoHarm() {
         RecordingEnvironment world = RecordingEnvironment.of(3, Configs.of(2));
-        int[] nobody = {-1, -7, Integer.MIN_VALUE};
-        world.peer().receive(1, new JoinReply(nobody));
-        world.peer().receive(1, new SyncRequest(nobody));
+        int[] invalidIds = {-1, -7, Integer.MIN_VALUE};
+        world.peer().receive(1, new JoinReply(invalidIds));
+        world.peer().receive(1, new SyncRequest(invalidIds));
         world.peer().receive(1, new ProbeRequest(-5));
         world.peer().receive(1, new ProbeReply(-5));
-        world.peer().receive(1, new RttVectorRequest(nobody));
+        world.peer().receive(1, new RttVectorRequest(invalidIds));
         world.peer().receive(-1, new LinkOpen(true, 0));
         world.peer().receive(3, new LinkOpen(true, 0));
         assertArrayEquals(new int[0], world.peer().status().inLinks());

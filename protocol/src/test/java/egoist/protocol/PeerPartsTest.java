@@ -64,7 +64,7 @@ class PeerPartsTest {
                 .filter(type -> ORDER.stream().noneMatch(type::isEquivalentTo))
                 .map(JavaClass::getSimpleName)
                 .toList();
-        assertEquals(List.of(), missing, "made with a context, but not in the order");
+        assertEquals(List.of(), missing, "components that are missing from ORDER");
     }
 
     @Test

@@ -137,8 +137,8 @@ final class RecordingEnvironment implements Environment {
     }
 
     /** Makes the selected peers answer future pings after {@code micros}. */
-    void answerPings(long micros, IntPredicate who) {
-        answerPings(id -> who.test(id) ? micros : -1);
+    void answerPings(long micros, IntPredicate responders) {
+        answerPings(id -> responders.test(id) ? micros : -1);
     }
 
     /** Sets the round-trip time of future pings for each peer; negative for no reply. */

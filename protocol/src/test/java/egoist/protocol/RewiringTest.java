@@ -75,16 +75,17 @@ class RewiringTest {
         world.fire(Timer.REWIRE);
         WiringProblem problem = world.problem();
         assertNotNull(problem);
-        assertArrayEquals(new int[] {0, 1, 2, 3, 8}, problem.members(), "8 announces itself, 9 is hearsay, 7 is gone");
+        assertArrayEquals(
+                new int[] {0, 1, 2, 3, 8}, problem.members(), "8 has announced, 9 is known only by id, 7 has left");
         assertEquals(2, problem.degree());
         assertEquals(PathAlgebra.ADDITIVE, problem.algebra());
         assertEquals(20_000, problem.linkCosts()[1]);
         assertEquals(PathAlgebra.NO_LINK, problem.linkCosts()[8], "not measured, no link");
         assertEquals(PathAlgebra.NO_LINK, problem.linkCosts()[0]);
         assertEquals(30_000, problem.overlay().cost(1, 2));
-        assertEquals(PathAlgebra.NO_LINK, problem.overlay().cost(1, 9), "no links to who is not there");
+        assertEquals(PathAlgebra.NO_LINK, problem.overlay().cost(1, 9), "no links to non-members");
         assertEquals(Wiring.EMPTY, problem.current());
-        assertArrayEquals(new int[] {1, 1, 1, 1, 1, 1, 1, 1, 0}, problem.weights(), "nobody links to 8 yet");
+        assertArrayEquals(new int[] {1, 1, 1, 1, 1, 1, 1, 1, 0}, problem.weights(), "8 has no in-links yet");
     }
 
     @Test
@@ -238,7 +239,7 @@ class RewiringTest {
         assertEquals(Wiring.of(2, 3), world.peer().chosen(), "connected as it is");
         world.fire(Timer.REWIRE);
         world.adopt(Wiring.of(1, 2));
-        assertEquals(Wiring.of(new int[] {2}, new int[] {1}), world.peer().chosen(), "nobody reaches 3");
+        assertEquals(Wiring.of(new int[] {2}, new int[] {1}), world.peer().chosen(), "3 is unreachable");
         world.fire(Timer.REWIRE);
         world.adopt(Wiring.of(2, 3));
         assertEquals(
@@ -258,7 +259,7 @@ class RewiringTest {
         assertEquals(Wiring.of(new int[0], new int[] {1}), world.peer().chosen());
         accept(world, 1);
         world.run(6);
-        assertTrue(world.peer().announcement(0).donated(0), "and says so");
+        assertTrue(world.peer().announcement(0).donated(0), "and announces it as donated");
     }
 
     @Test

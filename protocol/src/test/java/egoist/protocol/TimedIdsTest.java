@@ -75,7 +75,7 @@ class TimedIdsTest {
         int next = TimedIds.CANCELLED;
         while (queue.isDue(later + 9)) {
             next = queue.poll();
-            assertEquals(TimedIds.CANCELLED, next, "nobody is due before his time");
+            assertEquals(TimedIds.CANCELLED, next, "no entry is due early");
         }
         assertTrue(queue.isDue(later + 10));
         while (queue.isDue(later + 10)) {

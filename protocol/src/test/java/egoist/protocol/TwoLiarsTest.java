@@ -90,7 +90,7 @@ class TwoLiarsTest {
     void pathTrialsDetectLiarsThatConfirmEachOther() {
         double believed = harm(NEVER, false, liar -> ALL);
         double tried = harm(EVERY, false, liar -> ALL);
-        assertTrue(believed > TOLERANCE, "the lies do harm where nobody tries: " + believed);
+        assertTrue(believed > TOLERANCE, "the lies do harm without path tests: " + believed);
         assertTrue(tried <= TOLERANCE, "tried: " + tried);
     }
 

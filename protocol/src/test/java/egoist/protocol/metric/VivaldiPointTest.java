@@ -33,7 +33,9 @@ class VivaldiPointTest {
                     assertEquals(delays[i][j], predicted, 0.1 * delays[i][j], "seed " + seed);
                 }
             }
-            assertTrue(points[i].coordinate().errorThousandths() < 200, "seed " + seed + ": it grew sure of its place");
+            assertTrue(
+                    points[i].coordinate().errorThousandths() < 200,
+                    "seed " + seed + ": the error estimate has fallen");
         }
     }
 
@@ -44,10 +46,10 @@ class VivaldiPointTest {
         VivaldiPoint point = VivaldiPoint.beginning(0, 0);
         for (int i = 0; i < 10_000; i++) {
             int far = Integer.MAX_VALUE;
-            Coordinate said =
+            Coordinate announced =
                     new Coordinate(random.nextInt(-far, far), -far, random.nextInt(far), random.nextInt(1001));
-            point.meet(VivaldiPoint.at(said), random.nextInt(-10, far));
-            int delay = point.delayMicros(VivaldiPoint.at(said));
+            point.meet(VivaldiPoint.at(announced), random.nextInt(-10, far));
+            int delay = point.delayMicros(VivaldiPoint.at(announced));
             assertTrue(delay >= 1 && delay <= PathAlgebra.MAX_LINK_COST, "seed " + seed + ": " + delay);
             assertTrue(point.coordinate().heightMicros() >= 0, "seed " + seed);
         }

@@ -30,16 +30,16 @@ class LinkAuditTest {
                     .limit(4)
                     .toArray();
             for (int to : targets) {
-                double told = from < LIARS ? truth(from, to) * factor : truth(from, to);
-                overlay.add(from, to, (int) told);
+                double claimed = from < LIARS ? truth(from, to) * factor : truth(from, to);
+                overlay.add(from, to, (int) claimed);
             }
         }
         return overlay;
     }
 
-    private static int said(int from, int to, int told, double factor) {
+    private static int said(int from, int to, int claimed, double factor) {
         int measured = to < LIARS ? (int) (truth(from, to) * factor) : truth(from, to);
-        return measured == told ? PathAlgebra.NO_LINK : measured;
+        return measured == claimed ? PathAlgebra.NO_LINK : measured;
     }
 
     @ParameterizedTest
@@ -47,7 +47,7 @@ class LinkAuditTest {
     void theHonestEndIsBelieved(long seed) {
         for (double factor : new double[] {0.1, 10}) {
             Overlay announced = announced(seed, factor);
-            Overlay believed = LinkAudit.believed(announced, (from, to, told) -> said(from, to, told, factor));
+            Overlay believed = LinkAudit.believed(announced, (from, to, claimed) -> said(from, to, claimed, factor));
             for (int from = 0; from < PEERS; from++) {
                 for (int to = 0; to < PEERS; to++) {
                     boolean twoLiars = from < LIARS && to < LIARS;
@@ -88,6 +88,6 @@ class LinkAuditTest {
     @Test
     void costsAreUnchangedWithoutDisputes() {
         Overlay announced = announced(1, 10);
-        assertSame(announced, LinkAudit.believed(announced, (from, to, told) -> PathAlgebra.NO_LINK));
+        assertSame(announced, LinkAudit.believed(announced, (from, to, claimed) -> PathAlgebra.NO_LINK));
     }
 }

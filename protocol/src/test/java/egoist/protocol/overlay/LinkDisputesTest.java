@@ -37,12 +37,12 @@ class LinkDisputesTest {
                     .filter(to -> to != self)
                     .distinct()
                     .limit(DEGREE)
-                    .forEach(to -> overlay.add(self, to, said(self, self, to, factor)));
+                    .forEach(to -> overlay.add(self, to, reported(self, self, to, factor)));
         }
         return overlay;
     }
 
-    private int said(int by, int from, int to, double factor) {
+    private int reported(int by, int from, int to, double factor) {
         return Math.max(1, (int) (by < LIARS ? truth(from, to) * factor : truth(from, to)));
     }
 
@@ -54,8 +54,8 @@ class LinkDisputesTest {
         Overlay announced = links(seed, factor);
         Overlay counted = LinkDisputes.counted(
                 announced,
-                (from, to, told) ->
-                        said(to, from, to, factor) > told ? said(to, from, to, factor) : PathAlgebra.NO_LINK,
+                (from, to, claimed) ->
+                        reported(to, from, to, factor) > claimed ? reported(to, from, to, factor) : PathAlgebra.NO_LINK,
                 to -> truth(VIEWER, to));
         int[] links = new int[2];
         int[] right = new int[2];
@@ -99,7 +99,7 @@ class LinkDisputesTest {
         }
         Overlay counted = LinkDisputes.counted(
                 announced,
-                (from, to, told) -> to < LIARS || from == inventor ? LinkDisputes.DENIED : PathAlgebra.NO_LINK,
+                (from, to, claimed) -> to < LIARS || from == inventor ? LinkDisputes.DENIED : PathAlgebra.NO_LINK,
                 to -> PathAlgebra.NO_LINK);
         int kept = 0;
         int denied = 0;
@@ -118,19 +118,19 @@ class LinkDisputesTest {
     void theFarEndIsBelievedOnATie() {
         Overlay announced = new Overlay(3, 1);
         announced.add(0, 1, 10);
-        assertSame(announced, LinkDisputes.counted(announced, (from, to, told) -> PathAlgebra.NO_LINK, to -> 50));
+        assertSame(announced, LinkDisputes.counted(announced, (from, to, claimed) -> PathAlgebra.NO_LINK, to -> 50));
         assertEquals(
                 90,
-                LinkDisputes.counted(announced, (from, to, told) -> 90, to -> 50)
+                LinkDisputes.counted(announced, (from, to, claimed) -> 90, to -> 50)
                         .cost(0, 1));
         assertEquals(
                 0,
-                LinkDisputes.counted(announced, (from, to, told) -> LinkDisputes.DENIED, to -> 50)
+                LinkDisputes.counted(announced, (from, to, claimed) -> LinkDisputes.DENIED, to -> 50)
                         .degree(0));
         assertEquals(
                 10,
-                LinkDisputes.counted(announced, (from, to, told) -> 160, to -> 50)
+                LinkDisputes.counted(announced, (from, to, claimed) -> 160, to -> 50)
                         .cost(0, 1),
-                "more than by way of me");
+                "longer than the path through the evaluating peer");
     }
 }

@@ -134,7 +134,7 @@ class LinkStateDatabaseTest {
             database.age(0);
         }
         assertEquals(Verdict.STALE, database.offer(by(2, 1, 7)));
-        assertTrue(database.forgotten(2), "not handed on any more");
+        assertTrue(database.forgotten(2), "no longer offered to others");
         database.age(0);
         database.age(0);
         assertNull(database.newest(2), "memory is given back");

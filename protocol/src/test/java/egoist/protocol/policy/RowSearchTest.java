@@ -46,10 +46,10 @@ class RowSearchTest {
 
     /** Returns the problem with a random current wiring of the allowed size. */
     private static WiringProblem drawn(WiringProblem problem, long seed) {
-        int[] lots = problem.linkable().clone();
-        int count = Math.min(problem.degree(), lots.length);
-        SearchRule.draw(lots, lots.length, count, seed, 7);
-        return problem.after(Wiring.of(Arrays.copyOf(lots, count)), Memory.NONE);
+        int[] shuffled = problem.linkable().clone();
+        int count = Math.min(problem.degree(), shuffled.length);
+        SearchRule.draw(shuffled, shuffled.length, count, seed, 7);
+        return problem.after(Wiring.of(Arrays.copyOf(shuffled, count)), Memory.NONE);
     }
 
     private Wiring swaps(WiringProblem problem, SearchRule rule) {

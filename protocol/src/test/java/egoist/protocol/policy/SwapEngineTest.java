@@ -156,9 +156,9 @@ class SwapEngineTest {
     private static @Nullable WiringProblem atPoorestOptimum(WiringProblem problem) {
         SwapEngine engine = new SwapEngine();
         TreeMap<Long, Wiring> optima = new TreeMap<>();
-        for (int lot = 0; lot < 16; lot++) {
+        for (int attempt = 0; attempt < 16; attempt++) {
             int[] drawn = problem.linkable().clone();
-            SearchRule.draw(drawn, drawn.length, problem.degree(), -1 - problem.seed(), 1000 * lot);
+            SearchRule.draw(drawn, drawn.length, problem.degree(), -1 - problem.seed(), 1000 * attempt);
             Wiring start = Wiring.of(Arrays.copyOf(drawn, problem.degree()));
             Wiring end = engine.improve(problem.after(start, Memory.NONE), new int[0], SearchRule.PLAIN);
             optima.put(WiringCost.of(problem, end).sum(), end);

@@ -43,7 +43,7 @@ class InFlightTest {
         inFlight.removeCopy(slot);
         assertSame(announcement, inFlight.message(slot));
         inFlight.removeCopy(slot);
-        assertEquals(slot, send(announcement), "it lives to the end of the microsecond");
+        assertEquals(slot, send(announcement), "the slot is kept until the end of the microsecond");
         inFlight.removeCopy(slot);
         now++;
         int next = send(announcement);

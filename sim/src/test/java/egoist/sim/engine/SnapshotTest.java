@@ -138,9 +138,10 @@ class SnapshotTest {
         Setting setting = setting(new Borrowing(new Counting()), 1, 1);
         try (Simulator simulator = new Simulator(setting)) {
             simulator.run(END / 2);
-            String said = assertThrows(IOException.class, () -> bytes(simulator, setting))
+            String message = assertThrows(IOException.class, () -> bytes(simulator, setting))
                     .getMessage();
-            assertTrue(said.startsWith("example.Counting$Turns cannot be saved. A policy's memory is saved if"), said);
+            assertTrue(
+                    message.startsWith("example.Counting$Turns cannot be saved. A policy's memory must be"), message);
         }
     }
 

@@ -50,9 +50,9 @@ record TwoEngines(
             if (jitterMicros == 0) {
                 return calm;
             }
-            long lot = new SplittableRandom(atMicros * 65_537 + from * 257L + to).nextLong(1L << 20);
+            long noise = new SplittableRandom(atMicros * 65_537 + from * 257L + to).nextLong(1L << 20);
             // About one message in a hundred is very late.
-            return calm + (int) (lot % jitterMicros) * (lot % 101 == 0 ? 40 : 1);
+            return calm + (int) (noise % jitterMicros) * (noise % 101 == 0 ? 40 : 1);
         }
 
         @Override
