@@ -17,6 +17,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node without stream rules spends no resources on streams. */
@@ -70,6 +72,7 @@ class SilentStreamsTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
     void itHasNoThreadListenerOrAnswerForThem() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(1))) {
             overlay.bootstrap();

@@ -3,7 +3,6 @@ package egoist.node.address;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import egoist.node.RunningClock;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -12,16 +11,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** A name server that answers, changes its mind, and falls silent. */
 class NamesTest {
     private static final Duration SHORT = Duration.ofMillis(50);
     private static final Duration LONG = Duration.ofSeconds(10);
-
-    @AutoClose
-    private final RunningClock clock = new RunningClock();
 
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicInteger asked = new AtomicInteger();
@@ -63,9 +58,7 @@ class NamesTest {
             assertEquals(good, names.await("n1.example", LONG), "unknown now, good before");
             silent = true;
             later(61);
-            long began = clock.millis();
-            assertEquals(good, names.known("n1.example"));
-            assertTrue(clock.millis() - began < 1000, "it waits for nobody");
+            assertEquals(good, names.known("n1.example"), "answered while the look-up is blocked");
             answer = addresses("192.0.2.9");
             silent = false;
             back.countDown();

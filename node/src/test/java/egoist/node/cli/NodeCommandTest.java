@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.cli.ExitCodes;
 import egoist.config.Code;
 import egoist.config.ConfigCodes;
+import egoist.node.Await;
 import egoist.node.Endpoint;
 import egoist.node.config.NodeFormat;
 import egoist.node.http.About;
@@ -32,7 +33,6 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -413,6 +413,6 @@ class NodeCommandTest {
                         Map.of("EGOIST_API", "127.0.0.1:" + server.port()), new HangUps())
                 .setOut(closed)
                 .setErr(new PrintWriter(err));
-        assertTimeoutPreemptively(Duration.ofSeconds(20), () -> assertEquals(0, following.execute("events", "-f")));
+        assertTimeoutPreemptively(Await.DEADLINE, () -> assertEquals(0, following.execute("events", "-f")));
     }
 }

@@ -24,18 +24,13 @@ final class StoredNode implements AutoCloseable {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private final String api = Loopback.freeEndpoint().toString();
-    private final Path data;
     private final Path log;
     private final Process process;
 
-    /** Runs {@code start -c NAME.yaml} in the folder, with these settings in place of the stored ones. */
-    StoredNode(Path folder, String name, String... settings) throws IOException {
-        data = folder.resolve("data-" + name);
+    /** Runs {@code start -c NAME.yaml} in the folder, with the API on a free port. */
+    StoredNode(Path folder, String name) throws IOException {
         log = folder.resolve(name + ".log");
         List<String> command = ClassPath.nodeCommand("start", "-c", name + ".yaml", "--set", "api.listen=" + api);
-        for (String setting : settings) {
-            command.addAll(List.of("--set", setting));
-        }
         process = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
@@ -56,7 +51,7 @@ final class StoredNode implements AutoCloseable {
         }
     }
 
-    void await(String what, Await.Condition condition) throws Exception {
+    private void await(String what, Await.Condition condition) throws Exception {
         Await.until(
                 what,
                 () -> {
@@ -67,21 +62,12 @@ final class StoredNode implements AutoCloseable {
     }
 
     /** Returns a document of the API, or a missing node while the API is not up. */
-    JsonNode get(String route) throws InterruptedException {
+    private JsonNode get(String route) throws InterruptedException {
         try {
             return send(HttpRequest.newBuilder(URI.create("http://" + api + route)));
         } catch (IOException e) {
             return JsonMapper.shared().missingNode();
         }
-    }
-
-    /** Sends a request that needs the stored API token. */
-    JsonNode post(String route) throws IOException, InterruptedException {
-        return send(HttpRequest.newBuilder(URI.create("http://" + api + route))
-                .header(
-                        "Authorization",
-                        "Bearer " + Files.readString(data.resolve("api.token")).strip())
-                .POST(HttpRequest.BodyPublishers.noBody()));
     }
 
     private static JsonNode send(HttpRequest.Builder request) throws IOException, InterruptedException {
@@ -105,7 +91,7 @@ final class StoredNode implements AutoCloseable {
         return found[0];
     }
 
-    String log() {
+    private String log() {
         try {
             return Files.readString(log);
         } catch (IOException e) {

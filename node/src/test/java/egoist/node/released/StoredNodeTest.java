@@ -4,11 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import egoist.config.GivenSetting;
+import egoist.node.Await;
 import egoist.node.ClassPath;
 import egoist.node.Endpoint;
 import egoist.node.Loopback;
+import egoist.node.Node;
+import egoist.node.NodeSettings;
 import egoist.node.cli.HangUps;
 import egoist.node.cli.NodeCommand;
+import egoist.node.config.NodeConfig;
+import egoist.node.config.NodeConfigReader;
+import egoist.node.view.Announced;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -20,7 +27,10 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,16 +66,38 @@ class StoredNodeTest {
         assertTrue(own.path("epoch").asLong() >> EPOCH_BITS > incarnation, own + " is older than " + incarnation);
     }
 
+    /** Starts a node in this process from its stored configuration, at another address. */
+    private Node start(String name, Endpoint listen, Endpoint bootstrap) throws IOException {
+        List<GivenSetting> flags = List.of(
+                GivenSetting.flag("--listen", "listen", listen.toString()),
+                GivenSetting.flag("--overlay.bootstrap", "overlay.bootstrap", bootstrap.toString()));
+        NodeConfig config = new NodeConfigReader(Map.of())
+                .read(folder.resolve(name + ".yaml"), flags)
+                .orThrow();
+        Node node = Node.start(config.nodeSettings(NodeSettings.Role.MEMBER));
+        assertEquals(List.of(), node.streams().follow(config.streams()));
+        return node;
+    }
+
+    /** Waits until the other node has accepted an announcement of the node, which must supersede its stored incarnation. */
+    private static void assertAccepted(Node node, Node other, long incarnation) throws Exception {
+        String id = node.id().toString();
+        Supplier<Optional<Announced>> announced = () -> other.database().stream()
+                .filter(one -> one.origin().equals(id) && !one.links().isEmpty())
+                .findFirst();
+        Await.until("an announcement with a link", () -> announced.get().isPresent(), node::status);
+        assertTrue(announced.get().orElseThrow().epoch() >> EPOCH_BITS > incarnation);
+    }
+
     @Test
     void nodesWithCertificatesKeepTheirIdsAndEpochs() throws Exception {
         StoredNode.copy("915b121", folder);
         long incarnation = storedIncarnation("n1");
-        Endpoint first = Loopback.freeEndpoint();
         Endpoint second = Loopback.freeEndpoint();
-        try (StoredNode n1 = new StoredNode(folder, "n1", "listen=" + first, "overlay.bootstrap=" + second);
-                StoredNode n2 = new StoredNode(folder, "n2", "listen=" + second, "overlay.bootstrap=" + first)) {
-            assertAnnounces(n1, N1_OF_915B121, "n1", incarnation);
-            assertEquals("n1", n2.announcement(N1_OF_915B121).path("name").asString());
+        try (Node n2 = start("n2", second, second);
+                Node n1 = start("n1", Loopback.freeEndpoint(), second)) {
+            assertEquals(N1_OF_915B121, n1.id().toString());
+            assertAccepted(n1, n2, incarnation);
         }
     }
 
@@ -74,19 +106,18 @@ class StoredNodeTest {
         StoredNode.copy("3876b80", folder);
         long incarnation = storedIncarnation("n3");
         Endpoint second = Loopback.freeEndpoint();
-        Endpoint third = Loopback.freeEndpoint();
         Endpoint forward = Loopback.freeEndpoint();
         Endpoint service = Loopback.freeEndpoint();
         move("n3.yaml", "127.0.93.13:7381", forward);
         move("n3.yaml", "127.0.93.13:7382", Loopback.freeEndpoint());
         move("n2.yaml", "127.0.93.12:7380", service);
-        try (StoredNode n3 = new StoredNode(folder, "n3", "listen=" + third, "overlay.bootstrap=" + second)) {
-            n3.await("its API", () -> n3.get("/v1/status").has("id"));
-            assertEquals("n2", n3.post("/v1/forget?name=n2").path("forgotten").asString(), "remembered before n2 runs");
-            try (StoredNode n2 = new StoredNode(folder, "n2", "listen=" + second, "overlay.bootstrap=" + third)) {
-                assertAnnounces(n3, N3_OF_3876B80, "n3", incarnation);
-                assertEquals("n2", n2.announcement(N2_OF_3876B80).path("name").asString());
-                assertForwards(n3, forward, service);
+        try (Node n2 = start("n2", second, second)) {
+            assertEquals(N2_OF_3876B80, n2.id().toString());
+            assertTrue(n2.forgetName("n3"), "it remembers n3 before n3 runs");
+            try (Node n3 = start("n3", Loopback.freeEndpoint(), second)) {
+                assertEquals(N3_OF_3876B80, n3.id().toString());
+                assertAccepted(n3, n2, incarnation);
+                assertForwards(forward, service);
             }
         }
     }
@@ -96,7 +127,7 @@ class StoredNodeTest {
                 folder.resolve(file), Files.readString(folder.resolve(file)).replace(from, to.toString()));
     }
 
-    private static void assertForwards(StoredNode entry, Endpoint forward, Endpoint service) throws Exception {
+    private static void assertForwards(Endpoint forward, Endpoint service) throws Exception {
         HttpServer server = HttpServer.create(service.resolve(), 0);
         server.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
         server.start();
@@ -104,15 +135,18 @@ class StoredNodeTest {
         HttpRequest request =
                 HttpRequest.newBuilder(URI.create("http://" + forward + "/")).build();
         try {
-            entry.await("an answer through the forward", () -> {
-                try {
-                    return client.send(request, HttpResponse.BodyHandlers.discarding())
-                                    .statusCode()
-                            == 204;
-                } catch (IOException e) {
-                    return false; // the entry does not know yet that the exit carries streams
-                }
-            });
+            Await.until(
+                    "an answer through the forward",
+                    () -> {
+                        try {
+                            return client.send(request, HttpResponse.BodyHandlers.discarding())
+                                            .statusCode()
+                                    == 204;
+                        } catch (IOException e) {
+                            return false; // the entry does not know yet that the exit carries streams
+                        }
+                    },
+                    () -> forward);
         } finally {
             server.stop(0);
         }
@@ -129,6 +163,9 @@ class StoredNodeTest {
                 StoredNode n2 = new StoredNode(folder, "n2")) {
             assertAnnounces(node, id, name, incarnation);
             assertEquals(name, n2.announcement(id).path("name").asString());
+            if (commit.equals("3876b80")) {
+                assertForwards(new Endpoint("127.0.93.13", 7381), new Endpoint("127.0.93.12", 7380));
+            }
         }
     }
 

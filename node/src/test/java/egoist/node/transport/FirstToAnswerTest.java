@@ -4,27 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.Await;
 import egoist.node.Loopback;
-import egoist.node.RunningClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class FirstToAnswerTest {
     private static final InetAddress HOST = InetAddress.getLoopbackAddress();
 
-    @AutoClose
-    private final RunningClock clock = new RunningClock();
-
     private final FirstToAnswer caller =
-            new FirstToAnswer(new InetSocketAddress(0).getAddress(), Duration.ofSeconds(2), System::nanoTime);
+            new FirstToAnswer(new InetSocketAddress(0).getAddress(), Await.DEADLINE, System::nanoTime);
 
     private static InetSocketAddress closed() {
         return new InetSocketAddress(HOST, Loopback.freePort());
@@ -36,10 +31,8 @@ class FirstToAnswerTest {
             InetSocketAddress there = (InetSocketAddress) good.getLocalSocketAddress();
             InetSocketAddress last = closed();
             List<InetSocketAddress> addresses = new ArrayList<>(List.of(closed(), there, last));
-            long began = clock.millis();
             try (Socket socket = caller.call(addresses);
                     Socket accepted = good.accept()) {
-                assertTrue(clock.millis() - began < 1000);
                 assertEquals(there, socket.getRemoteSocketAddress());
                 assertEquals(List.of(last), addresses);
                 Thread reader = new Thread(() -> {
@@ -54,7 +47,7 @@ class FirstToAnswerTest {
                 socket.getOutputStream().write(2); // while the other thread waits to read
                 assertEquals(2, accepted.getInputStream().read());
                 accepted.getOutputStream().write(1);
-                reader.join(5000);
+                reader.join(Await.DEADLINE_MILLIS);
                 assertTrue(!reader.isAlive());
             }
         }

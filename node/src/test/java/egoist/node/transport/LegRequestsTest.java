@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.node.Await;
 import egoist.node.Endpoint;
 import egoist.node.Loopback;
 import egoist.node.Node;
@@ -96,7 +97,7 @@ class LegRequestsTest {
                 .connect();
         member.send(member.own(1, new int[] {1}, 5000));
         String id = member.context.directory().self().id().toString();
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        long end = System.nanoTime() + Await.DEADLINE.toNanos();
         while (node.database().stream().noneMatch(one -> one.origin().equals(id))) {
             assertTrue(System.nanoTime() - end < 0, name + " was not heard");
             Thread.sleep(20);

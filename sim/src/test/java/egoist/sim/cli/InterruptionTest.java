@@ -115,6 +115,7 @@ class InterruptionTest {
     }
 
     @Test
+    @Tag("live")
     void aLongSimulationIsKeptAndGoesOnFromThere() throws IOException, InterruptedException {
         Path out = folder.resolve("out");
         String first = interruptedSimulation(out);

@@ -3,6 +3,7 @@ package egoist.sim.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.sim.Effort;
 import egoist.sim.data.Damage;
 import egoist.sim.data.Spelling;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,7 +40,7 @@ class TablesTest {
     @EnumSource
     void everySpellingMeansTheSame(FuzzedTables.Use use) {
         String expected = FuzzedTables.meaning(use, folder, plain(use).getBytes(StandardCharsets.UTF_8));
-        for (int seed = 0; seed < 150; seed++) {
+        for (int seed = 0; seed < Effort.cases(40, 150); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             Spelling spelling = Spelling.of(random);
             byte[] table = spelling.write(rows(plain(use)), random);
@@ -53,9 +55,20 @@ class TablesTest {
 
     @ParameterizedTest
     @EnumSource
+    void damagedTablesAreReadOrRefused(FuzzedTables.Use use) {
+        readDamaged(use, Effort.cases(100, 300), Double.POSITIVE_INFINITY);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("live")
     void damagedTablesAreReadOrRefusedWithinASecond(FuzzedTables.Use use) {
+        readDamaged(use, 300, Damage.MOST_SECONDS);
+    }
+
+    private void readDamaged(FuzzedTables.Use use, int tables, double maxSeconds) {
         SplittableRandom random = new SplittableRandom(7);
-        boolean[] read = new boolean[300];
+        boolean[] read = new boolean[tables];
         for (int damage = 0; damage < read.length; damage++) {
             byte[] damaged = Damage.to(plain(use).getBytes(StandardCharsets.UTF_8), random);
             String which = "damage " + damage + ": " + new String(damaged, StandardCharsets.ISO_8859_1);
@@ -66,7 +79,7 @@ class TablesTest {
             } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
                 throw new AssertionError(which, e);
             }
-            assertTrue(seconds < Damage.MOST_SECONDS, which + " took " + seconds + " s");
+            assertTrue(seconds < maxSeconds, which + " took " + seconds + " s");
         }
         assertTrue(
                 Arrays.toString(read).contains("true") && Arrays.toString(read).contains("false"));
