@@ -74,11 +74,17 @@ final class OwnFiles implements AutoCloseable {
         return this;
     }
 
-    /** The lines of one policy in a file of results, without its name. */
+    /**
+     * Returns the lines of one policy in a file of results, without its name and the number of epochs played. A user's policy plays
+     * all epochs because it may draw random numbers, while a built-in one stops at rest; their results must be equal all the same.
+     */
     static List<String> lines(Path csv, String policy) throws IOException {
-        return Files.readAllLines(csv).stream()
+        List<String> lines = Files.readAllLines(csv);
+        int epochs = List.of(lines.get(0).split(",", -1)).indexOf("epochs");
+        return lines.stream()
                 .filter(line -> line.startsWith(policy + ","))
                 .map(line -> line.substring(policy.length()))
+                .map(line -> epochs < 0 ? line : line.replaceFirst("^((?:[^,]*,){" + epochs + "})[^,]*", "$1"))
                 .toList();
     }
 
