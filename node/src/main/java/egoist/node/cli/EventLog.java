@@ -148,7 +148,10 @@ final class EventLog implements NodeListener {
     /** Whom it is about; where it is about this node, the file or part of it that its text begins with. */
     private static String about(NodeEvent event) {
         if (event.peer().isEmpty()) {
-            return event.detail().split(" ", 2)[0];
+            // Warnings about rules are reported only once, so none may hide another.
+            return event.reason().equals("rule")
+                    ? event.detail()
+                    : event.detail().split(" ", 2)[0];
         }
         // Strangers call from another port each time.
         return event.kind() == NodeEvent.Kind.REJECTED

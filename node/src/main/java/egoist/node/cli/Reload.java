@@ -93,7 +93,7 @@ final class Reload implements Orders {
             String was = before == null ? "" : before.value();
             if (NodeFormat.isReloaded(setting.path())) {
                 running.put(setting.path(), setting);
-                lines.add(setting.path() + " is '" + setting.value() + "', was '" + was + "'");
+                lines.add(setting.path() + " is '" + oneLine(setting.value()) + "', was '" + oneLine(was) + "'");
                 log.info(lines.get(lines.size() - 1));
             } else {
                 lines.add(setting.path() + " stays '" + was + "': '" + setting.value() + "' needs a restart");
@@ -118,6 +118,10 @@ final class Reload implements Orders {
         }
         lines.addAll(node.checkRules()); // logged by the node
         return new Outcome(closedPorts.isEmpty(), List.copyOf(lines));
+    }
+
+    private static String oneLine(String value) {
+        return value.strip().replace("\n", "\\n");
     }
 
     private void secrets(List<String> lines) {

@@ -63,6 +63,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
                         "--headless=new",
                         "--no-sandbox",
                         "--disable-gpu",
+                        "--hide-scrollbars",
                         "--remote-debugging-port=0",
                         "--user-data-dir=" + profile,
                         "about:blank")
