@@ -114,6 +114,10 @@ final class SchemaWriter {
             case CHOICE -> {
                 ArrayNode names = schema.put("type", "string").putArray("enum");
                 parameter.allowed().forEach(names::add);
+                if (parameter.allowed().containsAll(List.of("true", "false"))) {
+                    schema.putArray("type").add("string").add("boolean");
+                    names.add(true).add(false);
+                }
             }
             case TEXT -> {
                 if (parameter.max() > 0) {

@@ -242,7 +242,7 @@ final class ValueCheck {
         } else if (scalar.value() instanceof Number number) {
             within(parameter, number.doubleValue(), reportedShape, scalar, path, scalar.shown());
         } else if (parameter.kind() == Parameter.Kind.CHOICE
-                && !parameter.allowed().contains(scalar.text())) {
+                && !parameter.allowed().contains(String.valueOf(scalar.value()))) {
             found(path, violations.notAllowed(value, path, reportedShape));
         } else if (parameter.kind() == Parameter.Kind.FILE && scalar.text().isEmpty()) {
             found(path, violations.emptyText(value, path, reportedShape));
@@ -263,7 +263,10 @@ final class ValueCheck {
             case NUMBER -> value instanceof Number;
             case FLAG -> value instanceof Boolean;
             case TEXT -> value instanceof String || (parameter.max() > 0 && isWhole(value));
-            case DURATION, CHOICE, FILE -> value instanceof String;
+            case CHOICE ->
+                value instanceof String
+                        || (value instanceof Boolean && parameter.allowed().contains(value.toString()));
+            case DURATION, FILE -> value instanceof String;
         };
     }
 

@@ -14,8 +14,9 @@ import java.util.Locale;
  * @param form the kind of the file, for messages
  * @param nodes one for each node of the file, in its order
  * @param beginMicros Unix time of the beginning of the trace; 0 if the file has none
+ * @param joinsEnds whether the summary counts the last and the first session of a node as one if they touch the ends of the trace
  */
-record SessionTrace(Path file, String form, List<Node> nodes, long beginMicros) {
+record SessionTrace(Path file, String form, List<Node> nodes, long beginMicros, boolean joinsEnds) {
     /** The time of the trace that a scenario means, who may count from its beginning or in Unix time as the file does. */
     long since(long micros) {
         return beginMicros > 0 && micros >= beginMicros ? micros - beginMicros : micros;
@@ -27,8 +28,8 @@ record SessionTrace(Path file, String form, List<Node> nodes, long beginMicros) 
         double up = 0;
         double all = 0;
         for (Node node : nodes) {
-            node.lengths().forEach(length -> lengths.add(length / 1e6));
-            up += node.lengths().stream().mapToLong(Long::longValue).sum();
+            node.lengths(joinsEnds).forEach(length -> lengths.add(length / 1e6));
+            up += node.lengths(joinsEnds).stream().mapToLong(Long::longValue).sum();
             all += node.spanMicros();
         }
         double[] seconds = lengths.stream().mapToDouble(Double::doubleValue).toArray();
@@ -48,13 +49,13 @@ record SessionTrace(Path file, String form, List<Node> nodes, long beginMicros) 
      */
     record Node(long[] upMicros, long[] downMicros, long spanMicros) {
         /** Lengths of its sessions. As a trace begins again at its end, a session at the end goes on at the beginning. */
-        List<Long> lengths() {
+        List<Long> lengths(boolean joinEnds) {
             List<Long> lengths = new ArrayList<>();
             int last = upMicros.length - 1;
             for (int i = 0; i <= last; i++) {
                 lengths.add(downMicros[i] - upMicros[i]);
             }
-            if (last > 0 && upMicros[0] == 0 && downMicros[last] == spanMicros) {
+            if (joinEnds && last > 0 && upMicros[0] == 0 && downMicros[last] == spanMicros) {
                 lengths.set(0, lengths.get(0) + lengths.remove(last));
             }
             return lengths;

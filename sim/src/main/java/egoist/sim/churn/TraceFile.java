@@ -10,16 +10,21 @@ import java.util.List;
  * Reads measured sessions from a table in any usual spelling, in one of these forms:
  *
  * <ul>
- *   <li>{@code node,up_s,down_s,...}: one line a session; see {@link SessionLines}.
+ *   <li>{@code node,up_s,down_s,...}: one line a session; see {@link SessionFormat}.
  *   <li>{@code user,start_s,first_online,tz_hours,...}, and the same without a header as PeerSim has it: one line a node; see
- *       {@link TurnLines}.
+ *       {@link PeerSimFormat}.
  *   <li>{@code event_trace.tab} of the Failure Trace Archive: one line for each time a node was available or not; see {@link
- *       EventLines}.
+ *       FailureArchiveFormat}.
  * </ul>
  */
 final class TraceFile {
     /** Titles there may be above the header. */
     private static final int MOST_TITLES = 20;
+
+    /** Estimates of the heap that a trace needs while it is read and summarized. */
+    static final long BYTES_PER_SESSION = 100;
+
+    static final long BYTES_PER_NODE = 300;
 
     private TraceFile() {}
 
@@ -33,17 +38,17 @@ final class TraceFile {
             Table.Row first = table.next();
             Table.Row row = first;
             for (int title = 0; row != null && title < MOST_TITLES; title++) {
-                if (EventLines.isHeader(row)) {
-                    return EventLines.read(file, table, row);
+                if (FailureArchiveFormat.isHeader(row)) {
+                    return FailureArchiveFormat.read(file, table, row);
                 }
-                if (TurnLines.isHeader(row)) {
-                    return trace(file, TurnLines.read(table, table.next()));
+                if (PeerSimFormat.isHeader(row)) {
+                    return trace(file, PeerSimFormat.read(file, table, table.next()));
                 }
-                if (TurnLines.isNode(row)) {
-                    return trace(file, TurnLines.read(table, row));
+                if (PeerSimFormat.isNode(row)) {
+                    return trace(file, PeerSimFormat.read(file, table, row));
                 }
-                if (SessionLines.isHeader(row)) {
-                    return SessionLines.read(file, table, row);
+                if (SessionFormat.isHeader(row)) {
+                    return SessionFormat.read(file, table, row);
                 }
                 row = table.next();
             }
@@ -54,6 +59,6 @@ final class TraceFile {
     }
 
     private static SessionTrace trace(Path file, List<SessionTrace.Node> nodes) {
-        return new SessionTrace(file, "trace of PeerSim", nodes, 0);
+        return new SessionTrace(file, "trace of PeerSim", nodes, 0, true);
     }
 }

@@ -43,6 +43,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "  egoist sim data rtt.csv",
             "  egoist sim data pings.json --set statistic=minimum --out rtt.csv",
+            "  egoist sim data probes.csv --set value=duration_s --set where=phase=rtt",
             "  egoist sim data iperf.csv --bandwidth --set unit=gbps"
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -57,7 +58,7 @@ final class DataCommand implements Callable<Integer> {
             names = "--set",
             paramLabel = "KEY=VALUE",
             description =
-                    "a setting of the latency model 'matrix', such as unit=us, kind=one-way or missing=0; repeatable")
+                    "a setting of the reader: format, from, to, value, where, sheet, transpose, paths, unit, kind, missing, names or statistic; repeatable")
     private Map<String, String> settings = new LinkedHashMap<>();
 
     @Option(
@@ -86,7 +87,7 @@ final class DataCommand implements Callable<Integer> {
         Measurements network;
         try {
             DataFile data = DataFile.of(file);
-            if (OtherTable.of(data) == OtherTable.SESSIONS && out == null) {
+            if (settings.isEmpty() && OtherTable.of(data) == OtherTable.SESSIONS && out == null) {
                 print.println(ChurnModels.summary(file).line());
                 print.flush();
                 return ExitCodes.OK;
@@ -95,7 +96,7 @@ final class DataCommand implements Callable<Integer> {
         } catch (DataException e) {
             throw new UserError(
                     e.getMessage() + "; 'egoist sim explain " + ScenarioCodes.DATA.id()
-                            + "' shows the forms that are read",
+                            + "' lists the formats and settings",
                     e);
         } catch (IllegalArgumentException e) {
             throw new UserError("--set: " + e.getMessage(), e);

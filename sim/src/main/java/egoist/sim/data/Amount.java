@@ -41,11 +41,11 @@ public record Amount(double number, @Nullable Unit unit) {
 
     /** Digits, signs, points, and the e of an exponent, which a digit or a sign follows. */
     private static boolean belongsToNumber(String text, int at) {
-        char letter = text.charAt(at);
-        if ((letter >= '0' && letter <= '9') || letter == '.' || letter == '-' || letter == '+') {
+        char character = text.charAt(at);
+        if ((character >= '0' && character <= '9') || character == '.' || character == '-' || character == '+') {
             return true;
         }
-        return (letter == 'e' || letter == 'E')
+        return (character == 'e' || character == 'E')
                 && at > 0
                 && at + 1 < text.length()
                 && "0123456789+-".indexOf(text.charAt(at + 1)) >= 0;

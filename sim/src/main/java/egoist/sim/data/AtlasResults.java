@@ -1,5 +1,6 @@
 package egoist.sim.data;
 
+import egoist.sim.data.internal.HeapLimit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,11 +21,19 @@ final class AtlasResults {
     /** One result: round trips in ms, negative where all packets were lost. */
     private record Ping(long probe, String target, double average, double minimum) {}
 
+    private static final int BYTES_PER_RESULT = 300;
+    private static final int MAX_FIELDS = 200;
+
+    private final DataFile file;
     private final List<Ping> pings = new ArrayList<>();
     private final Map<String, Long> probes = new HashMap<>();
     private final Set<String> shared = new HashSet<>();
     private final Map<Long, double[]> places = new HashMap<>();
     private String otherType = "";
+
+    AtlasResults(DataFile file) {
+        this.file = file;
+    }
 
     /** The fields of the object at hand that matter here. */
     private static final class Fields {
@@ -62,7 +71,7 @@ final class AtlasResults {
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
             String name = parser.currentName();
             JsonToken value = parser.nextToken();
-            if (value.isScalarValue()) {
+            if (value.isScalarValue() && fields.texts.size() < MAX_FIELDS) {
                 fields.texts.put(name, value == JsonToken.VALUE_NULL ? "" : parser.getString());
             } else if (name.equals("results") || name.equals("probes")) {
                 take(parser);
@@ -72,6 +81,7 @@ final class AtlasResults {
                 parser.skipChildren();
             }
         }
+        HeapLimit.require(file.path(), (long) BYTES_PER_RESULT * (pings.size() + probes.size() + places.size()));
         if (!fields.text("prb_id").isEmpty()) {
             result(fields);
         } else if (!Double.isNaN(fields.place[0]) && fields.number("id") >= 0) {
@@ -115,7 +125,7 @@ final class AtlasResults {
     }
 
     /** Puts all results into pairs. */
-    void addTo(PairValues pairs, DataFile file, Wanted wanted) {
+    void addTo(PairValues pairs, Wanted wanted) {
         if (pings.isEmpty()) {
             throw DataException.in(
                     file.path(),

@@ -24,7 +24,10 @@ record Caption(@Nullable Unit unit, @Nullable Kind kind) {
         Matcher word = WORD.matcher(text);
         while (word.find()) {
             Unit unit = Unit.of(word.group(2));
-            if (unit != null && unit.quantity() == quantity && isMeant(word.group(1), word.group(2))) {
+            boolean afterNumber = word.start() > 0
+                    && Character.isDigit(text.charAt(word.start() - 1))
+                    && word.group(1).isBlank();
+            if (unit != null && !afterNumber && unit.quantity() == quantity && isMeant(word.group(1), word.group(2))) {
                 return new Caption(unit, kind);
             }
         }

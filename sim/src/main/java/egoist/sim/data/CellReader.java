@@ -10,7 +10,7 @@ import java.io.Reader;
  */
 final class CellReader implements Closeable {
     /** Longest cell; no number and no name is longer. */
-    static final int LONGEST = 512;
+    static final int MAX_CELL_LENGTH = 512;
 
     private static final int ROOM = 1 << 16;
     private static final char END = '\uffff';
@@ -23,13 +23,15 @@ final class CellReader implements Closeable {
 
     private static final int EXACT_DIGITS = 15;
 
+    private static final int MAX_ERROR_VALUE_LENGTH = 8;
+
     private final DataFile file;
     private final Reader reader;
     private final char separator;
     private final char decimal;
-    private final char[] letters = new char[ROOM + 1];
+    private final char[] characters = new char[ROOM + 1];
 
-    /** What is read of {@link #letters}: from here on, to there; a mark that ends every cell stands behind it. */
+    /** What is read of {@link #characters}: from here on, to there; a mark that ends every cell stands behind it. */
     private int at;
 
     private int end;
@@ -46,12 +48,12 @@ final class CellReader implements Closeable {
     private int index = -1;
     private double plain;
 
-    CellReader(DataFile file, Dialect dialect) {
+    CellReader(DataFile file, TableDialect dialect) {
         this.file = file;
         this.separator = dialect.separator();
         this.decimal = dialect.decimal();
         this.reader = file.reader();
-        letters[0] = END;
+        characters[0] = END;
         try {
             for (int skipped = 0; skipped < dialect.titles(); skipped++) {
                 skipLine();
@@ -70,13 +72,13 @@ final class CellReader implements Closeable {
         from = NONE;
         while (true) {
             skipBlanks();
-            char next = letters[at];
+            char next = characters[at];
             if (next == END && atEnd()) {
                 return false;
             }
             if (next == '\n' || next == '\r') {
                 endLine();
-            } else if (next == '#' && !(letter(1) == 'N' || letter(1) == 'D')) {
+            } else if (next == '#' && isComment()) {
                 skipLine();
             } else {
                 rowDone = false;
@@ -93,11 +95,11 @@ final class CellReader implements Closeable {
         }
         index++;
         from = NONE;
-        char next = letters[at];
+        char next = characters[at];
         if (next == ' ' || next == '\t' || next == '\u00a0') {
             skipBlanks();
         }
-        if (end - at < LONGEST + 2 && !ended) {
+        if (end - at < MAX_CELL_LENGTH + 2 && !ended) {
             fill();
         }
         from = at;
@@ -110,7 +112,7 @@ final class CellReader implements Closeable {
 
     /** Most cells are a few digits and a point: their value is known when their end is found. */
     private void scan() {
-        char[] text = letters;
+        char[] text = characters;
         int in = at;
         long digits = 0;
         int point = -1;
@@ -140,24 +142,24 @@ final class CellReader implements Closeable {
     }
 
     private void slow() {
-        if (letters[at] == '"' || letters[at] == '\u201c') {
+        if (characters[at] == '"' || characters[at] == '\u201c') {
             quote();
             return;
         }
-        char next = letters[at];
+        char next = characters[at];
         while (!ends(next)) {
             if (next < ' ' && next != '\t') {
                 column = at - lineStart + 1;
-                throw wrong(String.format("byte 0x%02x is not plain text; which file is this?", (int) next));
+                throw error(String.format("byte 0x%02x is not plain text; which file is this?", (int) next));
             }
-            if (at - from > LONGEST) {
-                throw wrong("'" + new String(letters, from, 20) + "...' is longer than " + LONGEST
+            if (at - from > MAX_CELL_LENGTH) {
+                throw error("'" + new String(characters, from, 20) + "...' is longer than " + MAX_CELL_LENGTH
                         + " characters; what separates the fields?");
             }
-            next = letters[++at];
+            next = characters[++at];
         }
         to = at;
-        while (to > from && isBlank(letters[to - 1])) {
+        while (to > from && isBlank(characters[to - 1])) {
             to--;
         }
         close(next);
@@ -173,38 +175,38 @@ final class CellReader implements Closeable {
 
     /** A cell in quotes; a quote within it is written twice. */
     private void quote() {
-        char closing = letters[at] == '"' ? '"' : '\u201d';
+        char closing = characters[at] == '"' ? '"' : '\u201d';
         int out = ++at;
         from = at;
         while (true) {
-            char next = letters[at];
-            if (at - from > LONGEST || (next == END && at == end && atEnd())) {
-                throw wrong("has a quote that is not closed");
+            char next = characters[at];
+            if (at - from > MAX_CELL_LENGTH || (next == END && at == end && atEnd())) {
+                throw error("has a quote that is not closed");
             }
             if (next == closing) {
                 at++;
-                if (letters[at] != closing) {
+                if (characters[at] != closing) {
                     break;
                 }
             } else if (next == '\n') {
                 line++;
             }
-            letters[out++] = next;
+            characters[out++] = next;
             at++;
         }
         to = out;
-        char next = letters[at];
+        char next = characters[at];
         if (separator != ' ' && isBlank(next)) {
             skipBlanks();
-            next = letters[at];
+            next = characters[at];
         }
         if (!ends(next)) {
-            throw wrong("has text behind its closing quote");
+            throw error("has text after its closing quote");
         }
-        while (from < to && isBlank(letters[from])) {
+        while (from < to && isBlank(characters[from])) {
             from++;
         }
-        while (to > from && isBlank(letters[to - 1])) {
+        while (to > from && isBlank(characters[to - 1])) {
             to--;
         }
         close(next);
@@ -220,7 +222,7 @@ final class CellReader implements Closeable {
         }
         if (separator == ' ') {
             skipBlanks();
-            next = letters[at];
+            next = characters[at];
         }
         if (next == '\n' || next == '\r') {
             rowDone = true;
@@ -231,13 +233,18 @@ final class CellReader implements Closeable {
         }
     }
 
-    private static boolean isBlank(char letter) {
-        return letter == ' ' || letter == '\t' || letter == '\u00a0' || letter == '\u202f';
+    private boolean isComment() {
+        character(MAX_ERROR_VALUE_LENGTH);
+        return MissingValues.isComment(new String(characters, at, Math.min(end - at, MAX_ERROR_VALUE_LENGTH)));
+    }
+
+    private static boolean isBlank(char character) {
+        return character == ' ' || character == '\t' || character == '\u00a0' || character == '\u202f';
     }
 
     private void skipBlanks() {
         while (true) {
-            char next = letters[at];
+            char next = characters[at];
             if (next == END && at == end && !ended) {
                 fill();
             } else if (isBlank(next) && (next != separator || separator == ' ')) {
@@ -249,7 +256,7 @@ final class CellReader implements Closeable {
     }
 
     private void endLine() {
-        if (letters[at] == '\r' && letter(1) == '\n') {
+        if (characters[at] == '\r' && character(1) == '\n') {
             at++;
         }
         at++;
@@ -258,7 +265,7 @@ final class CellReader implements Closeable {
     }
 
     private void skipLine() {
-        while (!atEnd() && letters[at] != '\n' && letters[at] != '\r') {
+        while (!atEnd() && characters[at] != '\n' && characters[at] != '\r') {
             at++;
         }
         if (!atEnd()) {
@@ -267,11 +274,11 @@ final class CellReader implements Closeable {
     }
 
     /** The letter so many places on. */
-    private char letter(int ahead) {
+    private char character(int ahead) {
         if (at + ahead >= end && !ended) {
             fill();
         }
-        return at + ahead >= end ? END : letters[at + ahead];
+        return at + ahead >= end ? END : characters[at + ahead];
     }
 
     /** Whether all is read; reads on if need be. */
@@ -286,9 +293,9 @@ final class CellReader implements Closeable {
     private void fill() {
         int keep = Math.min(from, at);
         if (keep == 0 && end == ROOM) {
-            throw wrong("is followed by more than " + ROOM + " blanks");
+            throw error("is followed by more than " + ROOM + " blanks");
         }
-        System.arraycopy(letters, keep, letters, 0, end - keep);
+        System.arraycopy(characters, keep, characters, 0, end - keep);
         at -= keep;
         from = from == NONE ? NONE : from - keep;
         to -= keep;
@@ -296,14 +303,14 @@ final class CellReader implements Closeable {
         lineStart -= keep;
         try {
             while (end < ROOM && !ended) {
-                int read = reader.read(letters, end, ROOM - end);
+                int read = reader.read(characters, end, ROOM - end);
                 ended = read < 0;
                 end += Math.max(0, read);
             }
         } catch (IOException e) {
             throw DataFile.unreadable(file.path(), line, e);
         }
-        letters[end] = END;
+        characters[end] = END;
     }
 
     /** The number in the cell if it is written in digits and a point alone; else NaN. */
@@ -313,7 +320,7 @@ final class CellReader implements Closeable {
 
     /** The cell as text, without blanks around it and without its quotes. */
     String text() {
-        return new String(letters, from, to - from);
+        return new String(characters, from, to - from);
     }
 
     /** Number of the cell within its line, from 0. */
@@ -332,7 +339,7 @@ final class CellReader implements Closeable {
     }
 
     /** An error about the current cell: {@code file:line:column: field 5: ...}. */
-    DataException wrong(String what) {
+    DataException error(String what) {
         return DataException.at(file.path(), cellLine, column, "field " + (index + 1) + ": " + what);
     }
 

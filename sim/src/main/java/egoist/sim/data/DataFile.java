@@ -1,11 +1,14 @@
 package egoist.sim.data;
 
+import egoist.sim.data.internal.HeapLimit;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
+import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -14,114 +17,145 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of data as it was given, plain or gzip, in any usual encoding; or a folder of such files. Whatever it holds, reading it
- * ends within stated limits or in a {@link DataException}.
+ * An input file, plain or compressed with gzip and in any common encoding, or a folder of such files. A workbook ({@code .xlsx}) appears
+ * as the CSV text of one sheet. Whatever the file holds, reading it ends within fixed limits or with a {@link DataException}.
  */
 public final class DataFile {
-    /** Most bytes of a file that is held as a whole, unpacked. */
+    /** The most bytes, after decompression, of a file that is held in memory as a whole. */
     public static final int MAX_BYTES = 256 << 20;
 
-    private static final int MAX_FILES = 10_000;
+    /** The number of characters from which the format is recognized. */
     static final int BEGINNING = 1 << 18;
-    private static final int BUFFER = 1 << 16;
 
-    private final Path path;
-    private final boolean folder;
+    private static final int MAX_FILES = 10_000;
+    private static final int BUFFER_SIZE = 1 << 16;
 
-    private final String part;
-
-    /** What came through a pipe, which can be read only once, or was converted. */
-    private final byte @Nullable [] piped;
-
-    private @Nullable String beginning;
-    private boolean windows;
-    private @Nullable String text;
-
-    private DataFile(Path path, boolean folder, byte @Nullable [] piped, String part) {
-        this.path = path;
-        this.folder = folder;
-        this.piped = piped;
-        this.part = part;
+    private enum Source {
+        FOLDER,
+        FILE,
+        WORKBOOK,
+        /** A table that {@link TableBuilder} made from another format. */
+        CONVERTED
     }
 
-    /** @throws DataException if there is no such file, or it is empty or may not be read */
+    private final Path path;
+    private final Source source;
+
+    /** The contents of a pipe, which can be read only once, of a workbook, or of a converted table. */
+    private final byte @Nullable [] content;
+
+    private final @Nullable String sheetName;
+
+    private @Nullable Spreadsheet sheet;
+    private @Nullable String beginning;
+    private @Nullable String text;
+    private @Nullable TableDialect dialect;
+    private boolean windows1252;
+
+    private DataFile(Path path, Source source, byte @Nullable [] content, @Nullable String sheetName) {
+        this.path = path;
+        this.source = source;
+        this.content = content;
+        this.sheetName = sheetName;
+    }
+
+    /** @throws DataException if the file does not exist, is empty or may not be read */
     public static DataFile of(Path path) {
         if (Files.isDirectory(path)) {
-            return new DataFile(path, true, null, "");
+            return new DataFile(path, Source.FOLDER, null, null);
         }
         boolean pipe = Files.exists(path) && !Files.isRegularFile(path);
         try (InputStream raw = Files.newInputStream(path)) {
-            byte[] beginning = pipe ? atMost(raw, path) : raw.readNBytes(Integer.BYTES);
-            boolean spreadsheet = mark(beginning) == Spreadsheet.MARK;
-            if (pipe || !spreadsheet) {
-                return of(path, beginning, pipe);
+            byte[] start = pipe ? readAll(raw, path) : raw.readNBytes(Integer.BYTES);
+            if (pipe || magic(start) != Spreadsheet.MAGIC) {
+                return of(path, start, pipe);
             }
-            try (InputStream whole = Files.newInputStream(path)) {
-                return of(path, atMost(whole, path), true);
-            }
+            return inMemory(path, readAll(new SequenceInputStream(new ByteArrayInputStream(start), raw), path));
         } catch (IOException e) {
             throw unreadable(path, e);
         }
     }
 
-    /** What somebody holds in memory, under the name of a file. */
-    static DataFile held(Path name, byte[] content) {
-        try {
-            return of(name, content, true);
-        } catch (IOException e) {
-            throw unreadable(name, e);
-        }
+    /** Wraps bytes in memory under the name of a file. */
+    static DataFile inMemory(Path name, byte[] content) {
+        return of(name, content, true);
     }
 
-    /**
-     * A spreadsheet counts as the text of its table, wherever a table is read.
-     *
-     * @param content all of the file, or its beginning
-     */
-    private static DataFile of(Path path, byte[] content, boolean whole) throws IOException {
+    /** Wraps the CSV text, in UTF-8, to which another file was converted. */
+    static DataFile converted(DataFile original, byte[] table) {
+        return new DataFile(original.path, Source.CONVERTED, table, null);
+    }
+
+    /** @param whole whether {@code content} is the whole file rather than its first bytes */
+    private static DataFile of(Path path, byte[] content, boolean whole) {
         if (content.length == 0) {
             throw DataException.in(path, "is empty");
         }
-        if (mark(content) == Spreadsheet.OLD_MARK) {
-            throw DataException.in(path, "is a spreadsheet of an old kind (.xls); save it as .xlsx or CSV");
+        if (magic(content) == Spreadsheet.XLS_MAGIC) {
+            throw DataException.in(path, "is a spreadsheet in the old .xls format; save it as .xlsx or CSV");
         }
-        if (whole && mark(content) == Spreadsheet.MARK) {
-            Spreadsheet sheet = Spreadsheet.of(path, content);
-            return new DataFile(path, false, sheet.text(), sheet.sheet());
-        }
-        return new DataFile(path, false, whole ? content : null, "");
+        return new DataFile(
+                path,
+                magic(content) == Spreadsheet.MAGIC ? Source.WORKBOOK : Source.FILE,
+                whole ? content : null,
+                null);
     }
 
-    private static int mark(byte[] beginning) {
-        return beginning.length < Integer.BYTES ? 0 : ByteBuffer.wrap(beginning).getInt();
+    private static int magic(byte[] start) {
+        return start.length < Integer.BYTES ? 0 : ByteBuffer.wrap(start).getInt();
     }
 
-    /** Which part of the file this is, such as a sheet among several; empty if it is all. */
+    /** Returns this workbook with another sheet selected, by name or by number from 1. */
+    DataFile withSheet(String name) {
+        if (source != Source.WORKBOOK) {
+            throw DataException.in(path, "is not a workbook (.xlsx), so the setting 'sheet' does not apply");
+        }
+        return new DataFile(path, source, content, name);
+    }
+
+    /** Returns which sheet of several is read, or an empty string. */
     String part() {
-        return part;
+        return sheet == null ? "" : sheet.description();
     }
 
     public Path path() {
         return path;
     }
 
-    /** The last part of the path, without {@code .gz}. */
+    /** Returns the last part of the path, without {@code .gz}. */
     public String name() {
         Path name = path.getFileName();
         return name == null ? "" : name.toString().replaceFirst("(?i)\\.gz$", "");
     }
 
     public boolean isFolder() {
-        return folder;
+        return source == Source.FOLDER;
     }
 
-    /** The files of a folder in order of their names, hidden ones and folders left out. */
+    /** Returns whether the text was generated, so that its separator is a comma and its lines are not those of the file. */
+    boolean isConverted() {
+        return source == Source.CONVERTED;
+    }
+
+    /** Returns the files of a folder, sorted by name, without hidden files and subfolders. */
     public List<DataFile> files() {
+        return paths().stream().map(DataFile::of).toList();
+    }
+
+    /** Returns the files of a folder that are not empty. */
+    List<DataFile> nonEmptyFiles() {
+        return paths().stream()
+                .filter(file -> file.toFile().length() > 0)
+                .map(DataFile::of)
+                .toList();
+    }
+
+    /** Returns the paths of the files in a folder without opening them. */
+    List<Path> paths() {
         try (Stream<Path> files = Files.list(path)) {
             List<Path> found = files.filter(file -> Files.isRegularFile(file)
                             && !file.getFileName().toString().startsWith("."))
@@ -131,39 +165,44 @@ public final class DataFile {
             if (found.size() > MAX_FILES) {
                 throw DataException.in(path, "holds more than " + MAX_FILES + " files");
             }
-            return found.stream().map(DataFile::of).toList();
+            return found;
         } catch (IOException e) {
             throw unreadable(path, e);
         }
     }
 
-    /** The file unpacked, to be read from its beginning to its end; every call begins anew. */
+    /** Opens a new stream of the decompressed bytes. */
     public InputStream stream() {
-        if (folder) {
+        if (isFolder()) {
             throw DataException.in(path, "is a directory; a file is needed");
         }
         try {
-            InputStream raw = piped == null ? Files.newInputStream(path) : new ByteArrayInputStream(piped);
-            InputStream buffered = new BufferedInputStream(raw, BUFFER);
+            if (source == Source.WORKBOOK && content != null) {
+                Spreadsheet selected = sheet == null ? Spreadsheet.read(this, content, sheetName) : sheet;
+                sheet = selected;
+                return new ByteArrayInputStream(selected.csv());
+            }
+            InputStream buffered = new BufferedInputStream(
+                    content == null ? Files.newInputStream(path) : new ByteArrayInputStream(content), BUFFER_SIZE);
             buffered.mark(2);
-            boolean packed = buffered.read() == 0x1f && buffered.read() == 0x8b;
+            boolean compressed = buffered.read() == 0x1f && buffered.read() == 0x8b;
             buffered.reset();
-            return packed ? new GZIPInputStream(buffered, BUFFER) : buffered;
+            return compressed ? new BoundedGzipStream(buffered, BUFFER_SIZE) : buffered;
         } catch (IOException e) {
             throw unreadable(path, e);
         }
     }
 
-    /** The whole file unpacked. */
+    /** Returns all decompressed bytes. */
     public byte[] bytes() {
         try (InputStream input = stream()) {
-            return atMost(input, path);
+            return readAll(input, path);
         } catch (IOException e) {
             throw unreadable(path, e);
         }
     }
 
-    /** The letters of the file, to be read from its beginning to its end; lines end as they do in the file. */
+    /** Opens a new reader of the decoded text, with line endings as they are in the file. */
     public Reader reader() {
         return decoder();
     }
@@ -176,34 +215,47 @@ public final class DataFile {
         }
     }
 
-    /** The whole file as text, whose lines end in {@code \n}. */
+    /** Returns the whole text, with {@code \n} as the line ending. */
     public String text() {
         String known = text;
         if (known == null) {
-            known = letters(MAX_BYTES);
+            known = readText(MAX_BYTES);
+            if (known.length() == MAX_BYTES) {
+                throw tooLarge(path);
+            }
             text = known;
         }
         return known;
     }
 
-    /** The first 256 thousand letters of the text, enough to see what form it has; empty for a folder. */
+    /** Returns the first 262,144 characters of the text, from which the format is recognized; empty for a folder. */
     public String beginning() {
         String known = beginning;
         if (known == null) {
-            known = folder ? "" : letters(BEGINNING);
+            known = isFolder() ? "" : readText(BEGINNING);
             beginning = known;
         }
         return known;
     }
 
-    /** Whether letters of its beginning, as far as it was read, are no UTF-8 and were taken for Windows-1252. */
-    boolean isWindows() {
-        return windows;
+    /** Returns how the text is written if it is a table. */
+    TableDialect dialect() {
+        TableDialect known = dialect;
+        if (known == null) {
+            known = TableDialect.of(this);
+            dialect = known;
+        }
+        return known;
     }
 
-    /** Whether the unpacked file begins with these bytes, given as letters up to {@code \u00ff}. */
+    /** Returns whether the beginning of the text was not valid UTF-8 and was decoded as Windows-1252. */
+    boolean isWindows1252() {
+        return windows1252;
+    }
+
+    /** Returns whether the decompressed file starts with these bytes, given as characters of ISO 8859-1. */
     public boolean beginsWith(String mark) {
-        if (folder) {
+        if (isFolder()) {
             return false;
         }
         try (InputStream input = stream()) {
@@ -213,74 +265,73 @@ public final class DataFile {
         }
     }
 
-    /** At most so many letters; a text that must be whole and is longer is refused. */
-    private String letters(int most) {
-        StringBuilder letters = new StringBuilder();
-        char[] some = new char[BUFFER];
-        boolean carriage = false;
+    /** Returns at most {@code max} characters from the start of the text, with {@code \n} as the line ending. */
+    String readText(int max) {
+        StringBuilder result = new StringBuilder();
+        char[] buffer = new char[BUFFER_SIZE];
+        boolean afterCarriageReturn = false;
         try (TextDecoder reader = decoder()) {
-            for (int read = reader.read(some); read >= 0; read = reader.read(some)) {
-                for (int i = 0; i < read; i++) {
-                    char letter = some[i];
-                    if (letter != '\n' || !carriage) {
-                        letters.append(letter == '\r' ? '\n' : letter);
+            for (int count = reader.read(buffer);
+                    count >= 0;
+                    count = result.length() < max ? reader.read(buffer) : -1) {
+                // Two bytes for each character, in a builder that doubles, and again in the string.
+                HeapLimit.require(path, 6L * result.length());
+                for (int i = 0; i < count; i++) {
+                    char character = buffer[i];
+                    if (character != '\n' || !afterCarriageReturn) {
+                        result.append(character == '\r' ? '\n' : character);
                     }
-                    carriage = letter == '\r';
-                }
-                if (letters.length() >= most) {
-                    if (most == MAX_BYTES) {
-                        throw tooLarge(path);
-                    }
-                    letters.setLength(most);
-                    break;
+                    afterCarriageReturn = character == '\r';
                 }
             }
-            windows |= reader.isWindows();
+            windows1252 |= reader.isWindows1252();
         } catch (IOException e) {
             throw unreadable(path, e);
         }
-        return letters.toString();
+        return result.substring(0, Math.min(max, result.length()));
     }
 
-    private static byte[] atMost(InputStream input, Path path) throws IOException {
-        byte[] bytes = input.readNBytes(MAX_BYTES);
-        if (bytes.length == MAX_BYTES && input.read() >= 0) {
-            throw tooLarge(path);
+    private static byte[] readAll(InputStream input, Path path) throws IOException {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        byte[] buffer = new byte[BUFFER_SIZE];
+        for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {
+            if (all.size() + count > MAX_BYTES) {
+                throw tooLarge(path);
+            }
+            HeapLimit.require(path, 3L * (all.size() + count));
+            all.write(buffer, 0, count);
         }
-        return bytes;
+        return all.toByteArray();
     }
 
     private static DataException tooLarge(Path path) {
-        return DataException.in(
-                path, "holds more than " + (MAX_BYTES >> 20) + " MB; larger files are not read in this form");
+        return DataException.in(path, "holds more than " + (MAX_BYTES >> 20) + " MB, the limit for this format");
     }
 
-    /** What to say of a file that the system does not give, or that is damaged. */
-    static DataException unreadable(Path path, IOException why) {
-        return new DataException(path + ": " + reason(why), why);
+    /** Returns the error for a file that cannot be opened or whose compressed data is damaged. */
+    static DataException unreadable(Path path, IOException cause) {
+        return new DataException(path + ": " + reason(cause), cause);
     }
 
-    /** The same where a part of the file is read. */
-    static DataException unreadable(Path path, int line, IOException why) {
-        return new DataException(path + ":" + line + ": " + reason(why), why);
+    static DataException unreadable(Path path, int line, IOException cause) {
+        return new DataException(path + ":" + line + ": " + reason(cause), cause);
     }
 
-    private static String reason(IOException why) {
-        String what;
-        if (why instanceof NoSuchFileException) {
-            what = "there is no such file";
-        } else if (why instanceof AccessDeniedException) {
-            what = "may not be read (permission denied)";
-        } else if (why instanceof EOFException) {
-            what = "the compressed data is cut short";
-        } else if (why instanceof ZipException) {
-            String detail = String.valueOf(why.getMessage());
-            boolean none = detail.contains("GZIP") || detail.contains("method");
-            what = (none ? "begins like a gzip file but is none, or is damaged: " : "the compressed data is damaged: ")
-                    + detail;
-        } else {
-            what = "cannot be read: " + why.getMessage();
+    private static String reason(IOException cause) {
+        if (cause instanceof NoSuchFileException) {
+            return "there is no such file";
         }
-        return what;
+        if (cause instanceof AccessDeniedException) {
+            return "may not be read (permission denied)";
+        }
+        if (cause instanceof EOFException) {
+            return "the compressed data is cut short";
+        }
+        String detail = String.valueOf(cause.getMessage());
+        if (cause instanceof ZipException) {
+            boolean header = detail.contains("GZIP") || detail.contains("method");
+            return (header ? "has a damaged gzip header: " : "the compressed data is damaged: ") + detail;
+        }
+        return "cannot be read: " + detail;
     }
 }

@@ -1,34 +1,37 @@
 package egoist.sim.data;
 
-import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Reader;
+import java.util.regex.Pattern;
 
-/** The lines of a file that a program wrote, each cut into fields at its blanks. Empty lines are passed over. */
+/** Reads the non-empty lines of a generated file and splits them into fields at white space. */
 final class FieldLines implements AutoCloseable {
-    private static final int LONGEST = 1_000_000;
+    private static final int MAX_LINE_LENGTH = 1_000_000;
+    private static final Pattern SPACE = Pattern.compile("\\s+");
 
     private final DataFile file;
-    private final BufferedReader reader;
+    private final Reader reader;
+    private final char[] buffer = new char[1 << 16];
+    private final StringBuilder current = new StringBuilder();
+    private int position;
+    private int limit;
+    private boolean afterCarriageReturn;
     private String text = "";
     private String[] fields = {};
     private int line;
 
     FieldLines(DataFile file) {
         this.file = file;
-        this.reader = new BufferedReader(file.reader());
+        this.reader = file.reader();
     }
 
-    /** Goes to the next line that holds anything; false at the end. */
+    /** Advances to the next non-empty line; returns false at the end of the file. */
     boolean next() {
         try {
-            for (String next = reader.readLine(); next != null; next = reader.readLine()) {
-                line++;
-                if (next.length() > LONGEST) {
-                    throw wrong("a line of more than " + LONGEST + " letters");
-                }
-                text = next.strip();
+            while (readLine()) {
+                text = current.length() == 0 ? "" : current.toString().trim();
                 if (!text.isEmpty()) {
-                    fields = text.split("\\s+");
+                    fields = SPACE.split(text, -1);
                     return true;
                 }
             }
@@ -38,7 +41,32 @@ final class FieldLines implements AutoCloseable {
         }
     }
 
-    /** The line without blanks at its ends. */
+    /** Reads one line into {@link #current}. Unlike {@code BufferedReader.readLine}, it limits the length. */
+    private boolean readLine() throws IOException {
+        current.setLength(0);
+        line++;
+        while (true) {
+            if (position == limit) {
+                position = 0;
+                limit = Math.max(0, reader.read(buffer));
+                if (limit == 0) {
+                    return current.length() > 0;
+                }
+            }
+            char character = buffer[position++];
+            boolean secondHalf = afterCarriageReturn && character == '\n';
+            afterCarriageReturn = character == '\r';
+            if (character != '\n' && character != '\r') {
+                if (current.append(character).length() > MAX_LINE_LENGTH) {
+                    throw error("the line is longer than " + MAX_LINE_LENGTH + " characters");
+                }
+            } else if (!secondHalf) {
+                return true;
+            }
+        }
+    }
+
+    /** Returns the line without leading and trailing white space. */
     String text() {
         return text;
     }
@@ -49,8 +77,8 @@ final class FieldLines implements AutoCloseable {
 
     String field(int index) {
         if (index >= fields.length) {
-            throw wrong(
-                    "'" + shown(text) + "' has " + fields.length + " fields; at least " + (index + 1) + " are needed");
+            throw error("'" + Messages.excerpt(text) + "' has " + Messages.count(fields.length, "field") + "; at least "
+                    + (index + 1) + " are needed");
         }
         return fields[index];
     }
@@ -58,17 +86,14 @@ final class FieldLines implements AutoCloseable {
     double number(int index) {
         Amount amount = Amount.of(field(index));
         if (!amount.isNumber() || amount.unit() != null) {
-            throw wrong("'" + shown(fields[index]) + "' is no number");
+            throw error("'" + Messages.excerpt(fields[index]) + "' is not a number");
         }
         return amount.number();
     }
 
-    DataException wrong(String what) {
+    /** Returns an error about the current line. */
+    DataException error(String what) {
         return new DataException(file.path() + ":" + line + ": " + what);
-    }
-
-    static String shown(String text) {
-        return text.length() <= 60 ? text : text.substring(0, 60) + "...";
     }
 
     @Override

@@ -37,7 +37,8 @@ public record FileSummary(Path file, Understood understood) {
                         read.spread(),
                         read.missing(),
                         notes,
-                        warnings)));
+                        warnings,
+                        read.choices())));
     }
 
     /** One line for people: {@code rtt.csv: matrix, 40 nodes, ...}. */

@@ -1,22 +1,33 @@
 package egoist.sim.data;
 
 import java.util.List;
+import java.util.Set;
 
-/** One way in which measured networks are written down. */
+/** A file format for measured networks. "Form" in the names of this package means "format". */
 public interface Form {
-    /** A short name, such as {@code "list of pairs"}. */
+    /** Returns the name that summaries show, such as {@code "list of pairs"}. */
     String name();
 
-    /** One sentence for people who look for the form of their file: what it holds and where it comes from. */
+    /** Returns the short name by which the setting {@code format} selects this format, such as {@code "pairs"}. */
+    default String id() {
+        return name();
+    }
+
+    /** Returns one sentence that describes what files of this format hold and which programs write them. */
     String describes();
 
-    /** Whether a file has this form, seen from its {@link DataFile#beginning} alone; never throws for a file of another form. */
+    /** Returns which of the settings {@code from}, {@code to}, {@code value}, {@code where} and {@code paths} this format supports. */
+    default Set<String> settings() {
+        return Set.of();
+    }
+
+    /** Returns whether a file has this format, judging by its first part. Does not throw for a file of another format. */
     boolean recognises(DataFile file);
 
-    /** @throws DataException if the file breaks the rules of the form, or leaves open what it means */
+    /** @throws DataException if the file violates the format or is ambiguous */
     Measurements read(DataFile file, Wanted wanted);
 
-    /** Snapshots of the same nodes, where the form can hold several; else the one there is. */
+    /** Reads all snapshots of the same nodes. Most formats hold only one. */
     default List<Measurements> readSeries(DataFile file, Wanted wanted) {
         return List.of(read(file, wanted));
     }

@@ -1,25 +1,36 @@
 package egoist.sim.data;
 
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
 
-/** All forms in the order they are tried: those with a mark of their own first, plain tables last. */
+/** The entry point for reading measured networks: selects a file's format and applies the settings that all formats share. */
 public final class Forms {
+    private static final Form PAIRS = new PairListFormat();
+    private static final Form MATRIX = new MatrixFormat();
+
+    /** In the order of recognition: formats with a distinctive start come first, plain tables last. */
     private static final List<Form> ALL = List.of(
-            new AtlasForm(),
-            new NestedJsonForm(),
-            new KingForm(),
-            new GmlForm(),
-            new GraphMlForm(),
-            new KollapsForm(),
-            new BriteForm(),
-            new GtItmForm(),
-            new InetForm(),
-            new RocketfuelForm(),
-            new ArrayForm(),
-            new CityFolderForm(),
-            new MarkdownForm(),
-            new PairListForm(),
-            new TableForm());
+            new PrometheusFormat(),
+            new AtlasFormat(),
+            new FpingFormat(),
+            new JsonFormat(),
+            new P2psimFormat(),
+            new GmlFormat(),
+            new GraphMlFormat(),
+            new KollapsFormat(),
+            new BriteFormat(),
+            new GtItmFormat(),
+            new InetFormat(),
+            new RocketfuelFormat(),
+            new NumpyFormat(),
+            new FolderFormat(),
+            new MarkdownFormat(),
+            PAIRS,
+            MATRIX);
+
+    /** A key with a nested block below it. */
+    private static final Pattern YAML = Pattern.compile("(?m)^[\\w.-]++:[ \\t]*+\\n[ ]*+(- )?[\\w.\"'-]++:( |$)");
 
     private Forms() {}
 
@@ -27,43 +38,104 @@ public final class Forms {
         return ALL;
     }
 
-    /** The form of a file. */
-    public static Form of(DataFile file) {
-        OtherTable other = OtherTable.of(file);
-        if (other != null) {
-            throw other.refusal(file);
-        }
-        for (Form form : ALL) {
-            if (form.recognises(file)) {
-                return form;
-            }
-        }
-        throw DataException.in(
-                file.path(),
-                file.isFolder() ? "is a directory; a file is needed" : "has none of the forms that are read");
+    /**
+     * Returns the format with this {@link Form#id} or {@link Form#name}, ignoring case.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
+    public static Form named(String name) {
+        List<String> ids = ALL.stream().map(Form::id).toList();
+        return ALL.stream()
+                .filter(form -> form.id().equalsIgnoreCase(name) || form.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("'format' must be auto or one of "
+                        + String.join(", ", ids) + ", not '" + name + "'" + Messages.didYouMean(name, ids)));
     }
 
-    /** Reads a measured network, whatever its form, with the labels beside it. */
+    /** Recognizes the format of a file. */
+    public static Form of(DataFile file) {
+        return of(file, Selection.AUTO);
+    }
+
+    private static Form of(DataFile file, Selection selection) {
+        String name = selection.format();
+        if (name != null) {
+            return named(name);
+        }
+        OtherTable other = selection.namesColumns() ? null : OtherTable.of(file);
+        if (other != null) {
+            throw other.rejection(file);
+        }
+        Form form = ALL.stream()
+                .filter(candidate -> candidate.recognises(file))
+                .findFirst()
+                .orElse(MATRIX);
+        if (form.equals(MATRIX) || form.equals(PAIRS)) {
+            rejectMarkup(file);
+        }
+        return form.equals(MATRIX) && selection.namesColumns() ? PAIRS : form;
+    }
+
+    /** Names the cause for text that would otherwise fail as a malformed table. */
+    private static void rejectMarkup(DataFile file) {
+        String beginning = file.beginning();
+        if (YAML.matcher(beginning).find()) {
+            throw DataException.in(
+                    file.path(),
+                    "is YAML, which is not a format for measurements; convert it to a list of pairs such as from,to,rtt_ms");
+        }
+        if (Pattern.compile("(?i)\\s*+<(\\?xml|!doctype|html)")
+                .matcher(beginning)
+                .lookingAt()) {
+            throw DataException.in(
+                    file.path(), "is HTML or XML; of these, only GraphML and Kollaps experiments are read");
+        }
+    }
+
+    /** Reads a measured network in any format, with the node labels from a file beside it. */
     public static Measurements read(DataFile file, Wanted wanted) {
-        return named(file, of(file).read(file, wanted));
+        return read(file, wanted, false).get(0);
     }
 
     /** Reads the snapshots of a network, of which a file may hold several. */
     public static List<Measurements> readSeries(DataFile file, Wanted wanted) {
-        return of(file).readSeries(file, wanted).stream()
-                .map(read -> named(file, read))
+        return read(file, wanted, true);
+    }
+
+    private static List<Measurements> read(DataFile given, Wanted wanted, boolean series) {
+        Selection selection = wanted.selection();
+        String sheet = selection.sheet();
+        DataFile file = sheet == null ? given : given.withSheet(sheet);
+        Form form = of(file, selection);
+        requireSupported(file, wanted, "the format '" + form.id() + "'", form.settings());
+        List<Measurements> all = series ? form.readSeries(file, wanted) : List.of(form.read(file, wanted));
+        return all.stream()
+                .map(network -> finish(file, form, selection, network))
                 .toList();
     }
 
-    private static Measurements named(DataFile file, Measurements read) {
-        Measurements named = Labels.named(file, read);
-        boolean windows = file.isWindows() && !named.understood().names().isEmpty();
-        return windows
-                ? new Measurements(
-                        named.nodes(),
-                        named.values(),
-                        named.understood().noted("names are no UTF-8 and taken for Windows-1252"),
-                        named.diagonal())
-                : named;
+    /** Rejects a setting that would have no effect. */
+    static void requireSupported(DataFile file, Wanted wanted, String what, Set<String> supported) {
+        for (String key : wanted.selection().formatSpecificKeys()) {
+            if (!supported.contains(key)) {
+                throw DataException.in(
+                        file.path(),
+                        "is read as " + what + ", to which the setting '" + key
+                                + "' does not apply; remove it, or set 'format'");
+            }
+        }
+    }
+
+    private static Measurements finish(DataFile file, Form form, Selection selection, Measurements read) {
+        Measurements network = NodeLabels.apply(file, read).withChoices(choices -> choices.withFormat(form.id()));
+        if (Boolean.TRUE.equals(selection.transpose())) {
+            network = Symmetry.transpose(network);
+        }
+        if (!file.part().isEmpty()) {
+            network = network.with(network.understood().noted(file.part()));
+        }
+        return file.isWindows1252() && !network.understood().names().isEmpty()
+                ? network.with(network.understood().noted("the names are not UTF-8 and were read as Windows-1252"))
+                : network;
     }
 }

@@ -1,118 +1,184 @@
 package egoist.sim.data;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a column of a table, or an attribute of a link, is called: {@code rtt_ms}, {@code Average latency (ms)}, {@code
- * throughput_received}.
+ * The name of a column or edge attribute, split into words and a unit. {@code rtt_us_avg}, {@code avgRTT (in us)} and {@code
+ * avgrtt_usec} all have the words "rtt" and "avg" and the unit microseconds. Rules match whole words, never parts of them.
  *
- * @param words in lower case, one blank between them, the unit left out
- * @param unit the unit of the values, where the name carries one
+ * @param words in lower case, without the unit
+ * @param unit null if the name contains none
  */
-record Heading(String words, @Nullable Unit unit) {
-    /** The rank of a heading that is none of a wanted value. */
-    static final int NONE = Integer.MAX_VALUE;
+record Heading(List<String> words, @Nullable Unit unit) {
+    static final Set<String> DELAY_WORDS =
+            Set.of("rtt", "rtts", "srtt", "latency", "latencies", "delay", "delays", "ping", "owd");
+    static final Set<String> BANDWIDTH_WORDS =
+            Set.of("bandwidth", "throughput", "bitrate", "capacity", "speed", "goodput", "bw");
 
-    /** Longer headings are no names of columns. */
-    private static final int LONGEST = 200;
+    private static final int MAX_LENGTH = 200;
 
-    private static final Pattern IN_BRACKETS = Pattern.compile("[(\\[]([^()\\[\\]]*)[)\\]]");
-    private static final Pattern LAST_WORD = Pattern.compile("(?:^|[\\s_.:-])([^\\s_.:-]+)$");
-    private static final Pattern CAMEL = Pattern.compile(
-            "(?<=[a-z])(Ms|Us|Ns|Sec|Seconds|Millis|Milliseconds|Micros|Microseconds|[KMG]bps|[KMG]Bps)$");
+    /** Words that people join without a separator, as in {@code avgrtt} or {@code srchost}. */
+    private static final Set<String> JOINED = Set.of(
+            "rtt",
+            "latency",
+            "delay",
+            "ping",
+            "avg",
+            "average",
+            "mean",
+            "median",
+            "min",
+            "max",
+            "std",
+            "dev",
+            "count",
+            "ms",
+            "us",
+            "src",
+            "dst",
+            "dest",
+            "source",
+            "target",
+            "ip",
+            "addr",
+            "host",
+            "node",
+            "id",
+            "port",
+            "name",
+            "time",
+            "bandwidth",
+            "throughput",
+            "bw");
 
-    private static final Pattern NO_DELAY =
-            Pattern.compile("std|dev|jitter|loss|lost|count|packet|dist|hidden|stamp|date|check|error|success"
-                    + "|\\b(km|ttl|id|size|port|start|end|run|var|variance)\\b");
+    /** Unit symbols that are also ordinary words or parts of place names. */
+    private static final Set<String> REGIONS = Set.of("east", "west", "central", "north", "south", "eu", "gov");
 
-    private static final List<String> BANDWIDTH = List.of(
-            "bandwidth", "throughput", "bitrate", "bit rate", "capacity", "speed", "goodput", "bw", "data rate");
+    private static final Pattern BRACKETS = Pattern.compile("[(\\[](?:in\\s+)?([^()\\[\\]]*)[)\\]]");
+    private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\p{N}/]+");
+    private static final Pattern PER_SECOND = Pattern.compile("(?i)[ _-]?per[ _-]?sec(ond)?");
+    private static final Pattern PERCENTILE =
+            Pattern.compile("(?i)(?<![\\p{L}\\d.])(?:[pq]_?(\\d++)(?:\\.\\d+)?|(\\d++)(?:\\.\\d+)?(?:%|th))");
+    private static final Pattern CAMEL_UNIT = Pattern.compile("(?<=[a-z])(?=[KMG]i?[bB]ps$)");
+    private static final Pattern WORD_BOUNDARY =
+            Pattern.compile("/|(?<=\\p{Ll})(?=\\p{Lu})|(?<=\\p{Lu}{2})(?=\\p{Lu}\\p{Ll})|(?<=\\p{L}{2})(?=\\d)");
 
-    static Heading of(String text) {
-        String plain = text.strip();
-        if (plain.length() > LONGEST) {
-            return new Heading("", null);
-        }
-        for (Pattern place : List.of(IN_BRACKETS, LAST_WORD, CAMEL)) {
-            Matcher matcher = place.matcher(plain);
-            Unit unit = matcher.find() ? Unit.of(matcher.group(1)) : null;
-            if (unit != null) {
-                return new Heading(words(plain.substring(0, matcher.start())), unit);
+    /** Phrases that count as one word, so that "end to end" names neither an end time nor a receiver. */
+    private static final List<Map.Entry<Pattern, String>> PHRASES = List.of(
+            phrase("round.?trips?(.?times?)?", "rtt"),
+            phrase("one.?way", "oneway"),
+            phrase("(end.?to.?end|peer.?to.?peer)", ""),
+            phrase("(bit|data).?rate", "bitrate"),
+            phrase("time.?stamp", "timestamp"));
+
+    private static Map.Entry<Pattern, String> phrase(String pattern, String word) {
+        return Map.entry(Pattern.compile("(?i)" + pattern), " " + word + " ");
+    }
+
+    static Heading of(String title) {
+        String text = title.length() > MAX_LENGTH ? "" : title.strip();
+        Unit bracketed = null;
+        for (Matcher brackets = BRACKETS.matcher(text); bracketed == null && brackets.find(); ) {
+            bracketed = Unit.of(brackets.group(1));
+            if (bracketed != null) {
+                text = text.substring(0, brackets.start()) + " " + text.substring(brackets.end());
             }
         }
-        return new Heading(words(plain), null);
+        text = PER_SECOND.matcher(text).replaceAll("/s");
+        text = PERCENTILE.matcher(text).replaceAll(" p$1$2 ");
+        for (Map.Entry<Pattern, String> phrase : PHRASES) {
+            text = phrase.getKey().matcher(text).replaceAll(phrase.getValue());
+        }
+        List<String> tokens = tokens(text);
+        int at = bracketed == null ? unitIndex(tokens) : -1;
+        Unit unit = at < 0 ? bracketed : Unit.of(tokens.remove(at));
+        if (at > 0 && tokens.get(at - 1).equalsIgnoreCase("in")) {
+            tokens.remove(at - 1);
+        }
+        return new Heading(
+                tokens.stream().map(token -> token.toLowerCase(Locale.ROOT)).toList(), unit);
     }
 
-    private static String words(String text) {
-        return text.replaceAll("(?<=[a-z])(?=[A-Z])", " ")
-                .replaceAll("[^\\p{L}\\p{N}]+", " ")
-                .strip()
-                .toLowerCase(Locale.ROOT);
-    }
-
-    /** The column whose values suit best; -1 if none does. */
-    static int best(List<Heading> headings, List<Integer> except, Wanted wanted) {
-        int best = -1;
-        int bestRank = NONE;
-        for (int column = 0; column < headings.size(); column++) {
-            int rank = except.contains(column) ? NONE : headings.get(column).rank(wanted);
-            if (rank < bestRank) {
-                best = column;
-                bestRank = rank;
+    /** Splits a name into words. Units stay whole and keep their case, which distinguishes bits from bytes. */
+    private static List<String> tokens(String text) {
+        List<String> tokens = new ArrayList<>();
+        for (String part : SEPARATORS.split(text)) {
+            for (String piece : Unit.of(part) == null ? CAMEL_UNIT.split(part) : new String[] {part}) {
+                if (Unit.of(piece) != null) {
+                    tokens.add(piece);
+                } else {
+                    WORD_BOUNDARY
+                            .splitAsStream(piece)
+                            .filter(word -> !word.isEmpty())
+                            .forEach(word -> unjoin(word, tokens));
+                }
             }
         }
-        return best;
+        return tokens;
     }
 
-    /** How well the values suit what is wanted, 0 the best; {@link #NONE} if they are something else. */
-    int rank(Wanted wanted) {
-        if (unit != null && unit.quantity() != wanted.quantity()) {
-            return NONE;
+    private static void unjoin(String word, List<String> tokens) {
+        String lower = word.toLowerCase(Locale.ROOT);
+        for (int at = 2; at < lower.length() - 1; at++) {
+            if (JOINED.contains(lower.substring(0, at)) && JOINED.contains(lower.substring(at))) {
+                tokens.add(lower.substring(0, at));
+                tokens.add(lower.substring(at));
+                return;
+            }
         }
-        return wanted.quantity() == Quantity.LATENCY ? delay(wanted.statistic()) : bandwidth();
+        tokens.add(word);
     }
 
-    private int delay(Statistic statistic) {
-        if (NO_DELAY.matcher(words).find() || BANDWIDTH.stream().anyMatch(words::contains)) {
-            return NONE;
+    /** Returns the index of the last token that is meant as a unit, or -1. */
+    private static int unitIndex(List<String> tokens) {
+        for (int at = tokens.size() - 1; at >= 0; at--) {
+            String token = tokens.get(at).toLowerCase(Locale.ROOT);
+            Unit unit = Unit.of(tokens.get(at));
+            boolean last = at == tokens.size() - 1;
+            boolean place = token.equals("us")
+                    && !last
+                    && (at == 0 || REGIONS.contains(tokens.get(at + 1).toLowerCase(Locale.ROOT)));
+            boolean ordinal = token.equals("second") && !last;
+            boolean window =
+                    at > 0 && token.startsWith("s") && tokens.get(at - 1).matches("\\d+");
+            if (unit != null && !place && !ordinal && !window && !isAmountOfData(unit, token, tokens)) {
+                return at;
+            }
         }
-        if (words.matches(".*\\b(max|maximum|worst|p[6-9]\\d|p99\\d?|[6-9]\\d(th)?)\\b.*")) {
-            return words.contains("max") ? 9 : NONE;
-        }
-        boolean median = words.matches(".*(median|p50|\\b50(th)?\\b).*");
-        boolean mean = words.matches(".*(avg|average|mean).*");
-        boolean minimum = words.matches(".*\\b(min|minimum|best)\\b.*");
-        boolean delay = words.matches(".*(rtt|latency|latencies|delay|ping|round ?trip|owd).*");
-        if (!median && !mean && !minimum && !delay) {
-            return unit != null ? 5 : words.matches("time|value|milli\\w*") ? 6 : NONE;
-        }
-        boolean best = statistic == Statistic.MINIMUM ? minimum : statistic == Statistic.MEAN ? mean : median;
-        if (best) {
-            return 0;
-        }
-        return minimum ? 8 : median ? 1 : mean ? 3 : 2;
+        return -1;
     }
 
-    private int bandwidth() {
-        if (words.matches(".*(unit|label|std|dev|limit).*")) {
-            return NONE;
-        }
-        if (unit == null && BANDWIDTH.stream().noneMatch(words::contains)) {
-            return NONE;
-        }
-        return words.contains("raw") || words.contains("received") ? 0 : words.contains("sent") ? 2 : 1;
+    /** A plain "bytes" or "Mbit" is a rate only beside a word such as "bandwidth". */
+    private static boolean isAmountOfData(Unit unit, String token, List<String> tokens) {
+        return unit.quantity() == Quantity.BANDWIDTH
+                && !token.contains("/")
+                && !token.endsWith("ps")
+                && !token.matches("[kmg]i?bits?")
+                && tokens.stream().noneMatch(word -> BANDWIDTH_WORDS.contains(word.toLowerCase(Locale.ROOT)));
     }
 
-    /** Whether the name says that delays count one way, or there and back; null if it says neither. */
+    boolean hasAny(Set<String> vocabulary) {
+        return words.stream().anyMatch(vocabulary::contains);
+    }
+
+    /** Returns the words joined by spaces. */
+    String text() {
+        return String.join(" ", words);
+    }
+
+    /** Returns whether the name specifies one-way or round-trip delays, or null if it specifies neither. */
     @Nullable
     Kind kind() {
-        if (words.matches(".*(one ?way|owd).*")) {
+        if (words.contains("oneway") || words.contains("owd")) {
             return Kind.ONE_WAY;
         }
-        return words.matches(".*(rtt|round ?trip|ping).*") ? Kind.ROUND_TRIP : null;
+        return hasAny(Set.of("rtt", "rtts", "srtt", "ping")) ? Kind.ROUND_TRIP : null;
     }
 }

@@ -1,5 +1,6 @@
 package egoist.sim.data;
 
+import egoist.sim.data.internal.HeapLimit;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Links between peers as a file has them, without their costs: a table with a line for each link, such as {@code wirings.csv} of a
@@ -24,6 +26,7 @@ public record LinkFile(Path file, Map<List<String>, List<Ends>> links, List<Stri
     private static final Set<String> FROM = Set.of("peer", "from", "source", "src");
     private static final Set<String> TO = Set.of("neighbour", "neighbor", "to", "target", "dst", "destination");
     private static final int MOST_TITLES = 20;
+    private static final int BYTES_PER_LINK = 250;
 
     /**
      * A link.
@@ -45,7 +48,7 @@ public record LinkFile(Path file, Map<List<String>, List<Ends>> links, List<Stri
         if (file.isFolder()) {
             throw DataException.in(path, "is a directory, not a file of links");
         }
-        LinkFile read = GraphMl.begins(file) ? graph(file) : table(file);
+        LinkFile read = GraphMlParser.isGraphMl(file) ? graph(file) : table(file);
         if (read.links.isEmpty()) {
             throw DataException.in(path, "has no links");
         }
@@ -73,7 +76,7 @@ public record LinkFile(Path file, Map<List<String>, List<Ends>> links, List<Stri
         }
         throw DataException.in(
                 file.path(),
-                "is no table of links: its header must name the two ends of a link, like peer,neighbour or from,to;"
+                "is not a table of links: its header must name the two ends of a link, like peer,neighbour or from,to;"
                         + " graphs are read as GraphML");
     }
 
@@ -92,7 +95,9 @@ public record LinkFile(Path file, Map<List<String>, List<Ends>> links, List<Stri
         int back = titles.indexOf("back_cost");
         List<Integer> setting = SETTING.stream().map(titles::indexOf).toList();
         Map<List<String>, List<Ends>> links = new LinkedHashMap<>();
+        long count = 0;
         for (Table.Row row = table.next(); row != null; row = table.next()) {
+            HeapLimit.require(file.path(), BYTES_PER_LINK * ++count);
             String place = file.path() + ":" + row.line();
             String one = row.text(from).strip();
             String other = row.text(to).strip();
@@ -114,23 +119,25 @@ public record LinkFile(Path file, Map<List<String>, List<Ends>> links, List<Stri
         Map<String, String> labels = new HashMap<>();
         Set<String> nodes = new HashSet<>();
         List<Ends> links = new ArrayList<>();
-        boolean[] directed = {true};
         String place = file.path().toString();
-        GraphMl.read(file, way -> directed[0] = way, importer -> {
-            importer.addVertexConsumer(nodes::add);
-            importer.addVertexAttributeConsumer((of, value) -> {
-                String name = of.getSecond().toLowerCase(Locale.ROOT);
-                String text = String.valueOf(value.getValue()).strip();
-                if (!text.isEmpty() && (name.equals("label") || name.equals("name"))) {
-                    labels.put(of.getFirst(), text);
+        GraphMlParser.parse(file, new GraphVisitor() {
+            @Override
+            public void node(String id, Map<String, String> attributes) {
+                nodes.add(id);
+                String label = GraphReader.find(attributes, "label", "name");
+                if (!label.isEmpty()) {
+                    labels.put(id, label);
                 }
-            });
-            importer.addEdgeConsumer(link -> {
-                links.add(new Ends(place, link.getFirst(), link.getSecond()));
-                if (!directed[0]) {
-                    links.add(new Ends(place, link.getSecond(), link.getFirst()));
+            }
+
+            @Override
+            public void edge(String source, String target, @Nullable Boolean directed, Map<String, String> attributes) {
+                HeapLimit.require(file.path(), (long) BYTES_PER_LINK * links.size());
+                links.add(new Ends(place, source, target));
+                if (Boolean.FALSE.equals(directed)) {
+                    links.add(new Ends(place, target, source));
                 }
-            });
+            }
         });
         boolean named = labels.size() == nodes.size() && new HashSet<>(labels.values()).size() == nodes.size();
         List<Ends> called = links.stream()

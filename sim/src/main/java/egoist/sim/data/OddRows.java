@@ -26,7 +26,7 @@ public final class OddRows {
     /** All of them, in the order of the rows. */
     public static List<Odd> of(Measurements network) {
         int[][] values = network.values();
-        double usual = new Census(values).median();
+        double usual = new MatrixStatistics(values).median();
         List<Odd> found = new ArrayList<>();
         for (int row = 0; row < values.length; row++) {
             List<String> odd = what(values, row, usual);

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 public enum OtherTable {
     /** When nodes were present. */
     SESSIONS(
-            "tells when nodes were present, and is no network; a scenario takes it as 'churn: {model: trace, file: ...}'"),
+            "records when nodes were present, so it is not a network; use it in a scenario as 'churn: {model: trace, file: ...}'"),
 
     /** Names and places of nodes. */
-    PLACES("tells names and places of nodes, but nothing that was measured between them");
+    PLACES("lists names and places of nodes, but no measurements between them");
 
     private static final String BEGINNING = "up|up_m?s|start|start_m?s|begin|join|login|event_start(_time)?";
     private static final String END = "down|down_m?s|end|end_m?s|stop|leave|logout|event_(stop|end)(_time)?";
@@ -30,7 +30,7 @@ public enum OtherTable {
 
     /** What a file is by the names of its columns; null if it may be a network. */
     public static @Nullable OtherTable of(DataFile file) {
-        if (file.isFolder()) {
+        if (file.beginning().isBlank()) {
             return null;
         }
         List<String> lines = file.beginning().lines().limit(LOOKED_AT).toList();
@@ -46,7 +46,7 @@ public enum OtherTable {
         } catch (DataException e) {
             return null;
         }
-        if (header == null || PairColumns.isHeader(header.cells())) {
+        if (header == null || EndRole.namesBothEnds(header.cells(), EndRole.NUMBERED)) {
             return null;
         }
         if (header.column("first_online") >= 0 || (has(header.cells(), BEGINNING) && has(header.cells(), END))) {
@@ -61,7 +61,7 @@ public enum OtherTable {
         return names.stream().anyMatch(name -> name.toLowerCase(Locale.ROOT).matches(pattern));
     }
 
-    DataException refusal(DataFile file) {
+    DataException rejection(DataFile file) {
         return DataException.in(file.path(), told);
     }
 }

@@ -71,7 +71,7 @@ public final class PlainForm {
 
     /** All kept values have at most three decimals in the unit people are shown. */
     private static String number(int value, Quantity quantity) {
-        long thousandths = Math.round(value * 1_000.0 / quantity.shown());
+        long thousandths = Math.round(value * 1_000.0 / quantity.displayFactor());
         String text = Long.toString(thousandths / 1_000);
         long rest = thousandths % 1_000;
         return rest == 0

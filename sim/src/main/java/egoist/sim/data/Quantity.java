@@ -20,17 +20,17 @@ public enum Quantity {
     }
 
     /** The largest value that is kept. */
-    int most() {
+    int max() {
         return this == BANDWIDTH ? PathAlgebra.MAX_WIDTH : PathAlgebra.MAX_LINK_COST;
     }
 
     /** What people call the values. */
-    String words() {
+    String plural() {
         return this == LATENCY ? "delays" : this == BANDWIDTH ? "bandwidths" : "loads";
     }
 
     /** What a kept value is divided by to be shown to people. */
-    double shown() {
+    double displayFactor() {
         return shown;
     }
 

@@ -3,7 +3,6 @@ package egoist.sim.data;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -31,10 +30,11 @@ final class ServerNames {
             return NONE;
         }
         String beginning = name.substring(0, at) + "servers";
-        List<DataFile> companions = DataFile.of(folder).files().stream()
-                .filter(file -> file.name().startsWith(beginning))
-                .toList();
-        return companions.isEmpty() ? NONE : read(companions.get(0));
+        return DataFile.of(folder).paths().stream()
+                .filter(path -> String.valueOf(path.getFileName()).startsWith(beginning))
+                .findFirst()
+                .map(path -> read(DataFile.of(path)))
+                .orElse(NONE);
     }
 
     private static ServerNames read(DataFile file) {

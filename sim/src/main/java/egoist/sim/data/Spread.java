@@ -10,7 +10,7 @@ import java.util.Locale;
 public record Spread(double minimum, double median, double maximum, String unit) {
     /** Of all values between different nodes. */
     static Spread of(int[][] values, Quantity quantity) {
-        return new Census(values).spread(quantity);
+        return new MatrixStatistics(values).spread(quantity);
     }
 
     /** Of some values, which are already in the unit that people are shown. */

@@ -1,99 +1,137 @@
 package egoist.sim.data;
 
-import de.siegmar.fastcsv.writer.CsvWriter;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStreamWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.reader.Cell;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.ReadingOptions;
 import org.dhatim.fastexcel.reader.Row;
 import org.dhatim.fastexcel.reader.Sheet;
 import org.dhatim.fastexcel.reader.SheetVisibility;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A sheet of a spreadsheet ({@code .xlsx}) as the text of a table, so that whatever reads tables reads spreadsheets too.
+ * One sheet of a workbook ({@code .xlsx}) as CSV text, so that every reader of tables also reads workbooks. Cells appear as the sheet shows
+ * them: dates in ISO 8601, durations in seconds, and percentages with their sign.
  *
- * @param text commas between the cells, UTF-8
- * @param sheet which sheet it is, if there are several; else empty
+ * @param csv UTF-8
+ * @param description which sheet this is if there are several; otherwise empty
  */
-record Spreadsheet(byte[] text, String sheet) {
-    /** How every zip archive begins, and so every spreadsheet. */
-    static final int MARK = 0x504b0304;
+record Spreadsheet(byte[] csv, String description) {
+    /** The first four bytes of a zip archive, and therefore of a workbook. */
+    static final int MAGIC = 0x504b0304;
 
-    /** How the spreadsheets of Excel before 2007 begin. */
-    static final int OLD_MARK = 0xd0cf11e0;
+    /** The first four bytes of a workbook of Excel 2003 and earlier. */
+    static final int XLS_MAGIC = 0xd0cf11e0;
 
-    /** Where the cells of a sheet are. */
-    private record Extent(int first, int last, int rows) {}
+    /** A longer run of empty columns separates the table from notes beside it, and is dropped. */
+    private static final int MAX_GAP = 100;
 
-    /** The first visible sheet that holds a table. */
-    static Spreadsheet of(Path file, byte[] bytes) throws IOException {
-        new SpreadsheetCheck(file).check(bytes);
-        try (ReadableWorkbook workbook = new ReadableWorkbook(new ByteArrayInputStream(bytes))) {
-            List<Sheet> sheets = workbook.getSheets()
+    /** The library pads each row up to its last cell, so a sheet with many far-away cells would take minutes. */
+    private static final long MAX_PADDED_CELLS = 100_000_000;
+
+    /** The used columns of a sheet and the number of its non-empty rows. */
+    private record Extent(int[] columns, int rows) {}
+
+    /** @param name the name of the sheet or its number from 1; null for the first visible sheet that holds a table */
+    static Spreadsheet read(DataFile file, byte[] bytes, @Nullable String name) throws IOException {
+        SpreadsheetCheck check = new SpreadsheetCheck(file.path());
+        check.check(bytes);
+        try (ReadableWorkbook workbook =
+                new ReadableWorkbook(new ByteArrayInputStream(bytes), new ReadingOptions(check.hasStyles(), false))) {
+            List<Sheet> all = workbook.getSheets().toList();
+            List<Sheet> visible = all.stream()
                     .filter(sheet -> sheet.getVisibility() == SheetVisibility.VISIBLE)
                     .toList();
-            for (Sheet sheet : sheets) {
-                Extent extent = extent(sheet);
-                if (extent.rows() > 1 && extent.last() > extent.first()) {
-                    String name = sheets.size() == 1 ? "" : "sheet '" + sheet.getName() + "' of " + sheets.size();
-                    return new Spreadsheet(text(sheet, extent), name);
+            for (Sheet sheet : name == null ? visible : List.of(find(file, all, name))) {
+                Extent extent = extent(file, sheet);
+                if (extent.rows > 1 && extent.columns.length > 1) {
+                    String description = visible.size() == 1 && name == null
+                            ? ""
+                            : "sheet '" + sheet.getName() + "' of " + Math.max(visible.size(), sheet.getIndex() + 1);
+                    return new Spreadsheet(csv(file, sheet, extent), description);
                 }
             }
         } catch (DataException e) {
             throw e;
         } catch (RuntimeException e) {
             // The library has no exception of its own for most kinds of damage.
-            throw new DataException(file + ": is a damaged spreadsheet: " + e.getMessage(), e);
+            throw new DataException(file.path() + ": is a damaged spreadsheet: " + e.getMessage(), e);
         }
-        throw DataException.in(file, "is a spreadsheet without a table on a visible sheet");
+        throw DataException.in(
+                file.path(),
+                name == null
+                        ? "is a spreadsheet without a table on a visible sheet"
+                        : "has no table on sheet '" + name + "'");
     }
 
-    private static Extent extent(Sheet sheet) throws IOException {
-        int first = Integer.MAX_VALUE;
-        int last = -1;
+    private static Sheet find(DataFile file, List<Sheet> sheets, String name) {
+        List<String> names = sheets.stream().map(Sheet::getName).toList();
+        return sheets.stream()
+                .filter(sheet -> sheet.getName().equalsIgnoreCase(name))
+                .findFirst()
+                .or(() -> sheets.stream()
+                        .filter(sheet -> Integer.toString(sheet.getIndex() + 1).equals(name))
+                        .findFirst())
+                .orElseThrow(() -> DataException.in(
+                        file.path(),
+                        "has no sheet '" + name + "'; its sheets are " + Messages.list(names, 12)
+                                + Messages.didYouMean(name, names)));
+    }
+
+    private static Extent extent(DataFile file, Sheet sheet) throws IOException {
+        BitSet used = new BitSet();
         int rows = 0;
+        long cells = 0;
         try (Stream<Row> stream = sheet.openStream()) {
             for (Row row : (Iterable<Row>) stream::iterator) {
+                cells += row.getCellCount();
+                if (cells > MAX_PADDED_CELLS) {
+                    throw DataException.in(
+                            file.path(),
+                            "spans more than " + MAX_PADDED_CELLS
+                                    + " cells; delete the cells far beside the table, or save it as CSV");
+                }
                 boolean any = false;
                 for (int column = 0; column < row.getCellCount(); column++) {
-                    if (!cell(row, column).isEmpty()) {
-                        first = Math.min(first, column);
-                        last = Math.max(last, column);
+                    if (!raw(row.getCell(column)).isEmpty()) {
+                        used.set(column);
                         any = true;
                     }
                 }
                 rows += any ? 1 : 0;
             }
         }
-        return new Extent(first, last, rows);
+        int[] columns = IntStream.range(Math.max(0, used.nextSetBit(0)), used.length())
+                .filter(column -> used.nextSetBit(column) - used.previousSetBit(column) <= MAX_GAP)
+                .toArray();
+        return new Extent(columns, rows);
     }
 
-    private static byte[] text(Sheet sheet, Extent extent) throws IOException {
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
-        try (Stream<Row> stream = sheet.openStream();
-                CsvWriter writer = CsvWriter.builder().build(new OutputStreamWriter(text, StandardCharsets.UTF_8))) {
+    private static byte[] csv(DataFile file, Sheet sheet, Extent extent) throws IOException {
+        TableBuilder table = new TableBuilder(file);
+        SpreadsheetCells cells = new SpreadsheetCells();
+        try (Stream<Row> stream = sheet.openStream()) {
             for (Row row : (Iterable<Row>) stream::iterator) {
-                List<String> cells = new ArrayList<>();
-                for (int column = extent.first(); column <= extent.last(); column++) {
-                    cells.add(cell(row, column));
-                }
-                if (cells.stream().anyMatch(cell -> !cell.isEmpty())) {
-                    writer.writeRecord(cells);
+                List<String> texts = Arrays.stream(extent.columns)
+                        .mapToObj(column -> column < row.getCellCount() && row.getCell(column) != null
+                                ? cells.text(row.getCell(column))
+                                : "")
+                        .toList();
+                if (texts.stream().anyMatch(text -> !text.isEmpty())) {
+                    table.add(texts);
                 }
             }
         }
-        return text.toByteArray();
+        return table.bytes();
     }
 
-    private static String cell(Row row, int column) {
-        Cell cell = column < row.getCellCount() ? row.getCell(column) : null;
+    static String raw(@Nullable Cell cell) {
         String text = cell == null ? null : cell.getRawValue();
         return text == null ? "" : text.strip();
     }

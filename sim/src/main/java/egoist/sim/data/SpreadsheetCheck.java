@@ -1,5 +1,6 @@
 package egoist.sim.data;
 
+import egoist.sim.data.internal.HeapLimit;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +30,7 @@ final class SpreadsheetCheck {
 
     private final Path file;
     private final XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+    private boolean hasStyles;
     private long texts;
     private long largestText = -1;
 
@@ -42,17 +44,19 @@ final class SpreadsheetCheck {
     void check(byte[] bytes) {
         try (ZipFile zip = ZipFile.builder().setByteArray(bytes).get()) {
             if (zip.getEntry("[Content_Types].xml") == null) {
-                throw DataException.in(file, "is an archive (zip) but no spreadsheet; unpack it first");
+                throw DataException.in(file, "is a zip archive, not a spreadsheet; unpack it first");
             }
             long all = 0;
             for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
                 all += Math.max(0, entry.getSize());
+                // The library keeps all shared strings in memory.
+                HeapLimit.require(file, entry.getName().contains("sharedStrings") ? 4 * entry.getSize() : 0);
                 if (all > MAX_BYTES
                         || (entry.getSize() > SMALL && entry.getSize() / MAX_RATIO > entry.getCompressedSize())) {
                     throw DataException.in(
                             file,
-                            "unpacks to more than " + (MAX_BYTES >> 20)
-                                    + " MB, or to nearly nothing but blanks; save the sheet as CSV");
+                            "unpacks to more than " + (MAX_BYTES >> 20) + " MB, or to more than " + MAX_RATIO
+                                    + " times its size; save the sheet as CSV");
                 }
             }
             for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
@@ -65,12 +69,16 @@ final class SpreadsheetCheck {
         } catch (XMLStreamException e) {
             throw new DataException(file + ": is a damaged spreadsheet: " + e.getMessage(), e);
         } catch (IOException e) {
-            throw new DataException(
-                    file + ": begins like a spreadsheet or another archive (zip) but is none, or is damaged", e);
+            throw new DataException(file + ": is a damaged spreadsheet or zip archive", e);
         }
         if (largestText >= texts) {
             throw DataException.in(file, "is a damaged spreadsheet: a cell has text " + largestText + " of " + texts);
         }
+    }
+
+    /** Returns whether the checked workbook declares styles. The library fails if it is asked for number formats otherwise. */
+    boolean hasStyles() {
+        return hasStyles;
     }
 
     private void part(InputStream part) throws XMLStreamException, IOException {
@@ -82,7 +90,10 @@ final class SpreadsheetCheck {
                 continue;
             }
             String element = reader.getLocalName();
-            if (element.equals("si")) {
+            if (element.equals("Override")) {
+                hasStyles |= String.valueOf(reader.getAttributeValue(null, "ContentType"))
+                        .endsWith("styles+xml");
+            } else if (element.equals("si")) {
                 texts++;
             } else if (element.equals("c")) {
                 cell(String.valueOf(reader.getAttributeValue(null, "r")));
@@ -95,12 +106,12 @@ final class SpreadsheetCheck {
     }
 
     private void cell(String reference) {
-        int letters = 0;
-        while (letters < reference.length() && !Character.isDigit(reference.charAt(letters))) {
-            letters++;
+        int characters = 0;
+        while (characters < reference.length() && !Character.isDigit(reference.charAt(characters))) {
+            characters++;
         }
-        if (letters > MAX_COLUMN_LETTERS && !reference.equals("null")) {
-            throw DataException.in(file, "is a damaged spreadsheet: there is no cell " + FieldLines.shown(reference));
+        if (characters > MAX_COLUMN_LETTERS && !reference.equals("null")) {
+            throw DataException.in(file, "is a damaged spreadsheet: there is no cell " + Messages.excerpt(reference));
         }
     }
 

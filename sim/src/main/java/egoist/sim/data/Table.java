@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,24 +13,27 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Table implements Closeable {
     /** Most cells of a line. */
-    private static final int WIDEST = 1_000_000;
+    private static final int MAX_CELLS = 1_000_000;
+
+    private static final int MAX_ROW_LENGTH = 32_000_000;
+    private static final Set<String> TOTALS = Set.of("total", "grand total", "sum", "average", "mean");
 
     private final DataFile file;
-    private final Dialect dialect;
+    private final TableDialect dialect;
     private final CellReader reader;
     private final List<Integer> columns = new ArrayList<>();
 
     public Table(DataFile file) {
-        this(file, Dialect.of(file));
+        this(file, file.dialect());
     }
 
     /** A table whose lines differ in length, so that a short one above the others is no title. */
     public static Table ofUnevenLines(DataFile file) {
-        Dialect even = Dialect.of(file);
-        return new Table(file, new Dialect(even.separator(), even.decimal(), 0, "", even.sample()));
+        TableDialect even = file.dialect();
+        return new Table(file, even.withoutTitles());
     }
 
-    private Table(DataFile file, Dialect dialect) {
+    private Table(DataFile file, TableDialect dialect) {
         this.file = file;
         this.dialect = dialect;
         this.reader = new CellReader(file, dialect);
@@ -42,17 +46,30 @@ public final class Table implements Closeable {
 
     /** The next line that holds anything; null at the end. Only the latest line knows where its cells stand. */
     public @Nullable Row next() {
+        return next(MAX_CELLS);
+    }
+
+    @Nullable
+    Row next(int maxCells) {
         if (!reader.nextRow()) {
             return null;
         }
         List<String> cells = new ArrayList<>();
         columns.clear();
         int line = 0;
+        long length = 0;
         while (reader.nextCell()) {
-            if (cells.size() == WIDEST) {
-                throw DataException.at(file.path(), reader.line(), 1, "has more than " + WIDEST + " fields");
+            String cell = reader.text();
+            length += cell.length();
+            if (cells.size() == maxCells || length > MAX_ROW_LENGTH) {
+                throw DataException.at(
+                        file.path(),
+                        reader.line(),
+                        1,
+                        "has more than "
+                                + (cells.size() == maxCells ? maxCells + " fields" : MAX_ROW_LENGTH + " characters"));
             }
-            cells.add(reader.text());
+            cells.add(cell);
             columns.add(reader.column());
             line = reader.line();
         }
@@ -60,8 +77,8 @@ public final class Table implements Closeable {
     }
 
     /** Whether the name of a line says that it sums up the others. */
-    static boolean isSum(String name) {
-        return name.length() < 12 && name.toLowerCase(Locale.ROOT).matches("(grand )?total|sum|average|mean");
+    static boolean isTotal(String name) {
+        return name.length() < 12 && TOTALS.contains(name.toLowerCase(Locale.ROOT));
     }
 
     /** An error about the whole file. */
@@ -105,10 +122,13 @@ public final class Table implements Closeable {
         /** A cell as a number of either sign; NaN where it says that there is none. */
         public double number(int index) {
             String text = text(index);
-            if (Missing.says(text)) {
+            if (MissingValues.contains(text)) {
                 return Double.NaN;
             }
             Amount amount = amount(index);
+            if (amount.unit() == Unit.PERCENT) {
+                return amount.number() / 100;
+            }
             if (!amount.isNumber() || amount.unit() != null) {
                 throw wrong(index, "'" + text + "' is not a number");
             }
@@ -117,7 +137,7 @@ public final class Table implements Closeable {
 
         /** A cell as a number with its unit, if it has one; none of both if it is no number. */
         public Amount amount(int index) {
-            return Amount.of(Scale.plain(text(index), dialect.decimal()));
+            return Amount.of(ValueScale.normalize(text(index), dialect.decimal()));
         }
 
         /** Whether it holds words and no number, as a line of names of columns does. */
@@ -127,7 +147,7 @@ public final class Table implements Closeable {
                 if (amount(i).isNumber()) {
                     return false;
                 }
-                words |= !Missing.says(cells.get(i));
+                words |= !MissingValues.contains(cells.get(i));
             }
             return words;
         }
@@ -139,7 +159,7 @@ public final class Table implements Closeable {
          */
         public boolean isRemark(int key) {
             return text(0).startsWith("```")
-                    || isSum(text(key))
+                    || isTotal(text(key))
                     || (text(key).isEmpty()
                             && cells.stream().noneMatch(cell -> Amount.of(cell).isNumber()));
         }
@@ -159,13 +179,18 @@ public final class Table implements Closeable {
 
         /** An error about a cell of the latest line: {@code file:line:column: field 5: ...}. */
         public DataException wrong(int index, String what) {
+            if (file.isConverted()) {
+                return wrong(what);
+            }
             int column = index < columns.size() ? columns.get(index) : 1;
             return DataException.at(file.path(), line, column, "field " + (index + 1) + ": " + what);
         }
 
         /** An error about the whole line. */
         public DataException wrong(String what) {
-            return DataException.at(file.path(), line, 1, what);
+            return file.isConverted()
+                    ? DataException.in(file.path(), "in the record " + Messages.list(cells, 6) + ": " + what)
+                    : DataException.at(file.path(), line, 1, what);
         }
     }
 }

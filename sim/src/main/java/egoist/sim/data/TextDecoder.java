@@ -139,7 +139,7 @@ final class TextDecoder extends Reader {
     }
 
     /** Whether a letter was taken for one of Windows-1252. */
-    boolean isWindows() {
+    boolean isWindows1252() {
         return windows;
     }
 

@@ -3,30 +3,25 @@ package egoist.sim.data;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
+import egoist.sim.data.internal.HeapLimit;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
- * Nodes and links of a topology file. If every pair of nodes has a link, the links are the measured network; else the best paths
- * over them are: the shortest for delays, the widest for bandwidths. A link whose delay the file does not say gets it from the
- * places of its ends, along the great circle.
+ * The nodes and links of a topology file, and their conversion to a matrix. If every pair of nodes has a link, the links are the
+ * measurements. Otherwise the best paths are: the shortest for delays and the widest for bandwidths. A link without a delay gets one from
+ * the locations of its ends; see {@link GeographicLinks}.
  */
 final class Topology {
-    /** Most links, each direction counted: 200 MB. */
-    private static final int MAX_LINKS = 25_000_000;
-
-    private static final int NODE_BITS = 13;
-    private static final int VALUE_BITS = 31;
-
-    /** The value of a link of which the file does not say it; larger than any value. */
-    private static final int UNSAID = Integer.MAX_VALUE;
-
-    private static final int FEW = 5;
+    /** The settings that apply to every topology. */
+    static final Set<String> SETTINGS = Set.of("paths");
 
     private final DataFile file;
     private final Wanted wanted;
@@ -36,13 +31,21 @@ final class Topology {
     private final Map<String, Integer> rows = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
 
-    /** Uplink and downlink of nodes, in kbit/s, by row. */
-    private final Map<Integer, double[]> access = new HashMap<>();
+    /** For each node, the best link to each other node. Rows grow on demand. */
+    private final List<int[]> links = new ArrayList<>();
 
-    /** Sender, receiver and value in one number, to be sorted by pair. */
-    private long[] links = new long[1024];
+    /** For each node, the targets of its links that have no value. */
+    private final List<BitSet> unvalued = new ArrayList<>();
 
-    private int count;
+    /** Nodes that only mark where cables meet. */
+    private final BitSet junctions = new BitSet();
+
+    /** The uplink and downlink of nodes in kbit/s, by row. */
+    private final Map<Integer, double[]> access = new TreeMap<>();
+
+    private List<String> unusedAttributes = List.of();
+    private boolean preferShortestPaths;
+    private boolean anyValue;
 
     Topology(DataFile file, Wanted wanted) {
         this.file = file;
@@ -51,38 +54,36 @@ final class Topology {
     }
 
     /**
-     * A node of the file.
+     * Adds a node and returns its row.
      *
-     * @param key by which links name it
-     * @param name for people; empty if it has none but the key
-     * @return its row
+     * @param key the id by which links refer to the node
+     * @param name empty if the key is also the name
      */
     int node(String key, String name, double latitude, double longitude) {
         if (rows.containsKey(key)) {
-            throw DataException.in(file.path(), "node '" + key + "' is there twice, or has no id of its own");
+            throw DataException.in(file.path(), "two nodes have the id '" + Messages.excerpt(key) + "'");
         }
-        if (nodes.size() == Measurements.MAX_NODES) {
-            throw DataException.in(
-                    file.path(),
-                    "has more than " + Measurements.MAX_NODES + " nodes; larger networks are not supported");
-        }
+        Measurements.requireSupportedSize(file, nodes.size() + 1);
         rows.put(key, nodes.size());
         keys.add(key);
         nodes.add(new Node(name.isEmpty() ? key : name, latitude, longitude));
+        links.add(new int[0]);
+        unvalued.add(new BitSet());
         return nodes.size() - 1;
     }
 
-    /** A node known by its key alone, new or not. */
+    /** Returns the row of a node, adding the node if it is new. */
     int node(String key) {
         Integer row = rows.get(key);
         return row == null ? node(key, "", Double.NaN, Double.NaN) : row;
     }
 
-    /** A node that the file has named before. */
-    int known(String key) {
+    /** Returns the row of a node that the file has declared. */
+    int indexOf(String key) {
         Integer row = rows.get(key);
         if (row == null) {
-            throw DataException.in(file.path(), "a link leads to node '" + key + "', which is not among the nodes");
+            throw DataException.in(
+                    file.path(), "a link leads to node '" + Messages.excerpt(key) + "', which is not among the nodes");
         }
         return row;
     }
@@ -92,42 +93,40 @@ final class Topology {
     }
 
     /**
-     * A link in one direction. Of several between the same nodes the best counts, and none from a node to itself.
+     * Adds a link in one direction. Of parallel links the best counts; links from a node to itself are ignored.
      *
-     * @param value one-way microseconds or kbit/s; NaN if the file does not say it
+     * @param value one-way microseconds or kbit/s; NaN if the file does not specify it
      */
     void link(int from, int to, double value) {
         if (from == to) {
             return;
         }
-        if (count == MAX_LINKS) {
-            throw DataException.in(file.path(), "has more than " + MAX_LINKS + " links");
+        if (Double.isNaN(value)) {
+            unvalued.get(from).set(to);
+            return;
         }
         if (value < 0 || value > algebra.mostOfLink()) {
             throw DataException.in(
                     file.path(),
-                    "the link from '" + nodes.get(from).name() + "' to '"
-                            + nodes.get(to).name() + "' has a value out of range; is the unit right?");
+                    "the link from '" + Messages.excerpt(nodes.get(from).name()) + "' to '"
+                            + Messages.excerpt(nodes.get(to).name())
+                            + "' has a value out of range; is the unit right?");
         }
-        links = count == links.length ? Arrays.copyOf(links, Math.min(2 * count, MAX_LINKS)) : links;
-        long ends = (long) from << NODE_BITS | to;
-        links[count++] = ends << VALUE_BITS | (Double.isNaN(value) ? UNSAID : Math.max(1, Math.round(value)));
+        int[] row = row(from, to + 1);
+        int rounded = (int) Math.max(1, Math.round(value));
+        row[to] = row[to] == PathAlgebra.NO_LINK || algebra.better(rounded, row[to]) ? rounded : row[to];
+        anyValue = true;
     }
 
-    /** What a node can send and receive, in kbit/s; NaN if the file does not say it. Counts where links have no bandwidth. */
-    void access(int row, double up, double down) {
-        if (up >= 0 && down >= 0) {
-            access.put(row, new double[] {up, down});
+    private int[] row(int from, int minLength) {
+        int[] row = links.get(from);
+        if (row.length < minLength) {
+            int length = row.length;
+            row = Arrays.copyOf(row, Math.min(Measurements.MAX_NODES, Math.max(nodes.size(), 2 * length)));
+            Arrays.fill(row, length, row.length, PathAlgebra.NO_LINK);
+            links.set(from, row);
         }
-    }
-
-    private void linksOfAccess() {
-        count = 0;
-        for (Map.Entry<Integer, double[]> from : access.entrySet()) {
-            for (Map.Entry<Integer, double[]> to : access.entrySet()) {
-                link(from.getKey(), to.getKey(), Math.min(from.getValue()[0], to.getValue()[1]));
-            }
-        }
+        return row;
     }
 
     void linkBothWays(int a, int b, double value) {
@@ -135,133 +134,157 @@ final class Topology {
         link(b, a, value);
     }
 
+    /** Sets what a node can send and receive, in kbit/s. These rates are used only if no link has a bandwidth. */
+    void access(int row, double up, double down) {
+        if (up >= 0 && down >= 0) {
+            access.put(row, new double[] {up, down});
+        }
+    }
+
+    void markJunction(int row) {
+        junctions.set(row);
+    }
+
+    /** Makes shortest paths the default even if every pair has a link. */
+    void preferShortestPaths() {
+        preferShortestPaths = true;
+    }
+
+    /** Names the numeric edge attributes that the error message offers if no link has a value. */
+    void suggest(List<String> attributes) {
+        unusedAttributes = attributes;
+    }
+
     void note(String sentence) {
         notes.add(sentence);
     }
 
+    /** Returns the network of a format that defines the unit of its links. */
+    Measurements measurements(String formatName, String namesOrigin, ValueScale scale) {
+        return measurements(formatName, namesOrigin, scale.text(), scale.origin());
+    }
+
     /**
-     * The network.
+     * Returns the network.
      *
-     * @param names where the names are from, as in {@link Understood#names}
+     * @param namesOrigin as in {@link Understood#names}
      * @param unit as in {@link Understood#unit}
      */
-    Measurements measurements(String form, String names, String unit) {
-        int size = nodes.size();
-        if (size < 2 || count == 0) {
-            throw DataException.in(file.path(), "has " + size + " nodes and " + count + " links; that is no network");
+    Measurements measurements(String formatName, String namesOrigin, String unit, String unitOrigin) {
+        if (size() < 2 || (!anyValue && unvalued.stream().allMatch(BitSet::isEmpty))) {
+            throw DataException.in(
+                    file.path(),
+                    size() < 2 ? "has " + Messages.count(size(), "node") + "; at least 2 are needed" : "has no links");
         }
-        String from = valuesFromPlaces() ? "delays from the places of the nodes" : unit;
-        from = from.isEmpty() ? "the narrower of uplink and downlink" : from;
-        int[][] values = direct();
-        if (Halves.mirror(values)) {
-            notes.add("each link is there in one direction, which counts for both");
-        }
-        long pairs = pairs(values);
-        if (Halves.missing(values) == 0) {
-            notes.add("a link for every pair");
+        boolean valuesInFile = anyValue;
+        if (algebra == PathAlgebra.ADDITIVE) {
+            addGeographicLinks();
         } else {
-            notes.add((algebra == PathAlgebra.ADDITIVE ? "shortest" : "widest") + " paths over " + pairs + " links");
-            paths(values);
+            addAccessLinks();
         }
+        if (!anyValue) {
+            throw DataException.in(file.path(), noValues());
+        }
+        int[][] values = matrix();
+        int[] kept = IntStream.range(0, size())
+                .filter(row -> !isBareJunction(values, row))
+                .toArray();
+        if (kept.length < size()) {
+            notes.add(Messages.count(size() - kept.length, "junction") + " without a location left out as nodes");
+        }
+        int[][] result = applyPaths(kept.length == size() ? values : select(values, kept));
+        String derived = algebra == PathAlgebra.ADDITIVE
+                ? "delays from the places of the nodes"
+                : "the narrower of uplink and downlink";
+        MatrixStatistics statistics = new MatrixStatistics(result);
         Understood understood = new Understood(
-                form,
-                size,
-                names,
-                from,
-                Spread.of(values, wanted.quantity()),
-                Halves.missing(values),
+                formatName,
+                kept.length,
+                namesOrigin,
+                valuesInFile ? unit : derived,
+                statistics.spread(wanted.quantity()),
+                statistics.missingShare(),
                 notes,
-                List.of());
-        return new Measurements(named(), values, understood);
+                List.of(),
+                ReadChoices.NONE.withUnitOrigin(valuesInFile ? unitOrigin : ""));
+        return new Measurements(uniquelyNamed(kept), result, understood);
     }
 
-    /** Gives links without a delay the one of their length on the earth; says whether all were such. */
-    private boolean valuesFromPlaces() {
-        int unsaid = 0;
-        int kept = 0;
-        Set<String> nowhere = new HashSet<>();
-        for (int link = 0; link < count; link++) {
-            if ((links[link] & UNSAID) != UNSAID) {
-                links[kept++] = links[link];
-                continue;
-            }
-            unsaid++;
-            long ends = links[link] >>> VALUE_BITS;
-            Node from = nodes.get((int) (ends >>> NODE_BITS));
-            Node to = nodes.get((int) (ends & ((1 << NODE_BITS) - 1)));
-            if (algebra == PathAlgebra.ADDITIVE && from.located() && to.located()) {
-                double kilometres =
-                        GreatCircle.kilometres(from.latitude(), from.longitude(), to.latitude(), to.longitude());
-                links[kept++] = ends << VALUE_BITS | Math.max(1, Math.round(kilometres * GreatCircle.MICROS_PER_KM));
-            } else {
-                (from.located() ? Set.of(to) : to.located() ? Set.of(from) : Set.of(from, to))
-                        .forEach(node -> nowhere.add(node.name()));
-            }
+    private void addGeographicLinks() {
+        if (anyValue && unvalued.stream().anyMatch(targets -> !targets.isEmpty())) {
+            notes.add("links without a delay get one from the places of their ends");
         }
-        if (kept == 0 && !access.isEmpty()) {
-            linksOfAccess();
-            return false;
+        GeographicLinks geographic = new GeographicLinks(nodes, unvalued);
+        geographic.addTo(this);
+        List<String> unlocated = geographic
+                .unlocated()
+                .filter(row -> !junctions.get(row))
+                .mapToObj(row -> nodes.get(row).name())
+                .sorted()
+                .toList();
+        if (!unlocated.isEmpty()) {
+            notes.add("these nodes have no location, so paths only pass through them: " + Messages.list(unlocated, 5));
         }
-        if (kept == 0) {
-            throw DataException.in(file.path(), nothingSaid());
-        }
-        if (kept < count) {
-            notes.add(
-                    algebra == PathAlgebra.ADDITIVE
-                            ? "links of " + few(nowhere) + " are left out, as these nodes have no place"
-                            : "links without a bandwidth are left out");
-        }
-        boolean all = unsaid == count;
-        count = kept;
-        return all;
     }
 
-    private String nothingSaid() {
-        return algebra == PathAlgebra.ADDITIVE
-                ? "has links without delays, and nodes without latitude and longitude to take them from; give each"
-                        + " link a delay (attribute 'latency', such as \"12 ms\") or each node its place"
+    private void addAccessLinks() {
+        if (!anyValue) {
+            access.forEach((from, sender) ->
+                    access.forEach((to, receiver) -> link(from, to, Math.min(sender[0], receiver[1]))));
+        } else if (unvalued.stream().anyMatch(targets -> !targets.isEmpty())) {
+            notes.add("links without a bandwidth are left out");
+        }
+    }
+
+    private String noValues() {
+        String advice = algebra == PathAlgebra.ADDITIVE
+                ? "has links without delays, and no two connected nodes with a latitude and longitude to derive them from; give each link a"
+                        + " delay (attribute 'latency', such as \"12 ms\") or each node its location"
                 : "has links without bandwidths; give each link one (attribute 'bandwidth', such as \"10 Gbit/s\")";
+        return unusedAttributes.isEmpty() ? advice : advice + ", or " + Messages.chooseOne("value", unusedAttributes);
     }
 
-    private static String few(Set<String> names) {
-        List<String> sorted = names.stream().sorted().toList();
-        return sorted.size() <= FEW
-                ? String.join(", ", sorted)
-                : String.join(", ", sorted.subList(0, FEW)) + " and " + (sorted.size() - FEW) + " more";
-    }
-
-    /** The best link of each pair. */
-    private int[][] direct() {
-        int[][] values = new int[nodes.size()][nodes.size()];
-        for (int[] row : values) {
-            Arrays.fill(row, PathAlgebra.NO_LINK);
+    private int[][] matrix() {
+        int[][] values = new int[size()][];
+        for (int from = 0; from < values.length; from++) {
+            int[] row = row(from, size());
+            values[from] = row.length == size() ? row : Arrays.copyOf(row, size());
+            links.set(from, values[from]);
         }
-        for (int link = 0; link < count; link++) {
-            int value = (int) (links[link] & Integer.MAX_VALUE);
-            long ends = links[link] >>> VALUE_BITS;
-            int[] row = values[(int) (ends >>> NODE_BITS)];
-            int to = (int) (ends & ((1 << NODE_BITS) - 1));
-            if (row[to] == PathAlgebra.NO_LINK || algebra.better(value, row[to])) {
-                row[to] = value;
-            }
-        }
-        links = new long[0];
         return values;
     }
 
-    /** How many pairs have a link in one direction at least. */
-    private static long pairs(int[][] values) {
-        long pairs = 0;
-        for (int a = 0; a < values.length; a++) {
-            for (int b = 0; b < a; b++) {
-                pairs += values[a][b] == PathAlgebra.NO_LINK && values[b][a] == PathAlgebra.NO_LINK ? 0 : 1;
-            }
-        }
-        return pairs;
+    private boolean isBareJunction(int[][] values, int node) {
+        return junctions.get(node)
+                && !nodes.get(node).located()
+                && IntStream.range(0, size())
+                        .allMatch(other -> values[node][other] == PathAlgebra.NO_LINK
+                                && values[other][node] == PathAlgebra.NO_LINK);
     }
 
-    /** Replaces links by the best paths over them. */
-    private void paths(int[][] values) {
+    private static int[][] select(int[][] values, int[] kept) {
+        return Arrays.stream(kept)
+                .mapToObj(
+                        from -> Arrays.stream(kept).map(to -> values[from][to]).toArray())
+                .toArray(int[][]::new);
+    }
+
+    private int[][] applyPaths(int[][] values) {
+        Boolean setting = wanted.selection().shortestPaths();
+        // One-way links that connect all nodes, such as a directed ring, are meant as they are.
+        if (!Symmetry.isStronglyConnected(values) && Symmetry.mirror(values, 1)) {
+            notes.add("each link is given in one direction, which counts for both");
+        }
+        long pairs = Symmetry.linkedPairs(values);
+        boolean complete = new MatrixStatistics(values).missing == 0;
+        if (setting != null ? !setting : complete && !preferShortestPaths) {
+            notes.add(complete ? "a link for every pair" : Messages.count(pairs, "link") + ", without paths over them");
+            return values;
+        }
+        notes.add((algebra == PathAlgebra.ADDITIVE ? "shortest" : "widest") + " paths over "
+                + Messages.count(pairs, "link")
+                + (complete && setting == null ? ", as in Shadow ('paths: direct' keeps the links)" : ""));
+        HeapLimit.require(file.path(), (long) Integer.BYTES * values.length * values.length + 48 * pairs);
         Overlay overlay = new Overlay(values.length, 4);
         for (int from = 0; from < values.length; from++) {
             for (int to = 0; to < values.length; to++) {
@@ -280,42 +303,50 @@ final class Topology {
                         : (int) Math.min(costs[to], algebra.mostOfLink());
             }
         }
+        return values;
     }
 
-    /** The nodes, those of the same name told apart by their keys. */
-    private List<Node> named() {
-        Set<String> seen = new HashSet<>();
-        Set<String> shared = new HashSet<>();
-        nodes.forEach(node -> {
-            if (!seen.add(node.name())) {
-                shared.add(node.name());
-            }
-        });
+    /** Appends the key to names that several nodes share. */
+    private List<Node> uniquelyNamed(int[] kept) {
+        Map<String, Integer> uses = new HashMap<>();
+        Arrays.stream(kept).forEach(row -> uses.merge(nodes.get(row).name(), 1, Integer::sum));
         List<Node> named = new ArrayList<>();
-        for (int row = 0; row < nodes.size(); row++) {
+        for (int row : kept) {
             Node node = nodes.get(row);
-            String name = shared.contains(node.name()) ? node.name() + " (" + keys.get(row) + ")" : node.name();
-            named.add(new Node(name, node.latitude(), node.longitude()));
+            boolean shared = uses.getOrDefault(node.name(), 0) > 1;
+            named.add(
+                    shared
+                            ? new Node(node.name() + " (" + keys.get(row) + ")", node.latitude(), node.longitude())
+                            : node);
         }
         return named;
     }
 
     /**
-     * What a length is multiplied by in a form that says lengths of links, but no times.
+     * Returns the scale for a format that specifies lengths of links but no times.
      *
-     * @throws DataException if the scenario does not say the unit
+     * @throws DataException if the setting {@code unit} is not given
      */
-    double factorOfLengths(String form) {
+    ValueScale scaleOfLengths(String formatName) {
         if (wanted.quantity() == Quantity.BANDWIDTH) {
-            throw DataException.in(file.path(), "says lengths of links but no bandwidths (" + form + ")");
+            throw DataException.in(file.path(), "specifies lengths of links but no bandwidths (" + formatName + ")");
         }
         if (wanted.unit() == null) {
             throw DataException.in(
                     file.path(),
-                    "says lengths of links but no delays (" + form
-                            + "); with 'unit: ms' a length of 1 takes 1 ms"
-                            + " one way");
+                    "specifies lengths of links but no delays (" + formatName
+                            + "); with 'unit: ms', a length of 1 takes 1 ms one way");
         }
-        return wanted.factor(wanted.unit(), Kind.ONE_WAY);
+        return ValueScale.of(wanted, wanted.unit(), Kind.ONE_WAY);
+    }
+
+    /** Rejects a file that has fewer nodes or links than its header declares. */
+    void requireComplete(double declaredNodes, double declaredLinks, long linksFound) {
+        if (size() < declaredNodes || linksFound < declaredLinks) {
+            throw DataException.in(
+                    file.path(),
+                    "is cut short: its header declares " + (long) declaredNodes + " nodes and " + (long) declaredLinks
+                            + " links, but it has " + size() + " and " + linksFound);
+        }
     }
 }

@@ -5,16 +5,17 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a reader took a file for, so that a person can see whether it is right.
+ * A summary of how a file was read, from which a user can check the result.
  *
- * @param form name of the form
- * @param nodes how many
- * @param names where the names of the nodes are from, such as {@code "first row and column"}; empty if they have none
- * @param unit the numbers as they were taken, such as {@code "round trips in ms"} or {@code "Mbit/s"}
- * @param spread smallest, median and largest value
- * @param missing share of ordered pairs without a measurement, 0 to 1; NaN where pairs are not what was measured
- * @param notes what else a reader of the results should know, such as that one half was mirrored
- * @param warnings what is odd, each with the setting that mends it
+ * @param form the name of the format
+ * @param nodes the number of nodes
+ * @param names where the node names came from, such as {@code "first row and column"}; empty if there are none
+ * @param unit how the numbers were interpreted, such as {@code "round trips in ms"} or {@code "Mbit/s"}
+ * @param spread the smallest, median and largest value
+ * @param missing the share of ordered pairs without a measurement, 0 to 1; NaN if the file does not describe pairs
+ * @param notes further facts about the result, such as that one half of a matrix was mirrored
+ * @param warnings suspicious findings, each with the setting that resolves it
+ * @param choices the columns and rows that were used, and the origin of the unit
  */
 public record Understood(
         String form,
@@ -24,32 +25,48 @@ public record Understood(
         Spread spread,
         double missing,
         List<String> notes,
-        List<String> warnings) {
-
+        List<String> warnings,
+        ReadChoices choices) {
     public Understood {
         notes = List.copyOf(notes);
         warnings = List.copyOf(warnings);
     }
 
-    /** Of a table that says something of nodes, not of pairs: loads, sessions, places. */
+    /** Creates a summary without choices. */
+    public Understood(
+            String form,
+            int nodes,
+            String names,
+            String unit,
+            Spread spread,
+            double missing,
+            List<String> notes,
+            List<String> warnings) {
+        this(form, nodes, names, unit, spread, missing, notes, warnings, ReadChoices.NONE);
+    }
+
+    /** Creates the summary of a table that describes nodes rather than pairs, such as loads or sessions. */
     public static Understood ofNodes(
             String form, int nodes, String names, String unit, Spread spread, List<String> notes) {
         return new Understood(form, nodes, names, unit, spread, Double.NaN, notes, List.of());
     }
 
-    /** The same of a network whose names are from elsewhere. */
-    Understood named(String source) {
-        return new Understood(form, nodes, source, unit, spread, missing, notes, warnings);
+    Understood withNames(String origin) {
+        return new Understood(form, nodes, origin, unit, spread, missing, notes, warnings, choices);
     }
 
-    /** The same with one more note. */
+    Understood withChoices(ReadChoices other) {
+        return new Understood(form, nodes, names, unit, spread, missing, notes, warnings, other);
+    }
+
+    /** Returns a copy with one more note. */
     public Understood noted(String note) {
         List<String> all = new ArrayList<>(notes);
         all.add(note);
-        return new Understood(form, nodes, names, unit, spread, missing, all, warnings);
+        return new Understood(form, nodes, names, unit, spread, missing, all, warnings, choices);
     }
 
-    /** One line, without the warnings. */
+    /** Returns the summary as one line, without the warnings. */
     public String line() {
         StringBuilder line = new StringBuilder();
         line.append(form).append(", ").append(nodes).append(" nodes");
@@ -61,6 +78,7 @@ public record Understood(
                             ? ", nothing missing"
                             : String.format(Locale.ROOT, ", %.1f %% not measured", 100 * missing));
         }
+        choices.clauses().forEach(clause -> line.append("; ").append(clause));
         notes.forEach(note -> line.append("; ").append(note));
         return line.toString();
     }

@@ -2,6 +2,7 @@ package egoist.sim.data;
 
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Units that delays, bandwidths and loads are written in. */
@@ -32,7 +33,18 @@ public enum Unit {
     private static final Map<String, Unit> TIMES = Map.ofEntries(
             Map.entry("ns", NANOSECONDS),
             Map.entry("nanoseconds", NANOSECONDS),
+            Map.entry("nanosecond", NANOSECONDS),
+            Map.entry("nanos", NANOSECONDS),
+            Map.entry("nanosec", NANOSECONDS),
+            Map.entry("nanosecs", NANOSECONDS),
+            Map.entry("nsec", NANOSECONDS),
+            Map.entry("nsecs", NANOSECONDS),
             Map.entry("us", MICROSECONDS),
+            Map.entry("usecs", MICROSECONDS),
+            Map.entry("\u00b5sec", MICROSECONDS),
+            Map.entry("\u03bcsec", MICROSECONDS),
+            Map.entry("microsec", MICROSECONDS),
+            Map.entry("microsecs", MICROSECONDS),
             Map.entry("usec", MICROSECONDS),
             Map.entry("\u00b5s", MICROSECONDS),
             Map.entry("\u03bcs", MICROSECONDS),
@@ -43,6 +55,8 @@ public enum Unit {
             Map.entry("msec", MILLISECONDS),
             Map.entry("msecs", MILLISECONDS),
             Map.entry("millis", MILLISECONDS),
+            Map.entry("millisec", MILLISECONDS),
+            Map.entry("millisecs", MILLISECONDS),
             Map.entry("millisecond", MILLISECONDS),
             Map.entry("milliseconds", MILLISECONDS),
             Map.entry("s", SECONDS),
@@ -50,6 +64,9 @@ public enum Unit {
             Map.entry("secs", SECONDS),
             Map.entry("second", SECONDS),
             Map.entry("seconds", SECONDS));
+
+    private static final Pattern PER_SECOND = Pattern.compile("(?i)(ps|/s|/sec|/second| per second)$");
+    private static final Pattern BITS_OR_BYTES = Pattern.compile("(bits?|bytes?|b)$");
 
     private final Quantity quantity;
     private final String text;
@@ -75,10 +92,10 @@ public enum Unit {
     }
 
     private static @Nullable Unit bandwidth(String text) {
-        String rate = text.replaceFirst("(?i)(ps|/s|/sec|/second| per second)$", "");
+        String rate = PER_SECOND.matcher(text).replaceFirst("");
         boolean perSecond = rate.length() < text.length();
         String lower = rate.toLowerCase(Locale.ROOT);
-        String size = lower.replaceFirst("(bits?|bytes?|b)$", "");
+        String size = BITS_OR_BYTES.matcher(lower).replaceFirst("");
         String noun = lower.substring(size.length());
         if (noun.isEmpty() || (noun.equals("b") && !perSecond && size.isEmpty())) {
             return null;

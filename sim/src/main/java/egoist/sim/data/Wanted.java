@@ -3,13 +3,14 @@ package egoist.sim.data;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a scenario says about a file. What it does not say is null: the form knows it, or the reader finds it out.
+ * The settings for reading a data file. A null component leaves the choice to the format or to detection.
  *
- * @param unit unit of the numbers that carry none themselves
- * @param kind whether delays count there and back
- * @param statistic which value stands for several measurements of a pair
- * @param missing a number that means not measured, such as 0 or 99999; NaN if every number is one
- * @param named whether the first row and column are names where both numbers and names are possible
+ * @param unit the unit of numbers that are written without one
+ * @param kind whether delays are round-trip or one-way
+ * @param statistic how several measurements of a pair are combined
+ * @param missing a number that means "not measured", such as 0 or 99999; NaN if every number is a measurement
+ * @param named whether a first row and column of numbers are node names
+ * @param selection the format, columns and rows to read
  */
 public record Wanted(
         Quantity quantity,
@@ -17,26 +18,39 @@ public record Wanted(
         @Nullable Kind kind,
         Statistic statistic,
         @Nullable Double missing,
-        @Nullable Boolean named) {
-
-    /** Delays, nothing else being said. */
+        @Nullable Boolean named,
+        Selection selection) {
+    /** The default settings for delays. */
     public static final Wanted LATENCY = new Wanted(Quantity.LATENCY, null, null, Statistic.MEDIAN, null, null);
 
-    /** Bandwidths, nothing else being said. */
+    /** The default settings for bandwidths. */
     public static final Wanted BANDWIDTH = new Wanted(Quantity.BANDWIDTH, null, null, Statistic.MEDIAN, null, null);
 
-    /** Loads, nothing else being said. */
+    /** The default settings for loads. */
     public static final Wanted LOAD = new Wanted(Quantity.LOAD, null, null, Statistic.MEDIAN, null, null);
 
-    /**
-     * What a number of a file is multiplied by to be one-way microseconds or kbit/s. What the scenario says goes before what the
-     * form defines.
-     */
+    /** Creates settings that leave the format, columns and rows to the reader. */
+    public Wanted(
+            Quantity quantity,
+            @Nullable Unit unit,
+            @Nullable Kind kind,
+            Statistic statistic,
+            @Nullable Double missing,
+            @Nullable Boolean named) {
+        this(quantity, unit, kind, statistic, missing, named, Selection.AUTO);
+    }
+
+    /** Returns a copy with another selection. */
+    public Wanted with(Selection other) {
+        return new Wanted(quantity, unit, kind, statistic, missing, named, other);
+    }
+
+    /** Returns the factor that converts a file's numbers to one-way microseconds or kbit/s. Settings override the format's defaults. */
     public double factor(Unit unitOfForm, Kind kindOfForm) {
         return factorAt(unit == null ? unitOfForm : unit, kindOfForm);
     }
 
-    /** The same for a number that carries its unit itself, which no setting changes. */
+    /** Returns the factor for a number that is written with its unit, which no setting overrides. */
     public double factorAt(Unit written, Kind kindOfForm) {
         boolean halved = quantity == Quantity.LATENCY && (kind == null ? kindOfForm : kind) == Kind.ROUND_TRIP;
         return halved ? written.factor() / 2 : written.factor();

@@ -2,20 +2,28 @@ package egoist.sim.network;
 
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
+import egoist.sim.data.Form;
+import egoist.sim.data.Forms;
 import egoist.sim.data.Kind;
 import egoist.sim.data.Quantity;
+import egoist.sim.data.Selection;
 import egoist.sim.data.Statistic;
 import egoist.sim.data.Unit;
 import egoist.sim.data.Wanted;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The settings all measured data shares: the file, what its numbers are, and which of them are none. */
 public final class DataSettings {
     private static final String AUTO = "auto";
+    private static final int MAX_POSITION = 99_999;
+    private static final long MAX_PLACEHOLDER = 999_999_999_999L;
 
     static final Parameter UNIT = Parameter.choice(
             "unit",
@@ -36,9 +44,10 @@ public final class DataSettings {
             List.of(AUTO, "rtt", "one-way"),
             "what the numbers are: round trips (halved) or one-way delays; auto: as the form of the file has it, else"
                     + " rtt");
-    static final Parameter MISSING = Parameter.text(
+    static final Parameter MISSING = textOrNumber(
             "missing",
-            AUTO,
+            0,
+            MAX_PLACEHOLDER,
             "a number that means not measured, such as 0 or 99999; none: every number is a measurement; auto: what"
                     + " stands out");
     static final Parameter NAMED = Parameter.choice(
@@ -49,13 +58,61 @@ public final class DataSettings {
             List.of("median", "minimum", "mean"),
             "which value stands for several measurements of a pair");
 
-    /** Those of a matrix of delays. */
-    static final List<Parameter> LATENCY = List.of(UNIT, KIND, MISSING, NAMED, STATISTIC);
+    /** The settings that override the format, columns and rows that the reader would choose. */
+    private static final List<Parameter> SELECTION = List.of(
+            Parameter.text(
+                    "format",
+                    AUTO,
+                    "format of the file: "
+                            + Forms.all().stream().map(Form::id).sorted().collect(Collectors.joining(", "))
+                            + "; auto: detected from its contents"),
+            textOrNumber(
+                    "from", 1, MAX_POSITION, "column of senders, by heading or by number from 1; join several with +"),
+            textOrNumber(
+                    "to", 1, MAX_POSITION, "column of receivers, by heading or by number from 1; join several with +"),
+            textOrNumber(
+                    "value",
+                    1,
+                    MAX_POSITION,
+                    "column of measurements, by heading or by number from 1; in a graph, the edge attribute"),
+            Parameter.text(
+                    "where",
+                    AUTO,
+                    "keep only rows with these values, such as phase=rtt,protocol=icmp; phase=* combines all phases"),
+            textOrNumber(
+                    "sheet",
+                    1,
+                    MAX_POSITION,
+                    "sheet of a workbook, by name or by number from 1; auto: the first with a table"),
+            Parameter.choice(
+                    "transpose",
+                    AUTO,
+                    List.of(AUTO, "true", "false", "yes", "no"),
+                    "swap senders and receivers; auto: only if the corner of a matrix labels its rows as receivers"),
+            Parameter.choice(
+                    "paths",
+                    AUTO,
+                    List.of(AUTO, "best", "direct"),
+                    "what a graph yields: its best paths or only its links; auto: the links if every pair has one, except in Shadow's GML"));
 
-    /** Those of a matrix of bandwidths. */
-    static final List<Parameter> BANDWIDTH = List.of(BANDWIDTH_UNIT, MISSING, NAMED, STATISTIC);
+    /** The settings for a file of delays. */
+    static final List<Parameter> LATENCY = join(List.of(UNIT, KIND, MISSING, NAMED, STATISTIC), SELECTION, List.of());
+
+    /** The settings for a file of bandwidths. */
+    static final List<Parameter> BANDWIDTH =
+            join(List.of(BANDWIDTH_UNIT, MISSING, NAMED, STATISTIC), SELECTION, List.of());
 
     private DataSettings() {}
+
+    /** Declares a text setting whose value may also be written as a whole number without quotes. */
+    private static Parameter textOrNumber(String name, long min, long max, String description) {
+        return new Parameter(name, Parameter.Kind.TEXT, AUTO, (double) min, (double) max, List.of(), description);
+    }
+
+    /** Concatenates the settings of a model. */
+    static List<Parameter> join(List<Parameter> first, List<Parameter> second, List<Parameter> third) {
+        return Stream.of(first, second, third).flatMap(List::stream).toList();
+    }
 
     /**
      * What settings given by hand say of a file, as the scenario's keys of the same names do.
@@ -105,7 +162,42 @@ public final class DataSettings {
                 kind,
                 Statistic.valueOf(parameters.choice("statistic").toUpperCase(Locale.ROOT)),
                 missing(parameters.text("missing")),
-                names.equals(AUTO) ? null : names.equals("yes"));
+                names.equals(AUTO) ? null : names.equals("yes"),
+                selection(parameters));
+    }
+
+    private static Selection selection(Parameters parameters) {
+        String format = given(parameters, "format");
+        String transpose = parameters.choice("transpose");
+        String paths = parameters.choice("paths");
+        return new Selection(
+                format == null ? null : Forms.named(format).id(),
+                given(parameters, "from"),
+                given(parameters, "to"),
+                given(parameters, "value"),
+                conditions(given(parameters, "where")),
+                given(parameters, "sheet"),
+                transpose.equals(AUTO) ? null : transpose.matches("true|yes"),
+                paths.equals(AUTO) ? null : paths.equals("best"));
+    }
+
+    private static @Nullable String given(Parameters parameters, String key) {
+        String text = parameters.text(key).strip();
+        return text.equals(AUTO) ? null : text;
+    }
+
+    /** Parses {@code a=1,b=2}. A comma belongs to the value unless another condition follows it. */
+    private static Map<String, String> conditions(@Nullable String where) {
+        Map<String, String> conditions = new LinkedHashMap<>();
+        for (String condition : where == null ? new String[0] : where.split(",(?=[^,=]+=)", -1)) {
+            String[] sides = condition.split("==?", 2);
+            if (sides.length != 2 || sides[0].isBlank() || conditions.put(sides[0].strip(), sides[1].strip()) != null) {
+                throw new IllegalArgumentException(
+                        "'where' must be COLUMN=VALUE, or several such conditions for different columns separated by commas, not '"
+                                + where + "'");
+            }
+        }
+        return conditions;
     }
 
     private static @Nullable Double missing(String text) {

@@ -63,7 +63,7 @@ final class Matrix {
                 : new Matrix(
                         file,
                         rows,
-                        new Measurements(read.nodes(), rows, read.understood().noted(note)));
+                        new Measurements(read.nodes(), rows, read.understood().noted(note), read.diagonal()));
     }
 
     Path file() {

@@ -14,12 +14,11 @@ import java.util.stream.IntStream;
 
 /** Measured bandwidths: a matrix with the rows of the network; pairs nobody measured cannot be linked. */
 final class MatrixBandwidth implements BandwidthModel {
-    static final List<Parameter> PARAMETERS = List.of(
-            Parameter.file("file", null, "square matrix of bandwidths, with the rows of the network; plain or gzip"),
-            DataSettings.BANDWIDTH_UNIT,
-            DataSettings.MISSING,
-            DataSettings.NAMED,
-            DataSettings.STATISTIC);
+    static final List<Parameter> PARAMETERS = DataSettings.join(
+            List.of(Parameter.file(
+                    "file", null, "square matrix of bandwidths, with the rows of the network; plain or gzip")),
+            DataSettings.BANDWIDTH,
+            List.of());
 
     private final Matrix matrix;
 

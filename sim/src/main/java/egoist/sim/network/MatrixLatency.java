@@ -37,61 +37,58 @@ final class MatrixLatency implements LatencyModel {
                     + " first");
 
     /** Settings of the model {@code matrix}. */
-    static final List<Parameter> PARAMETERS = List.of(
-            Parameter.fileOrFolder(
-                    "file", null, "measured delays in any usual form; 'egoist sim data FILE' shows what is understood"),
-            DataSettings.UNIT,
-            DataSettings.KIND,
-            DataSettings.MISSING,
-            DataSettings.NAMED,
-            DataSettings.STATISTIC,
-            Parameter.choice(
-                    "choose",
-                    "random",
-                    List.of("random", "first", "virtual"),
-                    "which rows peers sit on: random ones (another draw per seed), the first ones in order,"
-                            + " or several virtual peers per row, each with an access delay; the diagonal is the delay within a row"),
-            COVERAGE,
-            APART,
-            Parameter.duration(
-                    "access",
-                    "500us",
-                    "1us",
-                    "250ms",
-                    "median one-way access delay of a virtual peer (heavy-tailed); only for choose: virtual"));
-
-    /** Settings of the model {@code snapshots}. */
-    static final List<Parameter> SNAPSHOT_PARAMETERS = List.of(
-            Parameter.file(
+    static final List<Parameter> PARAMETERS = DataSettings.join(
+            List.of(Parameter.fileOrFolder(
                     "file",
                     null,
-                    "first matrix of a series whose names end in a number (net-t01.csv.gz, net-t02.csv.gz, ...) or a date,"
-                            + " or one file of matrices one below the other"),
-            Parameter.integer(
-                    "last",
-                    0,
-                    0,
-                    9_999,
-                    "number of the last file of the series, missing ones being skipped and reported; 0: go on until"
-                            + " one is missing"),
-            DataSettings.UNIT,
-            DataSettings.KIND,
-            DataSettings.MISSING,
-            DataSettings.NAMED,
-            DataSettings.STATISTIC,
-            Parameter.duration("period", "1h", "1s", "365d", "how long each snapshot is in force"),
-            Parameter.choice(
-                    "after",
-                    "repeat",
-                    List.of("repeat", "hold"),
-                    "after the last snapshot: start again, or keep the last"),
-            Parameter.choice(
-                    "choose",
-                    "random",
-                    List.of("random", "first"),
-                    "which rows peers sit on: random ones (another draw per seed) or the first ones in order"),
-            COVERAGE,
-            APART);
+                    "measured delays in any usual form; 'egoist sim data FILE' shows what is understood")),
+            DataSettings.LATENCY,
+            List.of(
+                    Parameter.choice(
+                            "choose",
+                            "random",
+                            List.of("random", "first", "virtual"),
+                            "which rows peers sit on: random ones (another draw per seed), the first ones in order,"
+                                    + " or several virtual peers per row, each with an access delay; the diagonal is the delay within a row"),
+                    COVERAGE,
+                    APART,
+                    Parameter.duration(
+                            "access",
+                            "500us",
+                            "1us",
+                            "250ms",
+                            "median one-way access delay of a virtual peer (heavy-tailed); only for choose: virtual")));
+
+    /** Settings of the model {@code snapshots}. */
+    static final List<Parameter> SNAPSHOT_PARAMETERS = DataSettings.join(
+            List.of(
+                    Parameter.file(
+                            "file",
+                            null,
+                            "first matrix of a series whose names end in a number (net-t01.csv.gz, net-t02.csv.gz, ...) or a date,"
+                                    + " or one file of matrices one below the other"),
+                    Parameter.integer(
+                            "last",
+                            0,
+                            0,
+                            9_999,
+                            "number of the last file of the series, missing ones being skipped and reported; 0: go on until"
+                                    + " one is missing")),
+            DataSettings.LATENCY,
+            List.of(
+                    Parameter.duration("period", "1h", "1s", "365d", "how long each snapshot is in force"),
+                    Parameter.choice(
+                            "after",
+                            "repeat",
+                            List.of("repeat", "hold"),
+                            "after the last snapshot: start again, or keep the last"),
+                    Parameter.choice(
+                            "choose",
+                            "random",
+                            List.of("random", "first"),
+                            "which rows peers sit on: random ones (another draw per seed) or the first ones in order"),
+                    COVERAGE,
+                    APART));
 
     private final Parameters parameters;
     private final Series series;

@@ -213,7 +213,9 @@ final class MeasuredLoad {
         return samples;
     }
 
-    private static int load(Table.Row line, int column, double factor) {
+    private static int load(Table.Row line, int column, double defaultFactor) {
+        // A cell such as "45%" has its own unit, and Table.Row converts it to a fraction.
+        double factor = line.amount(column).unit() == Unit.PERCENT ? 1000 : defaultFactor;
         double value = line.number(column);
         String text = line.text(column);
         if (Double.isNaN(value)) {

@@ -168,6 +168,13 @@ public final class Manifest {
             entry.put("nodes", read.nodes());
             entry.put("names", read.names());
             entry.put("unit", read.unit());
+            entry.put("unit_origin", read.choices().unitOrigin());
+            entry.put("format", read.choices().format());
+            entry.put("from", read.choices().from());
+            entry.put("to", read.choices().to());
+            entry.put("value", read.choices().value());
+            entry.put("rows_left_out", read.choices().rowsLeftOut());
+            entry.put("columns_left_out", read.choices().columnsLeftOut());
             entry.put("spread_unit", read.spread().unit());
             entry.put("minimum", read.spread().minimum());
             entry.put("median", read.spread().median());

@@ -146,19 +146,19 @@ public final class ScenarioCodes {
 
     private static String forms() {
         StringBuilder text = new StringBuilder("""
-            'egoist sim data FILE' shows what is understood of a file of measurements, and with --out writes it in the plain form: n
-            lines of n round trips in ms, with commas between them and nan for what was not measured. These forms are read, packed by
-            gzip or not:
+            'egoist sim data FILE' shows how a file of measurements is read. With --out it writes the plain format: n lines of n round
+            trips in ms, separated by commas, with nan for pairs that were not measured. These formats are read, with or without gzip:
             """);
         Forms.all()
                 .forEach(form -> text.append("- ")
-                        .append(form.name())
+                        .append(form.id())
+                        .append(form.id().equalsIgnoreCase(form.name()) ? "" : " (" + form.name() + ")")
                         .append(": ")
                         .append(form.describes())
                         .append('\n'));
         return text.append("""
-            Settings of the latency model say what a file leaves open: unit, kind, missing, names and statistic; 'egoist sim
-            data --help' has examples.\
+            These settings of the latency or bandwidth model override what the reader detects: format, from, to, value, where, sheet,
+            transpose, paths, unit, kind, missing, names and statistic. 'egoist sim data --help' has examples.\
             """).toString();
     }
 

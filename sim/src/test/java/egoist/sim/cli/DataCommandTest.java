@@ -8,8 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class DataCommandTest {
     private static final String MATRIX = """
@@ -33,7 +36,8 @@ class DataCommandTest {
         String rows = " %% of its pairs are not measured in both directions%n";
         String expected =
                 ("rtt.csv: matrix, 5 nodes, names from the first row and column, round trips in ms, 41.5 to 313"
-                                + " ms, median 189, 15.0 %% not measured%nrow 1 (Oslo): 25" + rows + "row 2 (Rome): 25"
+                                + " ms, median 189, 15.0 %% not measured; from: rows, to: columns; unit from the default%nrow 1 (Oslo): 25"
+                                + rows + "row 2 (Rome): 25"
                                 + rows
                                 + "row 3 (Lima): 25" + rows + "row 5 (Perth): 75" + rows)
                         .formatted();
@@ -55,6 +59,37 @@ class DataCommandTest {
         assertTrue(again.err().contains("exists already; it was not touched"), again.err());
         String read = Run.egoist("data", plain.toString()).expect(ExitCodes.OK).out();
         assertTrue(read.startsWith("plain.csv: matrix, 3 nodes, names from the file plain.nodes.csv"), read);
+    }
+
+    @Test
+    void scenariosSelectColumnsAndTheManifestRecordsTheChoices() throws IOException {
+        String probes = Path.of("src/test/resources/tables/pairs-phases-of-a-probe.csv")
+                .toAbsolutePath()
+                .toString();
+        String summary = Run.egoist("data", probes, "--set", "where=phase=rtt")
+                .expect(ExitCodes.OK)
+                .out();
+        assertTrue(summary.contains("46.0 to 240 ms"), summary);
+        String scenario = file("probes.yaml", """
+        k: 2
+        policies: [k-closest]
+        network:
+          latency: {model: matrix, file: '%s', format: pairs, from: 1, value: duration_seconds, transpose: false, missing: 0}
+        """.formatted(probes));
+        Path results = folder.resolve("results");
+        Run.egoist("run", scenario, "--set", "network.latency.where=phase=rtt", "--out", results.toString())
+                .expect(ExitCodes.OK);
+        JsonNode data = new JsonMapper()
+                .readTree(results.resolve("manifest.json"))
+                .get("data")
+                .get(0);
+        assertEquals(
+                List.of("pairs", "source", "target", "duration_seconds", "the heading"),
+                Stream.of("format", "from", "to", "value", "unit_origin")
+                        .map(key -> data.get(key).asString())
+                        .toList());
+        assertEquals("40 without phase=rtt", data.get("rows_left_out").get(0).asString());
+        assertEquals("phase", data.get("columns_left_out").get(0).asString());
     }
 
     @Test

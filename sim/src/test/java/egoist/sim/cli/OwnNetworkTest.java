@@ -101,10 +101,10 @@ class OwnNetworkTest {
 
         Path micros = matrix("small-unit", (row, column) -> Integer.toString(DELAYS.micros(row, column)));
         Run run = assertSameCosts(plain, micros);
-        assertTrue(run.err().contains("warning: the numbers are taken for us"), run.err());
+        assertTrue(run.err().contains("warning: the numbers are read as us"), run.err());
         assertTrue(Files.readString(results(micros).resolve("manifest.json"))
                 .contains("\"unit\" : \"round trips in us\""));
-        assertTrue(Files.readString(results(micros).resolve("report.html")).contains("the numbers are taken for us"));
+        assertTrue(Files.readString(results(micros).resolve("report.html")).contains("the numbers are read as us"));
     }
 
     /** Returns the mean one-way delay of the shortest paths, by Floyd-Warshall. */

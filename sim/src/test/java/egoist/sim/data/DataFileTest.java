@@ -1,8 +1,6 @@
 package egoist.sim.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -59,13 +57,5 @@ class DataFileTest {
         assertEquals(
                 "a\nb\n\nc\nd",
                 write("a\r\nb\r\r\nc\nd".getBytes(StandardCharsets.UTF_8)).text());
-    }
-
-    @Test
-    void aBombIsRefused() throws IOException {
-        byte[] bomb = packed(new byte[DataFile.MAX_BYTES + 10]);
-        DataException refusal =
-                assertThrows(DataException.class, () -> write(bomb).bytes());
-        assertTrue(refusal.getMessage().contains("more than 256 MB"), refusal.getMessage());
     }
 }

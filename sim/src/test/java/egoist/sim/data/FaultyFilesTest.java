@@ -167,7 +167,7 @@ class FaultyFilesTest {
         Understood micros = excerpt("SILENT-microseconds-europe-18-nodes.csv").understood();
         assertEquals(30.5, micros.spread().median(), 0.1);
         assertTrue(
-                micros.warnings().get(0).contains("'unit' says otherwise"),
+                micros.warnings().get(0).contains("set 'unit'"),
                 micros.warnings().toString());
     }
 

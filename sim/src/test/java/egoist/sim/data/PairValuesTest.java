@@ -20,7 +20,8 @@ class PairValuesTest {
         return new PairValues(DataFile.of(Files.writeString(folder.resolve("a.csv"), "x")), wanted);
     }
 
-    private static int[][] read(PairValues pairs) {
+    private int[][] read(Statistic statistic) throws IOException {
+        PairValues pairs = pairs(statistic);
         int a = pairs.node("a");
         int b = pairs.node("b", 48, 11);
         int c = pairs.node("c");
@@ -34,15 +35,18 @@ class PairValuesTest {
         return pairs.measurements(
                         "list of pairs",
                         "first two columns",
-                        Scale.of(Wanted.LATENCY, Unit.MILLISECONDS, Kind.ROUND_TRIP))
+                        ValueScale.of(
+                                new Wanted(Quantity.LATENCY, null, null, statistic, null, null),
+                                Unit.MILLISECONDS,
+                                Kind.ROUND_TRIP))
                 .values();
     }
 
     @Test
     void theStatisticOfAPairIsItsValue() throws IOException {
-        assertArrayEquals(new int[][] {{-1, 20, -1}, {36, -1, -1}, {-1, 7, -1}}, read(pairs(Statistic.MEDIAN)));
-        assertArrayEquals(new int[][] {{-1, 10, -1}, {30, -1, -1}, {-1, 7, -1}}, read(pairs(Statistic.MINIMUM)));
-        assertArrayEquals(new int[][] {{-1, 40, -1}, {36, -1, -1}, {-1, 7, -1}}, read(pairs(Statistic.MEAN)));
+        assertArrayEquals(new int[][] {{-1, 20, -1}, {36, -1, -1}, {-1, 7, -1}}, read(Statistic.MEDIAN));
+        assertArrayEquals(new int[][] {{-1, 10, -1}, {30, -1, -1}, {-1, 7, -1}}, read(Statistic.MINIMUM));
+        assertArrayEquals(new int[][] {{-1, 40, -1}, {36, -1, -1}, {-1, 7, -1}}, read(Statistic.MEAN));
     }
 
     @Test
@@ -51,7 +55,9 @@ class PairValuesTest {
         pairs.add(pairs.node("a"), pairs.node("b"), 5_000);
         pairs.add(pairs.node("c"), pairs.node("a"), 6_000);
         Measurements network = pairs.measurements(
-                "list of pairs", "first two columns", Scale.of(Wanted.LATENCY, Unit.MILLISECONDS, Kind.ROUND_TRIP));
+                "list of pairs",
+                "first two columns",
+                ValueScale.of(Wanted.LATENCY, Unit.MILLISECONDS, Kind.ROUND_TRIP));
         assertArrayEquals(new int[][] {{-1, 5_000, 6_000}, {5_000, -1, -1}, {6_000, -1, -1}}, network.values());
         assertTrue(network.understood().notes().get(0).contains("both directions"));
         assertEquals(10, network.understood().spread().minimum());
@@ -66,9 +72,11 @@ class PairValuesTest {
         pairs.add(zurich, pairs.node("Oslo"), 5_000);
         pairs.add(zurich, pairs.node("OSLO"), 5_000);
         Measurements network = pairs.measurements(
-                "list of pairs", "first two columns", Scale.of(Wanted.LATENCY, Unit.MILLISECONDS, Kind.ROUND_TRIP));
+                "list of pairs",
+                "first two columns",
+                ValueScale.of(Wanted.LATENCY, Unit.MILLISECONDS, Kind.ROUND_TRIP));
         assertEquals(
-                List.of("'Oslo' and 'OSLO' count as two nodes; if they are one, write them alike"),
+                List.of("'Oslo' and 'OSLO' count as two nodes; if they are one, spell them alike"),
                 network.understood().warnings());
     }
 }

@@ -48,17 +48,14 @@ class BadMatrixFilesTest {
                 text("\r\n\r\n  \t\n", ": holds only empty lines"),
                 text("\u00ef\u00bb\u00bf", ": is empty"),
                 text("0", ": is a matrix of one row; at least 2 are needed"),
-                text("0,1,2\n", ": has 1 line of 3 numbers; a matrix must be square"),
-                text("0,1,2\n1,0,2\n", ": has 2 lines of 3 numbers; a matrix must be square"),
-                text(
-                        "0,1\n1,0\n2,2\n",
-                        ":3:1: line 3 of a matrix of 2 columns: it must be square (for snapshots one below the other"
-                                + " use the latency model 'snapshots')"),
+                text("0,1,2\n", ": has 1 row of 3 values, but a matrix must be square"),
+                text("0,1,2\n1,0,2\n", ": has 2 rows of 3 values, but a matrix must be square"),
+                text("0,1\n1,0\n2,2\n", ": has 3 rows of 2 values, but a matrix must be square"),
                 text("0,1,2\n1,0\n1,2,0\n", ":2:1: has 2 fields, the lines before have 3"),
                 text("0,1,2\n1,0,2,3\n1,2,0\n", ":2:1: has 4 fields, the lines before have 3"),
                 text("0,1\n1,0,\n", ":2:1: has 3 fields, the lines before have 2"),
-                text("0,,1\n", ": has 1 line of 3 numbers; a matrix must be square"),
-                text(",,\n", ": has 1 line of 3 numbers; a matrix must be square"),
+                text("0,,1\n", ": has 1 row of 3 values, but a matrix must be square"),
+                text(",,\n", ": has 1 row of 3 values, but a matrix must be square"),
                 text(
                         "0," + "12".repeat(300) + "\n",
                         ":1:3: field 2: '12121212121212121212...' is longer than 512 characters; what separates the"
@@ -101,14 +98,13 @@ class BadMatrixFilesTest {
                 Arguments.of(Arrays.copyOf(good, 2), ": the compressed data is cut short"),
                 Arguments.of(damaged, "the compressed data is damaged"),
                 Arguments.of(
-                        new byte[] {0x1f, (byte) 0x8b, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10},
-                        ": begins like a gzip file but is none, or is damaged: "),
+                        new byte[] {0x1f, (byte) 0x8b, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10}, ": has a damaged gzip header: "),
                 Arguments.of(gzip(new byte[0]), ": is empty"),
                 Arguments.of(junk, ":1:2: field 1: " + String.format(notText, 1)),
                 Arguments.of(new byte[1000], ":1:1: field 1: " + String.format(notText, 0)),
                 text("0,1\u00e9\n1,0\n", ":1:3: field 2: '1\u00e9' is not a number"),
                 text("0,1\n1,\0\n", ":2:3: field 2: " + String.format(notText, 0)),
-                text("PK\3\4rest", ": begins like a spreadsheet or another archive (zip) but is none, or is damaged"));
+                text("PK\3\4rest", ": is a damaged spreadsheet or zip archive"));
     }
 
     private static byte[] grid(int size) {
@@ -146,7 +142,7 @@ class BadMatrixFilesTest {
         assertTrue(refusal.getMessage().startsWith(file + ":"), refusal.getMessage());
         String said = refusal.getMessage().substring(file.toString().length());
         if (message.startsWith(":") && !message.endsWith(" ")) {
-            assertEquals(message, said);
+            assertEquals(message, said.replaceFirst("(; t| T)he first rows were read as .*", ""));
         } else {
             assertTrue(said.contains(message), said);
         }

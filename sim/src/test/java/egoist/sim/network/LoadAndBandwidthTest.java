@@ -96,7 +96,7 @@ class LoadAndBandwidthTest {
                         + "'|:1:1: field 1: '99999999' is too large: at most 6710886.3 is possible; is the unit right?",
                 "trace|'a\n'|:1:1: has a name but no samples",
                 "trace|'a,1,x\n'|:1:5: field 3: 'x' is not a number",
-                "matrix-mean|'1,2\n'|: has 1 line of 2 numbers; a matrix must be square",
+                "matrix-mean|'1,2\n'|': has 1 row of 2 values, but a matrix must be square; the first rows were read as [1 | 2]'",
             })
     void badLoadFilesAreRefused(String model, String content, String message) throws IOException {
         String file = write(content);

@@ -1,0 +1,67 @@
+package egoist.sim.churn;
+
+import egoist.sim.data.Table;
+import egoist.sim.data.internal.HeapLimit;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One line a node, as PeerSim has it: its name, when it was first seen, 1 if it was up then, its time zone, and then the lengths in
+ * ms of what it was by turns, up or down. Each node's trace begins when it was first seen. The order of the second and third field
+ * tells the two spellings apart: {@code user,start_s,first_online,...} with a header, {@code user first_online start_ms ...} without.
+ */
+final class PeerSimFormat {
+    private static final int LENGTHS_FROM = 4;
+
+    private PeerSimFormat() {}
+
+    static boolean isHeader(Table.Row row) {
+        return row.text(0).equalsIgnoreCase("user") && row.column("first_online") == 2;
+    }
+
+    /** Whether a line without a header is a node of PeerSim. */
+    static boolean isNode(Table.Row row) {
+        return row.size() > LENGTHS_FROM
+                && row.text(1).matches("[01]")
+                && row.text(2).matches("\\d{9,14}")
+                && row.text(3).matches("[+-]?\\d{1,2}(\\.\\d+)?")
+                && row.text(LENGTHS_FROM).matches("\\d+");
+    }
+
+    static List<SessionTrace.Node> read(Path file, Table table, Table.@Nullable Row first) {
+        int state = first != null && isNode(first) && !first.text(2).matches("[01]") ? 1 : 2;
+        List<SessionTrace.Node> nodes = new ArrayList<>();
+        long bytes = 0;
+        for (Table.Row row = first; row != null; row = table.next()) {
+            if (row.size() <= LENGTHS_FROM || !row.text(state).matches("[01]")) {
+                throw row.wrong("a node is user,start_s,first_online,tz_hours and lengths in ms, first_online 0 or 1");
+            }
+            bytes += TraceFile.BYTES_PER_NODE + TraceFile.BYTES_PER_SESSION * row.size() / 2;
+            HeapLimit.require(file, bytes);
+            boolean up = row.text(state).equals("1");
+            long[] ups = new long[row.size()];
+            long[] downs = new long[row.size()];
+            int count = 0;
+            long at = 0;
+            for (int turn = LENGTHS_FROM; turn < row.size(); turn++) {
+                if (row.text(turn).isEmpty()) {
+                    continue;
+                }
+                long end = at + TimeColumn.micros(row, turn, row.amount(turn).number(), 1_000);
+                if (up && end > at) {
+                    ups[count] = at;
+                    downs[count++] = end;
+                }
+                at = end;
+                up = !up;
+            }
+            if (at > 0) {
+                nodes.add(new SessionTrace.Node(Arrays.copyOf(ups, count), Arrays.copyOf(downs, count), at));
+            }
+        }
+        return nodes;
+    }
+}

@@ -1,0 +1,99 @@
+package egoist.sim.churn;
+
+import egoist.sim.data.Amount;
+import egoist.sim.data.Quantity;
+import egoist.sim.data.Table;
+import egoist.sim.data.Unit;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Times in a column of a trace: numbers in the unit of its name, or dates. */
+final class TimeColumn {
+    private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d.*");
+
+    /** The offset may be written +01, +0100 or +01:00. */
+    private static final Pattern DATE_AND_OFFSET =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ]([\\d:.,]+) ?(?:Z|([+-]\\d\\d(?::?\\d\\d)?))?(?: ?UTC)?)?");
+
+    private static final double MAX_MICROS = 1e18;
+
+    /** Times later than this after 1970, in 1985, count from 1970. */
+    private static final long UNIX_MICROS = 500_000_000_000_000L;
+
+    /** Seconds of Unix time have ten digits, milliseconds thirteen. */
+    private static final double MILLIS_FROM = 1e11;
+
+    private final int column;
+    private final double micros;
+    private final boolean said;
+
+    /** @param header whose cell may end in a unit, as {@code up_s} and {@code start_ms} do */
+    TimeColumn(Table.Row header, int column) {
+        this.column = column;
+        String name = header.text(column);
+        Unit unit = Unit.of(name.substring(name.lastIndexOf('_') + 1));
+        this.said = unit != null && unit.quantity() == Quantity.LATENCY;
+        this.micros = said && unit != null ? unit.factor() : Unit.SECONDS.factor();
+    }
+
+    /** Microseconds of a line's time. */
+    long of(Table.Row row) {
+        String text = row.text(column);
+        if (DATE.matcher(text).matches()) {
+            return date(row, text);
+        }
+        Amount amount = row.amount(column);
+        Unit written = amount.unit();
+        if (written != null) {
+            return micros(
+                    row,
+                    column,
+                    written.quantity() == Quantity.LATENCY ? amount.number() : Double.NaN,
+                    written.factor());
+        }
+        return micros(
+                row,
+                column,
+                amount.number(),
+                !said && amount.number() > MILLIS_FROM ? Unit.MILLISECONDS.factor() : micros);
+    }
+
+    /** Parses ISO 8601 and its common variants. A time without an offset is UTC. */
+    private long date(Table.Row row, String text) {
+        Matcher parts = DATE_AND_OFFSET.matcher(text);
+        if (!parts.matches()) {
+            throw row.wrong("'" + text + "' is not a valid time; write it like 2026-01-05T10:00:00+01:00");
+        }
+        try {
+            LocalTime time = parts.group(2) == null
+                    ? LocalTime.MIDNIGHT
+                    : LocalTime.parse(parts.group(2).replace(',', '.'));
+            ZoneOffset offset = parts.group(3) == null ? ZoneOffset.UTC : ZoneOffset.of(parts.group(3));
+            return LocalDate.parse(parts.group(1)).toEpochSecond(time, offset) * 1_000_000
+                    + time.get(ChronoField.MICRO_OF_SECOND);
+        } catch (DateTimeException e) {
+            throw row.wrong("'" + text + "' is not a valid time");
+        }
+    }
+
+    /** A length of time, or one since the beginning of the trace. */
+    static long micros(Table.Row row, int column, double number, double unitMicros) {
+        if (Double.isNaN(number)) {
+            throw row.wrong("'" + row.text(column) + "' is not a length of time");
+        }
+        if (number < 0 || number * unitMicros > MAX_MICROS) {
+            throw row.wrong("'" + row.text(column) + "' is out of range");
+        }
+        return Math.round(number * unitMicros);
+    }
+
+    /** What to take from all times, of which this is the earliest: nothing, unless they count from 1970. */
+    static long beginning(long earliest) {
+        return earliest >= UNIX_MICROS ? earliest : 0;
+    }
+}

@@ -1,0 +1,34 @@
+package egoist.sim.data;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.zip.GZIPInputStream;
+
+/** Decompresses a gzip stream and fails once it has expanded far more than any measured data does. */
+final class BoundedGzipStream extends GZIPInputStream {
+    /** Up to this size, any ratio is accepted; a matrix of 5,000 nodes with equal delays must pass. */
+    private static final long FREE_BYTES = 128L << 20;
+
+    private static final long MAX_RATIO = 100;
+
+    private long compressed;
+    private long expanded;
+
+    BoundedGzipStream(InputStream input, int bufferSize) throws IOException {
+        super(input, bufferSize);
+    }
+
+    @Override
+    public int read(byte[] buffer, int offset, int length) throws IOException {
+        long before = inf.getBytesRead();
+        int count = super.read(buffer, offset, length);
+        // The inflater starts counting again with each member of a concatenated file.
+        compressed += Math.max(0, inf.getBytesRead() - before);
+        expanded += Math.max(0, count);
+        if (expanded > FREE_BYTES && expanded > MAX_RATIO * compressed) {
+            throw new IOException("it expands to more than " + (FREE_BYTES >> 20) + " MB and more than " + MAX_RATIO
+                    + " times its size; if it really is data, unpack it first");
+        }
+        return count;
+    }
+}

@@ -1,0 +1,133 @@
+package egoist.sim.data;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a heading reveals about a column that names one end of a pair, such as {@code src_region}.
+ *
+ * @param sender true for the sender, false for the receiver
+ * @param strength 0 for words such as "source", 1 for "client" and "server", 2 for numbered names such as "node1"
+ * @param qualifier the remaining words, such as "region"
+ */
+record EndRole(boolean sender, int strength, String qualifier, Level level) {
+    /** What the names in a column stand for, from fine to coarse. */
+    enum Level {
+        /** A host, which is also assumed if the heading has no qualifier. */
+        HOST(
+                "name",
+                "hostname",
+                "host",
+                "node",
+                "peer",
+                "id",
+                "ip",
+                "address",
+                "addr",
+                "server",
+                "instance",
+                "machine",
+                "url"),
+        SITE("site", "city", "location", "datacenter", "dc", "zone", "az", "metro"),
+        REGION("region"),
+        COUNTRY("country", "asn", "as", "isp"),
+        CONTINENT("continent"),
+        PROVIDER("cloud", "provider"),
+        UNKNOWN;
+
+        @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
+        final Set<String> words;
+
+        Level(String... words) {
+            this.words = Set.of(words);
+        }
+    }
+
+    static final int NUMBERED = 2;
+
+    private static final List<Set<String>> SENDERS =
+            List.of(Set.of("from", "src", "source", "sender", "sending", "origin"), Set.of("client", "probe", "prb"));
+    private static final List<Set<String>> RECEIVERS =
+            List.of(Set.of("to", "dst", "dest", "destination", "target", "receiver", "receiving"), Set.of("server"));
+
+    /** Names such as "node1" and "site_b", R's "Var1", pandas' "level_0", and the letters of formulas. */
+    private static final String NUMBERED_NAME = "(node|region|city|host|site|peer|id|ip|var) ?";
+
+    private static final Pattern FIRST = Pattern.compile("[aiu]|level 0|" + NUMBERED_NAME + "[1a]");
+    private static final Pattern SECOND = Pattern.compile("[bjv]|level 1|" + NUMBERED_NAME + "[2b]");
+
+    /** Properties of an end that do not identify it. */
+    private static final Set<String> PROPERTIES = Set.of(
+            "port",
+            "lat",
+            "latitude",
+            "lon",
+            "lng",
+            "longitude",
+            "tier",
+            "class",
+            "type",
+            "time",
+            "timestamp",
+            "date",
+            "count",
+            "bytes",
+            "size",
+            "version",
+            "os",
+            "cpu",
+            "ttl",
+            "success",
+            "status",
+            "loss",
+            "seq",
+            "duration");
+
+    /** Returns the role that a heading specifies, or null. */
+    static @Nullable EndRole of(Heading heading) {
+        if (heading.unit() != null || heading.hasAny(PROPERTIES) || heading.hasAny(Heading.BANDWIDTH_WORDS)) {
+            return null;
+        }
+        for (int strength = 0; strength < NUMBERED; strength++) {
+            boolean sender = heading.hasAny(SENDERS.get(strength));
+            if (sender != heading.hasAny(RECEIVERS.get(strength))) {
+                Set<String> role = (sender ? SENDERS : RECEIVERS).get(strength);
+                List<String> rest = heading.words().stream()
+                        .filter(word -> !role.contains(word))
+                        .toList();
+                boolean delay =
+                        rest.stream().anyMatch(word -> Heading.DELAY_WORDS.contains(word) && !word.equals("ping"));
+                return delay ? null : new EndRole(sender, strength, String.join(" ", rest), level(rest));
+            }
+        }
+        boolean first = FIRST.matcher(heading.text()).matches();
+        if (!first && !SECOND.matcher(heading.text()).matches()) {
+            return null;
+        }
+        Level level = level(heading.words());
+        return new EndRole(first, NUMBERED, heading.words().get(0), level == Level.UNKNOWN ? Level.HOST : level);
+    }
+
+    /** The coarsest word decides, so that "region name" is a region. */
+    private static Level level(List<String> qualifier) {
+        Level found = qualifier.isEmpty() ? Level.HOST : Level.UNKNOWN;
+        for (Level level : Level.values()) {
+            found = qualifier.stream().anyMatch(level.words::contains) ? level : found;
+        }
+        return found;
+    }
+
+    /** Returns whether a row names both a sender and a receiver with at most this strength. */
+    static boolean namesBothEnds(Collection<String> titles, int maxStrength) {
+        return titles.stream()
+                        .map(title -> of(Heading.of(title)))
+                        .filter(role -> role != null && role.strength <= maxStrength)
+                        .map(role -> role != null && role.sender)
+                        .distinct()
+                        .count()
+                == 2;
+    }
+}

@@ -1,0 +1,61 @@
+package egoist.sim.data;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Derives delays for links that have none, from the great-circle distance between their ends.
+ *
+ * <p>Maps often lack the location of some nodes, such as the junctions of cables. Two located nodes that are connected through such nodes
+ * alone get a link of their direct distance. This is a lower bound on the real path, and it invents no location.
+ */
+final class GeographicLinks {
+    private final List<Node> nodes;
+    private final List<BitSet> links;
+
+    /** @param links for each node, the targets of its links without a delay */
+    GeographicLinks(List<Node> nodes, List<BitSet> links) {
+        this.nodes = nodes;
+        this.links = links;
+    }
+
+    void addTo(Topology topology) {
+        for (int from = 0; from < nodes.size(); from++) {
+            Node start = nodes.get(from);
+            BitSet reached = start.located() ? reachedFrom(from) : new BitSet();
+            for (int to = reached.nextSetBit(0); to >= 0; to = reached.nextSetBit(to + 1)) {
+                Node end = nodes.get(to);
+                if (end.located()) {
+                    double kilometres = GreatCircle.kilometres(
+                            start.latitude(), start.longitude(), end.latitude(), end.longitude());
+                    topology.link(from, to, kilometres * GreatCircle.MICROS_PER_KM);
+                }
+            }
+        }
+    }
+
+    /** Returns the nodes that can be reached without passing through a located node. */
+    private BitSet reachedFrom(int start) {
+        BitSet reached = new BitSet();
+        BitSet pending = (BitSet) links.get(start).clone();
+        for (int node = pending.nextSetBit(0); node >= 0; node = pending.nextSetBit(0)) {
+            reached.set(node);
+            pending.clear(node);
+            if (!nodes.get(node).located()) {
+                pending.or(links.get(node));
+                pending.andNot(reached);
+            }
+        }
+        return reached;
+    }
+
+    /** Returns the nodes that have such a link but no location. */
+    IntStream unlocated() {
+        BitSet targets = new BitSet();
+        links.forEach(targets::or);
+        return IntStream.range(0, nodes.size())
+                .filter(node -> !nodes.get(node).located()
+                        && (targets.get(node) || !links.get(node).isEmpty()));
+    }
+}

@@ -1,0 +1,39 @@
+package egoist.sim.data;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The Graph Modelling Language, as Shadow, the Topology Zoo and NetworkX write it. */
+final class GmlFormat implements Form {
+    private static final Pattern GRAPH = Pattern.compile("(?m)(^[ \\t]*+|\"[ \\t]++)graph\\s*+\\[");
+
+    @Override
+    public String id() {
+        return "gml";
+    }
+
+    @Override
+    public String name() {
+        return "GML";
+    }
+
+    @Override
+    public String describes() {
+        return "a graph in GML: network graphs of Shadow, maps of the Topology Zoo, exports of NetworkX";
+    }
+
+    @Override
+    public Set<String> settings() {
+        return GraphReader.SETTINGS;
+    }
+
+    @Override
+    public boolean recognises(DataFile file) {
+        return GRAPH.matcher(file.beginning()).find();
+    }
+
+    @Override
+    public Measurements read(DataFile file, Wanted wanted) {
+        return new GraphReader(file, wanted, true).read(name(), visitor -> GmlParser.parse(file, visitor));
+    }
+}

@@ -1,0 +1,36 @@
+package egoist.sim.data;
+
+import java.util.Set;
+
+/** GraphML, as the Topology Zoo, Shadow 1, NetworkX, igraph, yEd and Gephi write it. */
+final class GraphMlFormat implements Form {
+    @Override
+    public String id() {
+        return "graphml";
+    }
+
+    @Override
+    public String name() {
+        return "GraphML";
+    }
+
+    @Override
+    public String describes() {
+        return "a graph in GraphML: maps of the Topology Zoo, topologies of Shadow 1, exports of NetworkX and igraph";
+    }
+
+    @Override
+    public Set<String> settings() {
+        return GraphReader.SETTINGS;
+    }
+
+    @Override
+    public boolean recognises(DataFile file) {
+        return GraphMlParser.isGraphMl(file);
+    }
+
+    @Override
+    public Measurements read(DataFile file, Wanted wanted) {
+        return new GraphReader(file, wanted, false).read(name(), visitor -> GraphMlParser.parse(file, visitor));
+    }
+}

@@ -1,0 +1,179 @@
+package egoist.sim.data;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds a {@link Topology} from a graph with attributes. The file is parsed twice, because its elements may come in any order: the first
+ * pass collects the nodes and chooses the edge attribute, and the second adds the edges.
+ *
+ * <p>Delays on edges are one-way, as in Shadow and the emulators, unless the attribute's name specifies a round trip.
+ */
+final class GraphReader {
+    /** The settings that apply to graphs with attributes. */
+    static final Set<String> SETTINGS = Set.of("value", "paths");
+
+    private static final int MAX_ATTRIBUTES = 200;
+    private static final int SAMPLE_SIZE = 50;
+    private static final String[] UPLINK = {"host_bandwidth_up", "bandwidth_up", "bandwidthup"};
+    private static final String[] DOWNLINK = {"host_bandwidth_down", "bandwidth_down", "bandwidthdown"};
+
+    private final DataFile file;
+    private final Wanted wanted;
+    private final boolean gml;
+    private final Topology topology;
+    private final Map<String, List<String>> samples = new LinkedHashMap<>();
+    private final Set<String> units = new TreeSet<>();
+    private final Set<String> unitOrigins = new TreeSet<>();
+    private boolean directedByDefault;
+
+    /** Whether this is a network graph of Shadow 2 or later, which is GML with bandwidths on its nodes. */
+    private boolean shadow;
+
+    GraphReader(DataFile file, Wanted wanted, boolean gml) {
+        this.file = file;
+        this.wanted = wanted;
+        this.gml = gml;
+        this.topology = new Topology(file, wanted);
+    }
+
+    /** @param parser parses the whole file each time it is called */
+    Measurements read(String formatName, Consumer<GraphVisitor> parser) {
+        parser.accept(new FirstPass());
+        List<Column> attributes = new ArrayList<>();
+        samples.forEach((name, cells) -> attributes.add(new Column(attributes.size(), name, true, cells, '.')));
+        Column value = new ValueColumn(file, wanted).inGraph(attributes);
+        parser.accept((source, target, directed, cells) -> {
+            int from = topology.indexOf(source);
+            int to = topology.indexOf(target);
+            double measured = value == null ? Double.NaN : value(value, cells.getOrDefault(value.title, ""));
+            topology.link(from, to, measured);
+            if (!(directed == null ? directedByDefault : directed)) {
+                topology.link(to, from, measured);
+            }
+        });
+        if (shadow && wanted.quantity() == Quantity.LATENCY) {
+            topology.preferShortestPaths();
+        }
+        List<Column> unused = attributes.stream()
+                .filter(attribute -> !attribute.equals(value))
+                .toList();
+        topology.suggest(Column.labels(unused.stream()
+                .filter(Column::isNumeric)
+                .filter(column -> !column.title.matches("id|key"))
+                .toList()));
+        return topology.measurements(
+                        formatName, "nodes", String.join(" and ", units), String.join(" and ", unitOrigins))
+                .withChoices(
+                        choices -> choices.withColumns("source", "target", value == null ? "" : value.displayName())
+                                .withLeftOut(
+                                        List.of(),
+                                        unused.stream().map(Column::displayName).toList()));
+    }
+
+    private final class FirstPass implements GraphVisitor {
+        @Override
+        public void directed(boolean directed) {
+            directedByDefault = directed;
+        }
+
+        @Override
+        public void node(String id, Map<String, String> attributes) {
+            int row = topology.node(
+                    id,
+                    find(attributes, "label", "name"),
+                    degrees(find(attributes, "latitude", "lat"), 90),
+                    degrees(find(attributes, "longitude", "lon", "lng", "long"), 180));
+            if (find(attributes, "hyperedge").matches("1|true")) {
+                topology.markJunction(row);
+            }
+            shadow |= gml && !find(attributes, UPLINK).isEmpty();
+            if (wanted.quantity() == Quantity.BANDWIDTH) {
+                topology.access(
+                        row, accessBandwidth(find(attributes, UPLINK)), accessBandwidth(find(attributes, DOWNLINK)));
+            }
+        }
+
+        @Override
+        public void edge(String source, String target, @Nullable Boolean directed, Map<String, String> attributes) {
+            attributes.forEach((name, text) -> {
+                List<String> sample = samples.computeIfAbsent(name, unused -> new ArrayList<>());
+                if (sample.size() < SAMPLE_SIZE) {
+                    sample.add(Messages.excerpt(text.strip()));
+                }
+            });
+            if (samples.size() > MAX_ATTRIBUTES) {
+                throw DataException.in(file.path(), "has more than " + MAX_ATTRIBUTES + " different edge attributes");
+            }
+        }
+    }
+
+    /** Returns the value of the first attribute with one of these names, ignoring case, or an empty string. */
+    static String find(Map<String, String> attributes, String... names) {
+        for (String name : names) {
+            for (Map.Entry<String, String> attribute : attributes.entrySet()) {
+                if (attribute.getKey().equalsIgnoreCase(name)
+                        && !attribute.getValue().isBlank()) {
+                    return attribute.getValue().strip();
+                }
+            }
+        }
+        return "";
+    }
+
+    private static double degrees(String text, double max) {
+        Amount amount = Amount.of(text);
+        return amount.unit() == null && Math.abs(amount.number()) <= max ? amount.number() : Double.NaN;
+    }
+
+    /** Returns a node's bandwidth in kbit/s. A plain number is in bit/s in Shadow's GML and in KiB/s in its older GraphML. */
+    private double accessBandwidth(String text) {
+        Amount amount = Amount.of(text);
+        Unit unit = amount.unit() != null ? amount.unit() : gml ? Unit.BITS : Unit.KIBIBYTES;
+        return unit.quantity() == Quantity.BANDWIDTH ? amount.number() * unit.factor() : Double.NaN;
+    }
+
+    /** Returns an edge's value in one-way microseconds or kbit/s, or NaN if it has none. */
+    private double value(Column attribute, String text) {
+        if (MissingValues.contains(text.strip())) {
+            return Double.NaN;
+        }
+        Amount amount = Amount.of(text);
+        Unit written = amount.unit();
+        if (!amount.isNumber() || (written != null && written.quantity() != wanted.quantity())) {
+            throw DataException.in(
+                    file.path(),
+                    "the edge attribute '" + attribute.displayName() + "' has the value '" + Messages.excerpt(text)
+                            + "', which is not a number with a unit of "
+                            + wanted.quantity().plural());
+        }
+        Kind kind = Objects.requireNonNullElse(attribute.heading.kind(), Kind.ONE_WAY);
+        ValueScale scale =
+                written != null ? ValueScale.written(wanted, written, kind, "the values") : scale(attribute, kind);
+        units.add(scale.text());
+        unitOrigins.add(scale.origin());
+        return amount.number() >= 0 ? amount.number() * scale.factor() : Double.NaN;
+    }
+
+    private ValueScale scale(Column attribute, Kind kind) {
+        Unit named = attribute.heading.unit();
+        if (named != null && named.quantity() == wanted.quantity()) {
+            return ValueScale.written(wanted, named, kind, "the attribute's name");
+        }
+        if (wanted.quantity() == Quantity.LATENCY) {
+            return shadow && attribute.title.equals("latency")
+                    ? ValueScale.of(wanted, Unit.SECONDS, kind, "Shadow's specification")
+                    : ValueScale.of(wanted, Unit.MILLISECONDS, kind, ValueScale.DEFAULT);
+        }
+        return attribute.heading.words().contains("raw")
+                ? ValueScale.of(wanted, Unit.BITS, kind, "the Topology Zoo's convention")
+                : ValueScale.of(wanted, Unit.MEGABITS, kind, ValueScale.DEFAULT);
+    }
+}

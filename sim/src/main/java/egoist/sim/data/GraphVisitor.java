@@ -1,0 +1,15 @@
+package egoist.sim.data;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Receives the elements of a graph file in the order of the file. Edges may precede their nodes. */
+interface GraphVisitor {
+    /** Reports whether edges are directed by default. This may happen after the edges. */
+    default void directed(boolean directed) {}
+
+    default void node(String id, Map<String, String> attributes) {}
+
+    /** @param directed null if the default applies */
+    void edge(String source, String target, @Nullable Boolean directed, Map<String, String> attributes);
+}

@@ -1,0 +1,181 @@
+package egoist.sim.data;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Measurements in JSON. This class recognizes the layout from an outline of the file and passes the file to the matching reader. */
+final class JsonFormat implements Form {
+    /** Keys under which APIs wrap their result. */
+    private static final List<String> WRAPPERS = List.of("data");
+
+    private static final int MAX_WRAPPERS = 4;
+
+    @Override
+    public String id() {
+        return "json";
+    }
+
+    @Override
+    public String name() {
+        return "JSON by sender and receiver";
+    }
+
+    @Override
+    public String describes() {
+        return "JSON with an object for each sender and a number or statistics for each receiver; also records, JSON Lines, every"
+                + " orientation of pandas, and node-link graphs of NetworkX";
+    }
+
+    @Override
+    public Set<String> settings() {
+        return Set.of("from", "to", "value", "where", "paths");
+    }
+
+    @Override
+    public boolean recognises(DataFile file) {
+        return JsonInput.isJson(file);
+    }
+
+    @Override
+    public Measurements read(DataFile file, Wanted wanted) {
+        JsonInput input = new JsonInput(file);
+        if (input.isSequence()) {
+            return readTable(JsonTables.fromLines(input), wanted);
+        }
+        Object outline = input.outline();
+        for (String key = wrapper(outline); key != null && input.path().size() < MAX_WRAPPERS; key = wrapper(outline)) {
+            input = input.at(key);
+            outline = input.outline();
+        }
+        return outline instanceof List<?>
+                ? readArray(input, outline, wanted)
+                : readObject(input, JsonInput.members(outline), wanted);
+    }
+
+    /** Returns the key of an object that only wraps the data, or null. */
+    private static @Nullable String wrapper(Object outline) {
+        Map<String, Object> members = JsonInput.members(outline);
+        for (Map.Entry<String, Object> member : members.entrySet()) {
+            boolean nested = member.getValue() instanceof Map<?, ?>
+                    && JsonInput.elements(member.getValue()).stream().anyMatch(Map.class::isInstance);
+            if (nested && (members.size() == 1 || WRAPPERS.contains(member.getKey()))) {
+                return member.getKey();
+            }
+        }
+        return null;
+    }
+
+    private Measurements readArray(JsonInput input, Object outline, Wanted wanted) {
+        List<Object> elements = JsonInput.elements(outline);
+        if (elements.isEmpty() || elements.get(0) instanceof String) {
+            throw DataException.in(input.file().path(), "is a JSON array without records or rows");
+        }
+        if (elements.get(0) instanceof List<?>) {
+            return readTable(JsonTables.fromRows(input, List.of(), List.of()), wanted);
+        }
+        if (JsonInput.members(elements.get(0)).keySet().containsAll(List.of("region", "averages"))
+                && !wanted.selection().namesColumns()) {
+            return new JsonPairs(input, wanted).readRegions(name());
+        }
+        return readTable(JsonTables.fromRecords(input), wanted);
+    }
+
+    private Measurements readObject(JsonInput input, Map<String, Object> members, Wanted wanted) {
+        if (members.get("columns") instanceof List<?> && members.get("data") instanceof List<?>) {
+            return readTable(JsonTables.fromSplit(input, members.containsKey("index")), wanted);
+        }
+        if (members.get("nodes") instanceof List<?>
+                && (members.get("links") instanceof List<?> || members.get("edges") instanceof List<?>)) {
+            return NodeLinkJson.read(input, members, wanted);
+        }
+        if (isColumns(members)) {
+            return readTable(JsonTables.fromColumns(input), wanted);
+        }
+        List<String> objects = keysOf(members, value -> value instanceof Map<?, ?>);
+        List<String> tables = keysOf(
+                members, value -> value instanceof List<?> list && !list.isEmpty() && !(list.get(0) instanceof String));
+        if (tables.size() == 1 && objects.size() < 2) {
+            JsonInput table = input.at(tables.get(0));
+            return readArray(table, table.outline(), wanted);
+        }
+        if (objects.isEmpty()) {
+            throw DataException.in(
+                    input.file().path(),
+                    "is a JSON object without senders, records or columns; its keys are "
+                            + Messages.list(List.copyOf(members.keySet()), 8));
+        }
+        if (objects.stream().allMatch(key -> isRecord(JsonInput.members(members.get(key)), members.keySet()))) {
+            return readTable(JsonTables.fromRecords(input), wanted);
+        }
+        boolean statistics = objects.stream()
+                .flatMap(key -> JsonInput.elements(members.get(key)).stream())
+                .anyMatch(value -> !(value instanceof String));
+        if (statistics
+                && objects.stream()
+                                .filter(key -> JsonInput.elements(members.get(key)).stream()
+                                        .anyMatch(JsonFormat::isNumber))
+                                .count()
+                        < 2) {
+            return PairListFormat.read(
+                    JsonTables.fromStatistics(input),
+                    wanted.with(wanted.selection().withDefaultEnds("from", "to")),
+                    name());
+        }
+        return new JsonPairs(input, wanted).readSenders(name());
+    }
+
+    private static List<String> keysOf(Map<String, Object> members, Predicate<Object> test) {
+        return members.keySet().stream()
+                .filter(key -> test.test(members.get(key)))
+                .toList();
+    }
+
+    /** In pandas' default orientation, each member is a column; two of them hold names, or their keys name the ends. */
+    private static boolean isColumns(Map<String, Object> members) {
+        List<List<Object>> columns =
+                members.values().stream().map(JsonInput::elements).toList();
+        if (columns.stream()
+                .anyMatch(cells -> cells.isEmpty() || !cells.stream().allMatch(String.class::isInstance))) {
+            return false;
+        }
+        long names = columns.stream()
+                .filter(cells -> cells.stream().allMatch(JsonFormat::isName))
+                .count();
+        return (names > 1 && names < columns.size())
+                || namesEnds(
+                        members.keySet(),
+                        JsonInput.members(members.values().stream().findFirst().orElse(""))
+                                .keySet());
+    }
+
+    private static boolean isRecord(Map<String, Object> members, Set<String> outerKeys) {
+        return members.values().stream().filter(JsonFormat::isName).count() > 1
+                || namesEnds(members.keySet(), outerKeys);
+    }
+
+    /** Keys that occur at both levels are nodes, even if they are called "source" and "target". */
+    private static boolean namesEnds(Set<String> keys, Set<String> otherLevel) {
+        return EndRole.namesBothEnds(keys, 0) && Collections.disjoint(keys, otherLevel);
+    }
+
+    private static boolean isNumber(Object value) {
+        return value instanceof String text && Amount.of(text).number() > 0;
+    }
+
+    private static boolean isName(Object value) {
+        return value instanceof String text
+                && !MissingValues.contains(text)
+                && !Amount.of(text).isNumber();
+    }
+
+    private static Measurements readTable(DataFile table, Wanted wanted) {
+        Forms.requireSupported(table, wanted, "a JSON table", PairListFormat.SETTINGS);
+        return wanted.selection().namesColumns() || new PairListFormat().recognises(table)
+                ? PairListFormat.read(table, wanted, "JSON list of pairs")
+                : MatrixFormat.read(table, wanted, "JSON matrix", false).get(0);
+    }
+}

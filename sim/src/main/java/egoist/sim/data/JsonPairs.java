@@ -1,0 +1,68 @@
+package egoist.sim.data;
+
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads the JSON layouts that have one number for each sender and receiver, and therefore no columns to choose from. */
+final class JsonPairs {
+    private final JsonInput input;
+    private final PairValues pairs;
+    private final ValueScale scale;
+
+    JsonPairs(JsonInput input, Wanted wanted) {
+        Forms.requireSupported(input.file(), wanted, "JSON with one number for each pair", Set.of());
+        this.input = input;
+        this.pairs = new PairValues(input.file(), wanted);
+        this.scale = ValueScale.guess(wanted, new double[0], Kind.ROUND_TRIP, false, new ArrayList<>());
+    }
+
+    /** Reads {@code {"a": {"b": 12.3}}}, the response of cloudping.co. */
+    Measurements readSenders(String formatName) {
+        input.forEach((sender, receivers) -> {
+            if (receivers instanceof Map<?, ?>) {
+                int from = pairs.node(sender);
+                JsonInput.members(receivers).forEach((receiver, value) -> add(from, receiver, value));
+            }
+        });
+        return pairs.measurements(formatName, "keys", scale)
+                .withChoices(choices -> choices.withColumns("outer keys", "inner keys", ""));
+    }
+
+    /** Reads {@code [{"region": "a", "averages": [{"regionTo": "b", "average": 12.3}]}]}, the older response of cloudping.co. */
+    Measurements readRegions(String formatName) {
+        input.forEach((index, element) -> {
+            Map<String, Object> region = JsonInput.members(element);
+            if (!(region.get("region") instanceof String sender)) {
+                throw DataException.in(input.file().path(), "element " + index + " of the JSON array has no 'region'");
+            }
+            for (Object average : JsonInput.elements(region.get("averages"))) {
+                Map<String, Object> members = JsonInput.members(average);
+                add(
+                        pairs.node(sender),
+                        members.getOrDefault("regionTo", "").toString(),
+                        members.getOrDefault("average", ""));
+            }
+        });
+        return pairs.measurements(formatName, "keys", scale)
+                .withChoices(choices -> choices.withColumns("region", "regionTo", "average"));
+    }
+
+    private void add(int from, String receiver, Object value) {
+        if (value instanceof String text) {
+            Amount amount = Amount.of(text);
+            Unit unit = amount.unit();
+            if (unit != null && unit.quantity() != scale.wanted().quantity()) {
+                throw DataException.in(
+                        input.file().path(),
+                        "'" + text + "' does not have a unit of "
+                                + scale.wanted().quantity().plural());
+            }
+            pairs.add(
+                    from,
+                    pairs.node(receiver),
+                    amount.number()
+                            * (unit == null ? scale.factor() : scale.wanted().factorAt(unit, scale.kind())));
+        }
+    }
+}

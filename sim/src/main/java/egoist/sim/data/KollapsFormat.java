@@ -1,0 +1,65 @@
+package egoist.sim.data;
+
+import java.util.Set;
+
+/**
+ * An experiment of the network emulator Kollaps: elements {@code <link origin dest latency upload download>}, with one-way latencies in ms.
+ * A link with the attribute {@code download} leads both ways.
+ */
+final class KollapsFormat implements Form {
+    @Override
+    public String id() {
+        return "kollaps";
+    }
+
+    @Override
+    public String name() {
+        return "Kollaps experiment";
+    }
+
+    @Override
+    public String describes() {
+        return "the XML topology of an experiment of the emulator Kollaps; one-way link delays in ms";
+    }
+
+    @Override
+    public Set<String> settings() {
+        return Topology.SETTINGS;
+    }
+
+    @Override
+    public boolean recognises(DataFile file) {
+        String beginning = file.beginning();
+        return beginning.stripLeading().startsWith("<") && beginning.contains("<experiment");
+    }
+
+    @Override
+    public Measurements read(DataFile file, Wanted wanted) {
+        Topology topology = new Topology(file, wanted);
+        boolean latency = wanted.quantity() == Quantity.LATENCY;
+        ValueScale scale = ValueScale.of(wanted, latency ? Unit.MILLISECONDS : Unit.BITS, Kind.ONE_WAY);
+        try (XmlInput xml = new XmlInput(file)) {
+            while (xml.nextElement()) {
+                if (xml.name().equals("link")) {
+                    int from = topology.node(xml.required("origin"));
+                    int to = topology.node(xml.required("dest"));
+                    topology.link(from, to, value(xml, latency ? "latency" : "upload", scale));
+                    if (xml.attribute("download") != null) {
+                        topology.link(to, from, value(xml, latency ? "latency" : "download", scale));
+                    }
+                }
+            }
+        }
+        return topology.measurements(name(), "services and bridges", scale);
+    }
+
+    private static double value(XmlInput xml, String attribute, ValueScale scale) {
+        Amount amount = Amount.of(xml.required(attribute));
+        Unit unit = amount.unit();
+        if (!(amount.number() >= 0)
+                || (unit != null && unit.quantity() != scale.wanted().quantity())) {
+            throw xml.error("'" + Messages.excerpt(xml.required(attribute)) + "' is not a valid " + attribute);
+        }
+        return amount.number() * (unit == null ? scale.factor() : scale.wanted().factorAt(unit, Kind.ONE_WAY));
+    }
+}

@@ -1,0 +1,176 @@
+package egoist.sim.data;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * A page in Markdown with several tables, as cloud providers publish the delays between their regions: one matrix cut into tables
+ * of some receivers each, or the newest measurements first and older ones below. Tables count as long as each has nodes of those
+ * before and no pair of theirs.
+ */
+final class MarkdownFormat implements Form {
+    private static final int MAX_LENGTH = 16_000_000;
+    private static final int MAX_CELLS = 1_000_000;
+    private static final Pattern RULE = Pattern.compile("(?m)^[ \\t]*+\\|?[ \\t]*+:?-{2,}+:?[ \\t]*+\\|[-:| \\t]*+$");
+
+    /** A table: its header, then its lines. */
+    private record Part(List<String> receivers, List<List<String>> lines) {
+        /** A column of zeros belongs to a region that is not measured. */
+        private boolean isZero(int column) {
+            return lines.stream()
+                    .noneMatch(line ->
+                            column < line.size() && Amount.of(line.get(column)).number() > 0);
+        }
+    }
+
+    @Override
+    public String id() {
+        return "markdown";
+    }
+
+    @Override
+    public Set<String> settings() {
+        return PairListFormat.SETTINGS;
+    }
+
+    @Override
+    public String name() {
+        return "page of tables";
+    }
+
+    @Override
+    public String describes() {
+        return "a page in Markdown with one or more tables, as Azure and IBM Cloud publish delays between regions;"
+                + " round trips in ms";
+    }
+
+    @Override
+    public boolean recognises(DataFile file) {
+        return RULE.matcher(file.beginning()).find();
+    }
+
+    @Override
+    public Measurements read(DataFile file, Wanted wanted) {
+        List<Part> parts = parts(file);
+        if (!parts.isEmpty()) {
+            TableBuilder first = new TableBuilder(file);
+            first.add(parts.get(0).receivers());
+            parts.get(0).lines().forEach(first::add);
+            DataFile table = first.build();
+            if (wanted.selection().namesColumns()
+                    || (EndRole.namesBothEnds(parts.get(0).receivers(), 0) && new PairListFormat().recognises(table))) {
+                Measurements network = PairListFormat.read(table, wanted, name());
+                return parts.size() == 1
+                        ? network
+                        : network.with(network.understood().noted("the first of " + parts.size() + " tables"));
+            }
+        }
+        Caption caption = Caption.of(
+                String.join(
+                        "\n",
+                        file.beginning()
+                                .lines()
+                                .filter(line -> !line.contains("---"))
+                                .toList()),
+                wanted.quantity());
+        Unit unit = caption.unit() != null
+                ? caption.unit()
+                : wanted.quantity() == Quantity.LATENCY ? Unit.MILLISECONDS : Unit.MEGABITS;
+        ValueScale scale = ValueScale.of(
+                wanted, unit, Kind.ROUND_TRIP, caption.unit() == null ? ValueScale.DEFAULT : "the text of the page");
+        PairValues pairs = new PairValues(file, wanted);
+        Set<String> nodes = new HashSet<>();
+        Set<List<String>> known = new HashSet<>();
+        int used = 0;
+        for (Part part : parts) {
+            Set<List<String>> own = pairsOf(part);
+            boolean related = own.stream().anyMatch(pair -> nodes.contains(pair.get(0)) || nodes.contains(pair.get(1)));
+            if (own.isEmpty() || (used > 0 && (!related || own.stream().anyMatch(known::contains)))) {
+                continue;
+            }
+            add(file, part, pairs, scale);
+            own.forEach(nodes::addAll);
+            known.addAll(own);
+            used++;
+        }
+        if (used < parts.size()) {
+            pairs.note(used + " of " + parts.size() + " tables, the others repeat pairs or have other nodes");
+        }
+        return pairs.measurements(name(), "first row and column of each table", scale)
+                .withChoices(choices -> choices.withColumns("rows", "columns", ""));
+    }
+
+    private static List<Part> parts(DataFile file) {
+        List<Part> parts = new ArrayList<>();
+        String text = file.readText(MAX_LENGTH);
+        if (text.length() == MAX_LENGTH
+                || text.chars()
+                                .filter(character -> character == '|' || character == '\n')
+                                .count()
+                        > MAX_CELLS) {
+            throw DataException.in(
+                    file.path(),
+                    "has more than " + MAX_LENGTH + " characters or " + MAX_CELLS
+                            + " cells, the limits for Markdown; save it as CSV");
+        }
+        List<String> lines = text.lines().toList();
+        for (int line = 1; line < lines.size(); line++) {
+            if (lines.get(line).indexOf('|') >= 0
+                    && RULE.matcher(lines.get(line)).matches()) {
+                List<String> header = cells(lines.get(line - 1));
+                List<List<String>> rows = new ArrayList<>();
+                for (line++; line < lines.size() && lines.get(line).indexOf('|') >= 0; line++) {
+                    rows.add(cells(lines.get(line)));
+                }
+                if (header.size() > 1) {
+                    parts.add(new Part(header, rows));
+                }
+            }
+        }
+        return parts;
+    }
+
+    /** The cells of a line, without what makes them bold, code or links. */
+    private static List<String> cells(String line) {
+        String inner = line.strip().replaceFirst("^\\|", "").replaceFirst("\\|$", "");
+        return Arrays.stream(inner.split("\\|", -1))
+                .map(cell -> cell.replaceAll("\\[([^\\[\\]]*)]\\([^()]*\\)", "$1")
+                        .replaceAll("[*`]+|<br ?/?>", "")
+                        .strip())
+                .toList();
+    }
+
+    private static Set<List<String>> pairsOf(Part part) {
+        Set<List<String>> pairs = new HashSet<>();
+        for (List<String> line : part.lines()) {
+            for (int column = 1; column < Math.min(line.size(), part.receivers().size()); column++) {
+                if (!line.get(0).equals(part.receivers().get(column))) {
+                    pairs.add(List.of(line.get(0), part.receivers().get(column)));
+                }
+            }
+        }
+        return pairs;
+    }
+
+    private static void add(DataFile file, Part part, PairValues pairs, ValueScale scale) {
+        for (List<String> line : part.lines()) {
+            int from = pairs.node(line.get(0));
+            for (int column = 1; column < part.receivers().size(); column++) {
+                int to = pairs.node(part.receivers().get(column));
+                String cell = column < line.size() ? line.get(column) : "";
+                int value = part.isZero(column) ? ValueScale.MISSING : scale.value(cell);
+                if (value < ValueScale.MISSING && from != to) {
+                    throw DataException.in(
+                            file.path(),
+                            "'" + Messages.excerpt(cell) + "' from '" + line.get(0) + "' to '"
+                                    + part.receivers().get(column) + "' is not a valid number");
+                }
+                pairs.add(from, to, value);
+            }
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package egoist.sim.data;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Examines a whole matrix for placeholders that mean "not measured", for an omitted half, and for implausible values. A certain correction
+ * is made and noted. An uncertain one causes a warning that names the setting, or an error if both readings are equally sensible.
+ */
+final class MatrixCleaner {
+    /** A smaller median round trip, in ms, occurs only within one building. */
+    private static final double MIN_MEDIAN_MILLIS = 1;
+
+    private final DataFile file;
+    private final ValueScale scale;
+    private final int[][] values;
+    private final int[] diagonal;
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private MatrixStatistics statistics;
+
+    /** @param values as {@link ValueScale} produces them; corrected in place */
+    MatrixCleaner(DataFile file, ValueScale scale, int[][] values) {
+        this.file = file;
+        this.scale = scale;
+        this.values = values;
+        this.diagonal = new int[values.length];
+        for (int row = 0; row < values.length; row++) {
+            diagonal[row] = Math.max(0, values[row][row]);
+            values[row][row] = ValueScale.MISSING;
+        }
+        this.statistics = new MatrixStatistics(values);
+    }
+
+    /**
+     * Cleans the matrix and returns it with its summary.
+     *
+     * @param nodes empty if the nodes have no names
+     * @param namesOrigin as in {@link Understood#names}
+     */
+    Measurements measurements(
+            String formatName,
+            List<Node> nodes,
+            String namesOrigin,
+            List<String> earlierNotes,
+            List<String> earlierWarnings) {
+        notes.addAll(earlierNotes);
+        warnings.addAll(earlierWarnings);
+        Double missing = scale.wanted().missing();
+        Quantity quantity = scale.wanted().quantity();
+        if (missing != null && !missing.isNaN()) {
+            remove(scale.value(missing), notes, "as the setting 'missing' specifies");
+        }
+        boolean zerosAreValues = missing != null && missing.isNaN();
+        if (quantity != Quantity.LOAD && Symmetry.mirror(values, zerosAreValues ? 0 : 1)) {
+            notes.add("one half is left out, so each value counts for both directions");
+            statistics = new MatrixStatistics(values);
+        }
+        if (missing == null && quantity == Quantity.LATENCY) {
+            if (isPlaceholder(statistics.largest, statistics.largestCount, statistics.secondLargest, scale)) {
+                remove(statistics.largest, warnings, placeholderReason(statistics.secondLargest, scale));
+            }
+            checkZeros();
+        }
+        Spread spread = statistics.spread(quantity);
+        if (quantity == Quantity.LATENCY) {
+            checkMedian(spread);
+        }
+        for (int[] row : values) {
+            for (int i = 0; statistics.zeros > 0 && i < row.length; i++) {
+                row[i] = row[i] == 0 ? 1 : row[i];
+            }
+        }
+        // A diagonal value above all others is a placeholder such as 9999.
+        Arrays.setAll(diagonal, row -> diagonal[row] > statistics.largest ? 0 : diagonal[row]);
+        Understood understood = new Understood(
+                formatName,
+                values.length,
+                namesOrigin,
+                scale.text(),
+                spread,
+                statistics.missingShare(),
+                notes,
+                warnings,
+                ReadChoices.NONE.withUnitOrigin(scale.origin()));
+        return new Measurements(
+                nodes.isEmpty() ? Collections.nCopies(values.length, Node.named("")) : nodes,
+                values,
+                understood,
+                diagonal);
+    }
+
+    private void remove(int placeholder, List<String> messages, String reason) {
+        long found = 0;
+        for (int[] row : values) {
+            for (int i = 0; i < row.length; i++) {
+                if (row[i] == placeholder) {
+                    row[i] = ValueScale.MISSING;
+                    found++;
+                }
+            }
+        }
+        if (found > 0) {
+            messages.add(scale.asWritten(placeholder) + " in " + Messages.count(found, "pair")
+                    + " is read as not measured, " + reason);
+            statistics = new MatrixStatistics(values);
+        }
+    }
+
+    /** Returns whether the largest value is far above all others and is a number such as 999, 65535 or 100000. */
+    static boolean isPlaceholder(int largest, long occurrences, int secondLargest, ValueScale scale) {
+        double number = largest / scale.factor();
+        long whole = Math.round(number);
+        if (secondLargest == 0
+                || largest <= 3L * secondLargest
+                || Math.abs(number - whole) > 0.01
+                || whole < (occurrences > 1 ? 999 : 9_999)) {
+            return false;
+        }
+        return Long.toString(whole).matches("9+|10+") || Long.bitCount(whole + 1) == 1;
+    }
+
+    static String placeholderReason(int secondLargest, ValueScale scale) {
+        return "because no other value is above " + scale.asWritten(secondLargest) + "; set 'missing: none' to keep it";
+    }
+
+    private void checkZeros() {
+        if (statistics.zeros == 0) {
+            return;
+        }
+        String zeros = statistics.zeros + " of " + (statistics.measured + statistics.missing) + " pairs are 0";
+        switch (ZeroMeaning.of(values, statistics)) {
+            case MISSING ->
+                remove(0, warnings, "because the other delays of these nodes differ; set 'missing: none' to keep it");
+            case MEASURED ->
+                warnings.add(zeros + " and are read as very short delays; if they were not measured, set 'missing: 0'");
+            case UNCLEAR ->
+                throw DataException.in(
+                        file.path(),
+                        zeros
+                                + ", which can mean no reply or almost no delay; set 'missing: 0' for the former or 'missing: none' for the latter");
+        }
+    }
+
+    private void checkMedian(Spread spread) {
+        String median = "the median round trip is " + Spread.number(spread.median()) + " ms";
+        if (spread.median() > ValueScale.MAX_MEDIAN_MILLIS) {
+            warnings.add(median + ", which is implausible; check the setting 'unit'");
+        } else if (spread.median() < MIN_MEDIAN_MILLIS && scale.origin().equals(ValueScale.DEFAULT)) {
+            warnings.add(median + ", as within one building; if the numbers are seconds, set 'unit: s'");
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package egoist.sim.data;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A square table with a row for each sender and a column for each receiver. */
+final class MatrixFormat implements Form {
+    /** The corner of an Excel pivot table that summarizes its values with something other than a typical value. */
+    private static final Pattern OTHER_SUMMARY = Pattern.compile("\\(((Count|StdDevp?|Varp?) of [^\\n]*?)\\)");
+
+    @Override
+    public String id() {
+        return "matrix";
+    }
+
+    @Override
+    public String name() {
+        return "matrix";
+    }
+
+    @Override
+    public String describes() {
+        return "a square table with a row for each sender and a column for each receiver, separated by commas, semicolons, tabs or"
+                + " spaces; node names in the first row and column are optional";
+    }
+
+    @Override
+    public boolean recognises(DataFile file) {
+        return !file.isFolder();
+    }
+
+    @Override
+    public Measurements read(DataFile file, Wanted wanted) {
+        return read(file, wanted, name(), false).get(0);
+    }
+
+    @Override
+    public List<Measurements> readSeries(DataFile file, Wanted wanted) {
+        return read(file, wanted, name(), true);
+    }
+
+    /** @param stacked whether the file may hold several matrices, one below the other */
+    static List<Measurements> read(DataFile file, Wanted wanted, String formatName, boolean stacked) {
+        List<String> warnings = new ArrayList<>();
+        ValueScale scale =
+                scale(file, wanted, warnings).withDecimal(file.dialect().decimal());
+        MatrixRows rows = new MatrixRows(file, scale, stacked);
+        MatrixLayout layout;
+        try (CellReader reader = new CellReader(file, file.dialect())) {
+            rows.read(reader);
+            layout = MatrixLayout.of(file, rows, wanted, stacked);
+        } catch (DataException e) {
+            throw TablePreview.appendTo(e, file);
+        }
+        warnings.addAll(layout.warnings());
+        boolean transposed = wanted.selection().transpose() == null && namesReceivers(rows.rowLabel());
+        if (transposed) {
+            warnings.add(
+                    "the rows are read as receivers, because they are labelled '" + Messages.excerpt(rows.rowLabel())
+                            + "'; set 'transpose: true' to confirm this, or 'transpose: false' if they are senders");
+        }
+        List<Measurements> all = new ArrayList<>();
+        for (int[][] matrix : layout.matrices()) {
+            List<Node> nodes = layout.names().stream().map(Node::named).toList();
+            Measurements network = new MatrixCleaner(file, scale, matrix)
+                    .measurements(formatName, nodes, layout.source(), layout.notes(), warnings)
+                    .withChoices(choices -> choices.withColumns("rows", "columns", "")
+                            .withLeftOut(rows.rowsLeftOut(), rows.columnsLeftOut));
+            all.add(transposed ? Symmetry.transpose(network) : network);
+        }
+        return all;
+    }
+
+    /** In a corner such as {@code to\from}, the first part labels the rows. */
+    private static boolean namesReceivers(String corner) {
+        EndRole role = EndRole.of(Heading.of(corner.split("[\\\\/]", 2)[0]));
+        return role != null && !role.sender() && role.strength() == 0 && role.level() != EndRole.Level.UNKNOWN;
+    }
+
+    private static ValueScale scale(DataFile file, Wanted wanted, List<String> warnings) {
+        TableDialect dialect = file.dialect();
+        Matcher summary = OTHER_SUMMARY.matcher(dialect.above());
+        if (summary.find()) {
+            throw DataException.in(
+                    file.path(),
+                    "is a pivot table of '" + Messages.excerpt(summary.group(1)) + "', not of "
+                            + wanted.quantity().plural() + "; summarize the values by Average or Min");
+        }
+        Caption caption = Caption.of(dialect.above(), wanted.quantity());
+        Kind kind = Objects.requireNonNullElse(caption.kind(), Kind.ROUND_TRIP);
+        Unit above = caption.unit();
+        if (above != null) {
+            return ValueScale.of(wanted, above, kind, "the text above the table");
+        }
+        Unit inCells = dialect.cellUnit();
+        return inCells != null && inCells.quantity() == wanted.quantity()
+                ? ValueScale.of(wanted, inCells, kind, "the cells")
+                : ValueScale.guess(wanted, dialect.sample(), kind, false, warnings);
+    }
+}

@@ -1,0 +1,288 @@
+package egoist.sim.data;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which rows and columns of a table are values and which are names, seen from its shape. The result is one matrix, or several
+ * of the same nodes one below the other.
+ *
+ * @param names one for each node; empty where the table has none
+ * @param source where the names are from, as in {@link Understood#names}
+ * @param matrices as {@link ValueScale} gives them, what is odd having been checked
+ * @param notes what a reader should know of the shape
+ */
+record MatrixLayout(
+        List<String> names, String source, List<int[][]> matrices, List<String> notes, List<String> warnings) {
+    /** How many rows above, and columns before and after the values, are none. */
+    private record Cut(int above, int before, int after) {}
+
+    private static final String BOTH_AXES = "first row and column";
+    private static final String BY_NAME = "columns are matched to rows by name";
+    private static final int[] RELEASED = {};
+
+    private static final List<Cut> CUTS = List.of(
+            new Cut(0, 0, 0),
+            new Cut(1, 0, 0),
+            new Cut(0, 0, 1),
+            new Cut(0, 1, 0),
+            new Cut(1, 0, 1),
+            new Cut(0, 1, 1),
+            new Cut(1, 1, 0),
+            new Cut(1, 1, 1));
+
+    /** @throws DataException if the values are no square */
+    static MatrixLayout of(DataFile file, MatrixRows table, Wanted wanted, boolean stacked) {
+        List<int[]> rows = table.rows;
+        if (rows.isEmpty()) {
+            throw DataException.in(
+                    file.path(),
+                    file.beginning().isEmpty()
+                            ? "is empty"
+                            : file.beginning().isBlank() ? "holds only empty lines" : "holds no row of numbers");
+        }
+        fillTriangle(rows);
+        int width = rows.get(0).length;
+        for (int row = 1; row < rows.size(); row++) {
+            if (rows.get(row).length != width) {
+                throw uneven(file, table, row, width);
+            }
+        }
+        Cut cut = cut(table, wanted, stacked);
+        if (cut == null && table.dropEmpty()) {
+            cut = cut(table, wanted, stacked);
+        }
+        if (cut == null) {
+            return rectangular(file, table, stacked);
+        }
+        for (MatrixRows.BadCell odd : table.badCells) {
+            boolean inside = odd.row() >= cut.above && odd.column() >= cut.before && odd.column() < width - cut.after;
+            int size = width - cut.before - cut.after;
+            if (inside && (odd.row() - cut.above) % size != odd.column() - cut.before) {
+                throw odd.error();
+            }
+        }
+        return named(file, table, cut, width - cut.before - cut.after);
+    }
+
+    /** A triangle whose rows end, or begin, at the diagonal is the half of a matrix. */
+    private static void fillTriangle(List<int[]> rows) {
+        int size = rows.size();
+        int first = rows.get(0).length;
+        int step = size < 3 ? 0 : rows.get(1).length - first;
+        if (step != 1 && step != -1) {
+            return;
+        }
+        for (int row = 0; row < size; row++) {
+            if (rows.get(row).length != first + step * row) {
+                return;
+            }
+        }
+        int names = rows.stream().allMatch(row -> row[0] == ValueScale.TEXT) ? 1 : 0;
+        int width = Math.max(first, first + step * (size - 1)) - names;
+        boolean diagonal = width == size;
+        if (!diagonal && width != size - 1) {
+            return;
+        }
+        for (int row = 0; row < size; row++) {
+            int[] given = rows.get(row);
+            int[] full = new int[size + names];
+            Arrays.fill(full, ValueScale.MISSING);
+            full[0] = given[0];
+            int at = names + (step > 0 ? 0 : diagonal ? row : row + 1);
+            System.arraycopy(given, names, full, at, given.length - names);
+            rows.set(row, full);
+        }
+    }
+
+    private static DataException uneven(DataFile file, MatrixRows table, int row, int width) {
+        int found = table.rows.get(row).length;
+        return DataException.at(
+                file.path(), table.lines.get(row), 1, "has " + found + " fields, the lines before have " + width);
+    }
+
+    private static @Nullable Cut cut(MatrixRows table, Wanted wanted, boolean stacked) {
+        int words = 0;
+        for (int[] row : table.rows) {
+            words += row[0] == ValueScale.TEXT ? 1 : 0;
+        }
+        boolean named = words * 2 > table.rows.size();
+        if (!named && Boolean.FALSE.equals(wanted.named())) {
+            return fits(table, CUTS.get(0), stacked) ? CUTS.get(0) : null;
+        }
+        Cut both = new Cut(1, 1, 0);
+        if (!named && fits(table, both, false) && NumericLabels.in(table, wanted)) {
+            return both;
+        }
+        for (Cut cut : CUTS) {
+            boolean numbered =
+                    cut.above == 1 || (!named && (cut.before == 1 || (cut.after == 1 && isNames(table.firstCells))));
+            boolean possible = (!named || cut.before == 1)
+                    && (cut.above == 0 || isNames(table.firstRow))
+                    && (cut.before == 0 || named || isNames(table.firstCells) || isBlank(table.firstCells))
+                    && (cut.after == 0 || lastIsNone(table.rows));
+            if (possible
+                    && fits(table, cut, stacked)
+                    && (!numbered || wanted.named() != null || isDiagonal(table, cut))) {
+                return cut;
+            }
+        }
+        return null;
+    }
+
+    private static boolean fits(MatrixRows table, Cut cut, boolean stacked) {
+        int height = table.rows.size() - cut.above;
+        int width = table.rows.get(0).length - cut.before - cut.after;
+        return width > 1 && height > 1 && (height == width || (stacked && height % width == 0));
+    }
+
+    /** Numbers of nodes are whole and all different; the corner may be anything. */
+    private static boolean isNames(List<String> cells) {
+        HashSet<String> seen = new HashSet<>();
+        for (int i = 0; i < cells.size(); i++) {
+            boolean whole = cells.get(i).matches("[0-9]{1,18}");
+            if (!(whole && seen.add(cells.get(i))) && i > 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Whether the values, once numbers are taken for names, have their smallest on the diagonal. A matrix that lost a line has them
+     * beside it.
+     */
+    private static boolean isDiagonal(MatrixRows table, Cut cut) {
+        int size = table.rows.get(0).length - cut.before - cut.after;
+        int alone = 0;
+        boolean blank = table.rows.get(cut.above)[cut.before] < 0;
+        for (int row = 0; row < size; row++) {
+            int[] values = table.rows.get(row + cut.above);
+            int own = values[row + cut.before];
+            boolean least = true;
+            for (int column = 0; column < size; column++) {
+                int other = values[column + cut.before];
+                least &= column == row || other < 0 || own <= other;
+            }
+            alone += least && (own >= 0 || blank) ? 1 : 0;
+        }
+        return alone * 5 >= size * 4;
+    }
+
+    private static boolean isBlank(List<String> cells) {
+        return cells.stream().allMatch(String::isEmpty);
+    }
+
+    /** Whether separators end the lines, or remarks. */
+    private static boolean lastIsNone(List<int[]> rows) {
+        return rows.stream()
+                .allMatch(row -> row[row.length - 1] == ValueScale.MISSING || row[row.length - 1] == ValueScale.TEXT);
+    }
+
+    /** Reads a table that is not square because some nodes occur on only one axis. */
+    private static MatrixLayout rectangular(DataFile file, MatrixRows table, boolean stacked) {
+        List<String> heading = table.heading;
+        int width = table.rows.get(0).length - 1;
+        if (heading == null
+                || heading.size() < width
+                || heading.size() > width + 1
+                || table.rows.get(0)[0] != ValueScale.TEXT) {
+            throw notSquare(file, table, stacked);
+        }
+        List<String> columns = heading.subList(heading.size() - width, heading.size());
+        NamedAxes axes = new NamedAxes(table.firstCells, columns);
+        if (!axes.shareMostNames() || columns.contains("") || table.firstCells.contains("")) {
+            throw notSquare(file, table, stacked);
+        }
+        for (MatrixRows.BadCell cell : table.badCells) {
+            if (!axes.isDiagonal(cell.row(), cell.column() - 1)) {
+                throw cell.error();
+            }
+        }
+        Measurements.requireSupportedSize(file, axes.names().size());
+        table.rows.replaceAll(row -> Arrays.copyOfRange(row, 1, row.length));
+        int[][] values = table.rows.toArray(int[][]::new);
+        table.rows.clear();
+        return new MatrixLayout(
+                axes.names(),
+                BOTH_AXES,
+                Collections.singletonList(axes.align(values)),
+                List.of(BY_NAME),
+                axes.warnings());
+    }
+
+    private static DataException notSquare(DataFile file, MatrixRows table, boolean stacked) {
+        int height = table.rows.size();
+        int width = table.rows.get(0).length;
+        if (height == 1 && width == 1) {
+            return DataException.in(file.path(), "is a matrix of one row; at least 2 are needed");
+        }
+        boolean named = table.rows.get(height - 1)[0] == ValueScale.TEXT;
+        int values = named ? width - 1 : width;
+        String shape = "has " + Messages.count(height, "row") + " of " + Messages.count(values, "value")
+                + (named ? " after a name" : "");
+        String stack = !stacked && values > 1 && height > values && height % values == 0
+                ? "; for matrices one below the other, use the latency model 'snapshots'"
+                : "";
+        String list = height > 2 && width > 2 && width <= PairTable.MAX_UNNAMED_WIDTH
+                ? "; for a list of pairs, name its columns with 'from', 'to' and 'value'"
+                : "";
+        return DataException.in(file.path(), shape + ", but a matrix must be square" + stack + list);
+    }
+
+    private static MatrixLayout named(DataFile file, MatrixRows table, Cut cut, int size) {
+        List<String> below = cut.before == 0 ? List.of() : table.firstCells.subList(cut.above, cut.above + size);
+        List<String> across = List.of();
+        if (cut.above == 1) {
+            across = table.firstRow.subList(cut.before, cut.before + size);
+        } else if (table.heading != null) {
+            int spare = table.heading.size() - size - cut.after;
+            across = spare == 0 || spare == cut.before
+                    ? table.heading.subList(spare, spare + size)
+                    : table.heading.size() == size ? table.heading : List.of();
+        }
+        if (cut.before == 0 && cut.after == 1) {
+            below = behind(table, size);
+        }
+        NamedAxes axes = below.isEmpty() || across.isEmpty() ? null : new NamedAxes(below, across);
+        List<int[][]> matrices = new ArrayList<>();
+        for (int first = cut.above; first < table.rows.size(); first += size) {
+            int[][] matrix = new int[size][];
+            for (int row = 0; row < size; row++) {
+                int[] given = table.rows.set(first + row, RELEASED);
+                matrix[row] = given.length == size ? given : Arrays.copyOfRange(given, cut.before, cut.before + size);
+            }
+            matrices.add(matrix);
+        }
+        if (axes != null && !axes.isAligned(matrices.get(0))) {
+            Measurements.requireSupportedSize(file, axes.names().size());
+            matrices.replaceAll(axes::align);
+            return new MatrixLayout(axes.names(), BOTH_AXES, matrices, List.of(BY_NAME), axes.warnings());
+        }
+        if (cut.after == 1
+                && below.isEmpty() == (cut.before == 0)
+                && table.badCells.stream().anyMatch(cell -> cell.column() == cut.before + size)) {
+            table.columnsLeftOut.add("the last");
+        }
+        List<String> names = below.isEmpty() ? across : below;
+        String source =
+                names.isEmpty() ? "" : below.isEmpty() ? "first row" : across.isEmpty() ? "first column" : BOTH_AXES;
+        return new MatrixLayout(List.copyOf(names), source, matrices, List.of(), List.of());
+    }
+
+    /** Names that stand behind the numbers; none if the last column has remarks or nothing. */
+    private static List<String> behind(MatrixRows table, int column) {
+        List<String> last = table.badCells.stream()
+                .filter(cell -> cell.column() == column)
+                .map(MatrixRows.BadCell::text)
+                .toList();
+        boolean all = last.size() == table.rows.size() && Set.copyOf(last).size() == last.size();
+        boolean named = table.heading == null || table.heading.containsAll(last);
+        return all && named ? last : List.of();
+    }
+}

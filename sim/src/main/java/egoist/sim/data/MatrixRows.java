@@ -1,0 +1,272 @@
+package egoist.sim.data;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the rows of a matrix cell by cell. The first row and column are also kept as text, because only the final shape reveals whether
+ * they are names; {@link MatrixLayout} decides that.
+ */
+final class MatrixRows {
+    /** The most numbers in a stack of matrices: 160 MB as integers. */
+    static final long MAX_CELLS = 40_000_000;
+
+    /** The most rows in a stack of matrices. Each row has an overhead, however short it is. */
+    static final int MAX_STACKED_ROWS = 1_000_000;
+
+    /** Names may occupy a row or column on each side of the values. */
+    private static final int MAX_WIDTH = Measurements.MAX_NODES + 2;
+
+    /** A cell that is not a number or is too large. It is an error unless it lies on the diagonal or outside the values. */
+    record BadCell(int row, int column, String text, DataException error) {
+        private BadCell movedUp() {
+            return new BadCell(row - 1, column, text, error);
+        }
+    }
+
+    private final DataFile file;
+    private final ValueScale scale;
+    private final boolean stacked;
+
+    final List<int[]> rows = new ArrayList<>();
+    final List<String> firstCells = new ArrayList<>();
+
+    /** The line number of each row. */
+    final List<Integer> lines = new ArrayList<>();
+
+    final List<BadCell> badCells = new ArrayList<>();
+
+    /** The text of the first row that holds a value. */
+    final List<String> firstRow = new ArrayList<>();
+
+    final List<String> columnsLeftOut = new ArrayList<>();
+
+    /** The last row of words above the numbers; null if there is none. */
+    @Nullable
+    List<String> heading;
+
+    /** The name of the row index, which pandas may write in a row of its own below the heading. */
+    private @Nullable String indexName;
+
+    private boolean seenValue;
+    private long cells;
+    private int totals;
+    private int withoutValues;
+    private int[] row = new int[64];
+
+    MatrixRows(DataFile file, ValueScale scale, boolean stacked) {
+        this.file = file;
+        this.scale = scale;
+        this.stacked = stacked;
+    }
+
+    void read(CellReader reader) {
+        boolean numbered = file.dialect().numberedRows();
+        while (reader.nextRow()) {
+            if (numbered) {
+                reader.nextCell();
+            }
+            readRow(reader);
+        }
+        if (numbered) {
+            columnsLeftOut.add("row numbers");
+        }
+        dropMargins();
+    }
+
+    private void readRow(CellReader reader) {
+        boolean keepText = !seenValue;
+        List<String> texts = new ArrayList<>(0);
+        List<BadCell> bad = new ArrayList<>(0);
+        String name = "";
+        int count = 0;
+        int words = 0;
+        int[] values = row;
+        while (reader.nextCell()) {
+            double number = reader.plainNumber();
+            int value = Double.isNaN(number) ? scale.value(reader.text()) : scale.value(number);
+            if (keepText) {
+                texts.add(reader.text());
+            }
+            if (count == 0) {
+                name = reader.text();
+            }
+            if (value < ValueScale.MISSING) {
+                words += value == ValueScale.TEXT ? 1 : 0;
+                if (count > 0) {
+                    bad.add(badCell(reader, count, value));
+                }
+            }
+            if (count == values.length) {
+                values = grow(reader, count);
+            }
+            values[count++] = value;
+        }
+        if (count > 0) {
+            add(Arrays.copyOf(values, count), name, words, texts, bad, reader.line());
+        }
+    }
+
+    private int[] grow(CellReader reader, int count) {
+        if (count == MAX_WIDTH) {
+            throw DataException.at(
+                    file.path(),
+                    reader.line(),
+                    1,
+                    "has more than " + Measurements.MAX_NODES + " columns; larger matrices are not supported");
+        }
+        row = Arrays.copyOf(row, Math.min(count * 2, MAX_WIDTH));
+        return row;
+    }
+
+    private BadCell badCell(CellReader reader, int column, int code) {
+        String text = reader.text();
+        String problem = code == ValueScale.TEXT
+                ? "is not a number"
+                : "is too large: at most " + scale.largest() + " " + scale.unit() + " is possible; is the unit right?";
+        return new BadCell(rows.size(), column, text, reader.error("'" + Messages.excerpt(text) + "' " + problem));
+    }
+
+    /** Returns whether a row holds values rather than column names or a remark. */
+    private static boolean isData(int[] values, int words) {
+        int wordsAfterName = values[0] == ValueScale.TEXT ? words - 1 : words;
+        return wordsAfterName == 0
+                ? words < values.length
+                : hasValue(values) && (wordsAfterName == 1 || wordsAfterName * 2 < values.length);
+    }
+
+    private static boolean hasValue(int[] values) {
+        for (int value : values) {
+            if (value >= 0 || value == ValueScale.TOO_LARGE) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Adds a row, or records it as the heading or as left out.
+     *
+     * @param words the number of cells that are text
+     * @param texts all cells until the first row with a value; empty after that
+     */
+    private void add(int[] values, String name, int words, List<String> texts, List<BadCell> bad, int line) {
+        if (Table.isTotal(name)) {
+            totals++;
+            return;
+        }
+        if (!isData(values, words)) {
+            if (!seenValue && texts.size() > 1) {
+                // Earlier rows were titles or blank rows, which spreadsheets pad to the width of the table.
+                heading = texts;
+                rows.clear();
+                firstCells.clear();
+                lines.clear();
+            }
+            withoutValues += seenValue ? 1 : 0;
+            return;
+        }
+        if (!seenValue
+                && heading != null
+                && !hasValue(values)
+                && !heading.contains(name)
+                && EndRole.of(Heading.of(name)) != null) {
+            indexName = name;
+            return;
+        }
+        if (!seenValue) {
+            firstRow.clear();
+            firstRow.addAll(texts);
+            seenValue = hasValue(values);
+        }
+        if (badCells.size() > 2 * MAX_WIDTH) {
+            throw badCells.get(0).error();
+        }
+        badCells.addAll(bad);
+        rows.add(values);
+        firstCells.add(name);
+        lines.add(line);
+        cells += values.length;
+        if (cells > MAX_CELLS || rows.size() > (stacked ? MAX_STACKED_ROWS : MAX_WIDTH)) {
+            throw DataException.at(
+                    file.path(),
+                    line,
+                    1,
+                    stacked
+                            ? "a stack of matrices may have at most " + MAX_CELLS + " numbers and " + MAX_STACKED_ROWS
+                                    + " rows"
+                            : "has more than " + Measurements.MAX_NODES + " rows; larger matrices are not supported");
+        }
+    }
+
+    /** Removes the last column and row of a pivot table if they hold totals. pandas labels both "All". */
+    private void dropMargins() {
+        List<String> names = heading == null ? firstRow : heading;
+        String last = names.isEmpty() ? "" : names.get(names.size() - 1);
+        if (rows.size() < 2 || !(Table.isTotal(last) || last.equals("All"))) {
+            return;
+        }
+        if (firstCells.get(rows.size() - 1).equals("All")) {
+            remove(rows.size() - 1);
+            totals++;
+        }
+        int width = rows.get(0).length;
+        rows.replaceAll(values -> values.length == width && width > 1 ? Arrays.copyOf(values, width - 1) : values);
+        badCells.removeIf(cell -> cell.column == width - 1);
+        names.remove(names.size() - 1);
+        columnsLeftOut.add(last);
+    }
+
+    /**
+     * Removes the rows without a value, such as units below the names or blank rows of a spreadsheet. They may also be nodes that measured
+     * nothing, so this is only for tables that are not square with them.
+     *
+     * @return whether a row was removed
+     */
+    boolean dropEmpty() {
+        int before = seenValue ? rows.size() : 0;
+        for (int index = before - 1; index >= 0; index--) {
+            if (!hasValue(rows.get(index))) {
+                withoutValues += firstCells.get(index).isEmpty() ? 0 : 1;
+                remove(index);
+            }
+        }
+        return rows.size() < before;
+    }
+
+    private void remove(int index) {
+        rows.remove(index);
+        firstCells.remove(index);
+        lines.remove(index);
+        badCells.removeIf(cell -> cell.row == index);
+        badCells.replaceAll(cell -> cell.row < index ? cell : cell.movedUp());
+    }
+
+    /** Returns the text that labels the row names, usually the corner cell; empty if there is none. */
+    String rowLabel() {
+        if (indexName != null) {
+            return indexName;
+        }
+        List<String> names = heading == null ? firstRow : heading;
+        return names.size() == firstRow.size()
+                        && !names.isEmpty()
+                        && firstCells.lastIndexOf(names.get(0)) < (heading == null ? 1 : 0)
+                        && !firstCells.isEmpty()
+                        && !Amount.of(firstCells.get(0)).isNumber()
+                ? names.get(0)
+                : "";
+    }
+
+    List<String> rowsLeftOut() {
+        List<String> reasons = new ArrayList<>();
+        if (totals > 0) {
+            reasons.add(Messages.count(totals, "total"));
+        }
+        if (withoutValues > 0) {
+            reasons.add(withoutValues + " without values");
+        }
+        return reasons;
+    }
+}

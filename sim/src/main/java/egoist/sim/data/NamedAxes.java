@@ -1,0 +1,126 @@
+package egoist.sim.data;
+
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Matches the columns of a matrix to its rows by name. Pivot tables sort their axes independently, and omit a node from an axis on which
+ * it has no value. Names match regardless of case and punctuation, because R rewrites {@code us-east-1} in a heading as {@code us.east.1}.
+ */
+final class NamedAxes {
+    private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]+");
+
+    private final List<String> rowNames;
+    private final List<String> columnNames;
+
+    /** For each column, the index of the row with the same name, or -1. All are -1 if a name occurs twice on an axis. */
+    private final int[] rowOfColumn;
+
+    NamedAxes(List<String> rowNames, List<String> columnNames) {
+        this.rowNames = rowNames;
+        this.columnNames = columnNames;
+        List<String> rows = rowNames.stream().map(NamedAxes::key).toList();
+        List<String> columns = columnNames.stream().map(NamedAxes::key).toList();
+        this.rowOfColumn = isUnique(rows) && isUnique(columns) ? match(rows, columns) : match(rowNames, columnNames);
+    }
+
+    private static String key(String name) {
+        return PUNCTUATION
+                .matcher(Normalizer.normalize(name, Normalizer.Form.NFC))
+                .replaceAll(".")
+                .toLowerCase(Locale.ROOT);
+    }
+
+    private static boolean isUnique(List<String> names) {
+        return new HashSet<>(names).size() == names.size();
+    }
+
+    private static int[] match(List<String> rows, List<String> columns) {
+        Map<String, Integer> indices = new HashMap<>();
+        if (isUnique(rows) && isUnique(columns)) {
+            rows.forEach(name -> indices.put(name, indices.size()));
+        }
+        return columns.stream().mapToInt(name -> indices.getOrDefault(name, -1)).toArray();
+    }
+
+    /** Returns whether at least half of the names on the shorter axis also occur on the other. */
+    boolean shareMostNames() {
+        long shared = Arrays.stream(rowOfColumn).filter(row -> row >= 0).count();
+        return shared > 0 && shared * 2 >= Math.min(rowNames.size(), columnNames.size());
+    }
+
+    /** Returns whether column i of a square matrix is node i. A name that is merely spelled differently leaves the diagonal empty. */
+    boolean isAligned(int[][] square) {
+        boolean related = shareMostNames();
+        for (int column = 0; column < rowOfColumn.length; column++) {
+            int row = rowOfColumn[column];
+            if (row < 0 ? related && !isSmallestOfRow(square[column], column) : row != column) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isSmallestOfRow(int[] row, int column) {
+        return Arrays.stream(row).noneMatch(value -> value >= 0 && value < row[column]);
+    }
+
+    /** Returns the row names, followed by the names that only columns have. */
+    List<String> names() {
+        List<String> names = new ArrayList<>(rowNames);
+        IntStream.range(0, rowOfColumn.length)
+                .filter(column -> rowOfColumn[column] < 0)
+                .mapToObj(columnNames::get)
+                .forEach(names::add);
+        return names;
+    }
+
+    /** Returns the square matrix over {@link #names}, releasing the given rows one by one. */
+    int[][] align(int[][] values) {
+        int[] target = rowOfColumn.clone();
+        int size = rowNames.size();
+        for (int column = 0; column < target.length; column++) {
+            target[column] = target[column] < 0 ? size++ : target[column];
+        }
+        int[][] square = new int[size][];
+        for (int row = 0; row < size; row++) {
+            square[row] = new int[size];
+            Arrays.fill(square[row], ValueScale.MISSING);
+            if (row < values.length) {
+                for (int column = 0; column < target.length; column++) {
+                    square[row][target[column]] = values[row][column];
+                }
+                values[row] = square[row];
+            }
+        }
+        return square;
+    }
+
+    /** Returns whether a cell lies between a node and itself. */
+    boolean isDiagonal(int row, int column) {
+        return rowOfColumn[column] == row;
+    }
+
+    /** Returns a warning if some nodes occur on only one axis. */
+    List<String> warnings() {
+        Set<String> single = new LinkedHashSet<>(names());
+        Arrays.stream(rowOfColumn)
+                .filter(row -> row >= 0)
+                .mapToObj(rowNames::get)
+                .forEach(single::remove);
+        return single.isEmpty()
+                ? List.of()
+                : List.of("these nodes have only a row or only a column: " + Messages.list(List.copyOf(single), 5)
+                        + "; check that the file is complete and spells them alike");
+    }
+}

@@ -1,0 +1,112 @@
+package egoist.sim.data;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names and places of a network's nodes from a table beside its file. That has a header; column {@code index} is the number of the
+ * row from 0, the first other column the name; {@code lat} and {@code lon}, where present, the place.
+ *
+ * <p>The labels of {@code a-b-c.csv.gz} stand in {@code a-b-c.nodes.csv}. Files of several quantities of the same nodes share
+ * theirs: {@code a-b.nodes.csv} or {@code a.nodes.csv} is taken too, if it has as many lines as the network has nodes.
+ */
+final class NodeLabels {
+    private static final Node NONE = Node.named("");
+    private static final String INDEX = "index";
+
+    /** Lines there may be above the names of the columns. */
+    private static final int MOST_TITLES = 10;
+
+    private NodeLabels() {}
+
+    /** The network with the names that stand beside its file; those within it count where there are none. */
+    static Measurements apply(DataFile file, Measurements read) {
+        Path name = file.path().getFileName();
+        String stem = name == null ? "" : name.toString().replaceFirst("(?i)(\\.(csv|tsv|txt))?(\\.gz)?$", "");
+        boolean own = true;
+        while (!stem.isEmpty()) {
+            Path labels = file.path().resolveSibling(stem + ".nodes.csv");
+            List<Node> nodes = Files.isRegularFile(labels) ? read(labels, read.size(), own) : null;
+            if (nodes != null) {
+                return named(read, nodes, labels);
+            }
+            own = false;
+            stem = stem.contains("-") ? stem.substring(0, stem.lastIndexOf('-')) : "";
+        }
+        return read;
+    }
+
+    private static Measurements named(Measurements read, List<Node> labels, Path source) {
+        List<Node> nodes = new ArrayList<>();
+        for (int row = 0; row < read.size(); row++) {
+            Node label = labels.get(row);
+            nodes.add(label.name().isEmpty() ? read.nodes().get(row) : label);
+        }
+        return new Measurements(
+                nodes, read.values(), read.understood().withNames("file " + source.getFileName()), read.diagonal());
+    }
+
+    /**
+     * The nodes by their rows.
+     *
+     * @param own whether the labels can only be meant for this network
+     * @return null if they are those of another
+     */
+    private static @Nullable List<Node> read(Path labels, int rows, boolean own) {
+        List<Node> nodes = new ArrayList<>(Collections.nCopies(rows, NONE));
+        try (Table table = new Table(DataFile.of(labels))) {
+            Table.Row first = table.next();
+            Table.Row header = first;
+            for (int title = 0; header != null && header.column(INDEX) < 0 && title < MOST_TITLES; title++) {
+                header = table.next();
+            }
+            if (first == null || header == null || header.column(INDEX) < 0) {
+                throw table.wrong("has no column index, only " + (first == null ? "empty lines" : first.cells()));
+            }
+            int index = header.column(INDEX);
+            int latitude = header.column("lat", "latitude");
+            int longitude = header.column("lon", "lng", "longitude");
+            int name = name(header, index, latitude, longitude);
+            int lines = 0;
+            for (Table.Row line = table.next(); line != null; line = table.next()) {
+                if (line.isRemark(index)) {
+                    continue;
+                }
+                String row = line.text(index).replaceFirst("\\.0*$", "");
+                if (!row.matches("[0-9]{1,9}") || Integer.parseInt(row) >= rows) {
+                    if (own) {
+                        throw line.wrong(
+                                "column 'index' must be a row number 0 to " + (rows - 1) + ", not '" + row + "'");
+                    }
+                    return null;
+                }
+                nodes.set(
+                        Integer.parseInt(row),
+                        new Node(
+                                SpreadsheetText.read(line.text(name)),
+                                latitude < 0
+                                        ? Double.NaN
+                                        : line.amount(latitude).number(),
+                                longitude < 0
+                                        ? Double.NaN
+                                        : line.amount(longitude).number()));
+                lines++;
+            }
+            return own || lines == rows ? nodes : null;
+        }
+    }
+
+    /** The column of names: one that is called so, or the first that is no number of the row and no place. */
+    private static int name(Table.Row header, int index, int latitude, int longitude) {
+        int called = header.column("name", "label", "site", "city", "host", "node");
+        int column = 0;
+        while (column == index || column == latitude || column == longitude) {
+            column++;
+        }
+        return called < 0 ? column : called;
+    }
+}

@@ -1,0 +1,40 @@
+package egoist.sim.data;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Reads a graph in the node-link JSON layout of NetworkX and D3. */
+final class NodeLinkJson {
+    private NodeLinkJson() {}
+
+    /** @param outline the top-level members, which must include "nodes" and either "links" or "edges" */
+    static Measurements read(JsonInput input, Map<String, Object> outline, Wanted wanted) {
+        Forms.requireSupported(input.file(), wanted, "a node-link graph", GraphReader.SETTINGS);
+        return new GraphReader(input.file(), wanted, false).read("node-link JSON", visitor -> {
+            visitor.directed("true".equals(outline.get("directed")));
+            input.at("nodes").forEach((index, node) -> {
+                Map<String, String> attributes = attributes(node);
+                visitor.node(node instanceof String name ? name : attributes.getOrDefault("id", index), attributes);
+            });
+            input.at(outline.containsKey("links") ? "links" : "edges").forEach((index, link) -> {
+                Map<String, String> attributes = attributes(link);
+                String source = attributes.remove("source");
+                String target = attributes.remove("target");
+                if (source == null || target == null) {
+                    throw DataException.in(input.file().path(), "link " + index + " has no 'source' or no 'target'");
+                }
+                visitor.edge(source, target, null, attributes);
+            });
+        });
+    }
+
+    private static Map<String, String> attributes(Object element) {
+        Map<String, String> attributes = new LinkedHashMap<>();
+        JsonInput.members(element).forEach((key, value) -> {
+            if (value instanceof String text) {
+                attributes.put(key, text);
+            }
+        });
+        return attributes;
+    }
+}

@@ -1,0 +1,90 @@
+package egoist.sim.data;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A topology file of p2psim, the format of the King data set: header lines that start with {@code topology}, a line {@code node N} for each
+ * node, and a line {@code i,j delay} for each pair. Copies of the data often lack the first two parts. Delays are one-way, in ms or, in the
+ * copy made for Vivaldi, in microseconds; only their size distinguishes the two.
+ */
+final class P2psimFormat implements Form {
+    private static final Pattern NODE = Pattern.compile("(?m)^node[ \\t]++\\S++[ \\t]*+$");
+    private static final Pattern PAIR =
+            Pattern.compile("(?m)^\\d{1,9},\\d{1,9}[ \\t]++(-?\\d{1,9}(?:\\.\\d++)?)[ \\t]*+$");
+    private static final int RECOGNITION_LINES = 20;
+
+    /** A median one-way delay is below this number in ms and above it in microseconds. */
+    private static final int UNIT_THRESHOLD = 2_000;
+
+    @Override
+    public String id() {
+        return "p2psim";
+    }
+
+    @Override
+    public String name() {
+        return "p2psim topology";
+    }
+
+    @Override
+    public String describes() {
+        return "delays of pairs as p2psim reads them, such as the King data set, with or without the header lines; one-way in ms or microseconds";
+    }
+
+    @Override
+    public boolean recognises(DataFile file) {
+        String beginning = file.beginning();
+        if (beginning.stripLeading().startsWith("topology")) {
+            return NODE.matcher(beginning).find() || PAIR.matcher(beginning).find();
+        }
+        List<String> lines = beginning
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .limit(RECOGNITION_LINES)
+                .toList();
+        return lines.size() > 2
+                && lines.stream()
+                        .allMatch(line -> NODE.matcher(line).matches()
+                                || PAIR.matcher(line).matches());
+    }
+
+    @Override
+    public Measurements read(DataFile file, Wanted wanted) {
+        if (wanted.quantity() == Quantity.BANDWIDTH) {
+            throw DataException.in(file.path(), "is a p2psim topology, which has delays but no bandwidths");
+        }
+        ValueScale scale = ValueScale.of(wanted, unit(file), Kind.ONE_WAY, "the size of the numbers");
+        PairValues pairs = new PairValues(file, wanted);
+        boolean declared = false;
+        try (FieldLines lines = new FieldLines(file)) {
+            boolean inHeader = true;
+            while (lines.next()) {
+                if (lines.field(0).equals("node")) {
+                    pairs.node(lines.field(1));
+                    declared = true;
+                    inHeader = false;
+                } else if (!lines.text().startsWith("#")
+                        && (!inHeader || PAIR.matcher(lines.text()).matches())) {
+                    inHeader = false;
+                    String[] ends = lines.field(0).split(",", -1);
+                    if (ends.length != 2 || ends[0].isEmpty() || ends[1].isEmpty()) {
+                        throw lines.error("expected 'i,j delay', found '" + Messages.excerpt(lines.text()) + "'");
+                    }
+                    pairs.add(pairs.node(ends[0]), pairs.node(ends[1]), lines.number(1) * scale.factor());
+                }
+            }
+        }
+        return pairs.measurements(name(), declared ? "'node' lines" : "pairs", scale);
+    }
+
+    private static Unit unit(DataFile file) {
+        double[] delays = PAIR.matcher(file.beginning())
+                .results()
+                .mapToDouble(pair -> Double.parseDouble(pair.group(1)))
+                .filter(delay -> delay >= 0)
+                .sorted()
+                .toArray();
+        return delays.length > 0 && delays[delays.length / 2] >= UNIT_THRESHOLD ? Unit.MICROSECONDS : Unit.MILLISECONDS;
+    }
+}

@@ -1,0 +1,208 @@
+package egoist.sim.data;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Reads one list of pairs: chooses its columns, filters its rows, and records what was left out. */
+final class PairListReader {
+    private final PairTable table;
+    private final Selection selection;
+    private final RowFilter filter;
+    private final EndColumns ends;
+    private final Column value;
+    private final List<Column> others;
+    private final List<String> warnings = new ArrayList<>();
+    private final RowValues values;
+    private final GroupCheck groups;
+    private final PairValues pairs;
+    private final ServerNames servers;
+
+    /** Whether each sender is written only in its first row, as pivot tables and merged cells have it. */
+    private final boolean fillDown;
+
+    private final Set<Integer> senders = new LinkedHashSet<>();
+    private final BitSet receivers = new BitSet();
+    private String senderName = "";
+    private int sender = -1;
+    private int senderChanges;
+
+    private long filtered;
+    private long lost;
+    private long valueless;
+    private long totals;
+    private long remarks;
+
+    PairListReader(PairTable table, Wanted wanted) {
+        this.table = table;
+        this.selection = wanted.selection();
+        DataFile file = table.file;
+        this.filter = new RowFilter(file, table.previewColumns(), selection.where());
+        List<Column> columns = table.sampleColumns(filter::keeps);
+        if (columns.get(0).cells.isEmpty()) {
+            throw filter.noRows(file);
+        }
+        this.ends = EndColumns.choose(file, columns, selection);
+        ValueColumn chooser = new ValueColumn(file, wanted);
+        List<Column> taken = new ArrayList<>(ends.all());
+        columns.stream()
+                .filter(column -> filter.covers(column) || EndColumns.isRowLabels(column, columns))
+                .forEach(taken::add);
+        this.value = chooser.inTable(columns, taken);
+        if (ends.all().contains(value)) {
+            throw DataException.in(file.path(), "'value' names a column that also names the nodes");
+        }
+        this.others = columns.stream()
+                .filter(column -> !ends.all().contains(column) && !column.equals(value))
+                .toList();
+        this.values = new RowValues(table, wanted, value, others, warnings);
+        this.groups = new GroupCheck(others.stream().filter(this::maySplitPairs).toList(), chooser);
+        this.pairs = new PairValues(file, wanted);
+        this.servers = ServerNames.beside(file);
+        Column last = ends.from().get(ends.from().size() - 1);
+        long written = last.cells.stream().filter(cell -> !cell.isEmpty()).count();
+        this.fillDown = ends.from().size() == 1 && written == last.distinct().size() && written < last.cells.size();
+    }
+
+    /** Users who select regions as the ends want the hosts within them combined. */
+    private boolean maySplitPairs(Column column) {
+        EndRole role = EndRole.of(column.heading);
+        boolean combined = role != null && (role.sender() ? selection.from() : selection.to()) != null;
+        return !combined && !filter.covers(column) && !values.isUnitColumn(column);
+    }
+
+    Measurements read(String formatName) {
+        try (Table rows = new Table(table.file)) {
+            for (Table.Row row = rows.next(); row != null; row = rows.next()) {
+                if (table.isData(row)) {
+                    add(row);
+                } else if (row.line() > table.header.lastLine()
+                        && row.cells().stream().anyMatch(cell -> !cell.isEmpty())) {
+                    remarks++;
+                }
+            }
+        }
+        warnings.addAll(groups.verify(table.file, filter.text()));
+        if (senders.size() > 1 && senders.stream().noneMatch(receivers::get)) {
+            warnings.add("no node is both a sender and a receiver; check that 'from' and 'to' spell the nodes alike");
+        }
+        warnings.forEach(pairs::warn);
+        if (fillDown) {
+            pairs.note("an empty sender repeats the one above");
+        }
+        pairs.reorder(order(pairs.names()));
+        String names = ends.from().size() == 1 ? "columns of senders and receivers" : "columns of both ends";
+        Measurements network =
+                pairs.measurements(formatName, servers.isEmpty() ? names : servers.file(), values.scale());
+        List<String> unused = others.stream()
+                .filter(column -> !values.isUnitColumn(column)
+                        && !(column.title.isEmpty() && column.distinct().isEmpty()))
+                .map(Column::displayName)
+                .toList();
+        return network.withChoices(
+                choices -> choices.withColumns(displayName(ends.from()), displayName(ends.to()), value.displayName())
+                        .withLeftOut(rowsLeftOut(), unused));
+    }
+
+    private void add(Table.Row row) {
+        requireWidth(row);
+        String from = name(row, ends.from());
+        String to = name(row, ends.to());
+        senderName = from.isEmpty() && fillDown ? senderName : from;
+        if (isTotal(from, to)) {
+            totals++;
+        } else if (from.isEmpty() && to.isEmpty()) {
+            remarks++;
+        } else if (!filter.keeps(row)) {
+            filtered++;
+        } else if (senderName.isEmpty() || to.isEmpty()) {
+            throw row.wrong((to.isEmpty() ? ends.to() : ends.from()).get(0).index, "the name of a node is empty");
+        } else {
+            add(row, servers.node(pairs, senderName), servers.node(pairs, to));
+        }
+    }
+
+    private void add(Table.Row row, int from, int to) {
+        if (from != sender) {
+            senders.add(from);
+            senderChanges++;
+            sender = from;
+        }
+        receivers.set(to);
+        if (filter.isLostProbe(row) || values.isPlaceholder(row)) {
+            lost += from == to ? 0 : 1;
+            return;
+        }
+        double measured = values.of(row);
+        valueless += measured >= 0 || from == to ? 0 : 1;
+        groups.add(from, to, measured, row);
+        pairs.add(from, to, measured);
+    }
+
+    /** A surplus field means that a name or a number contains the separator, which shifts the columns. */
+    private void requireWidth(Table.Row row) {
+        int width = table.header.titles().size();
+        for (int column = width; column < row.size(); column++) {
+            if (!row.text(column).isEmpty() && !row.text(column).startsWith("#")) {
+                throw row.wrong("has " + row.size() + " fields, but the table has " + width
+                        + " columns; quote fields that contain the separator");
+            }
+        }
+    }
+
+    /** Pivot tables add rows such as "Grand Total" and "north Total"; pandas calls them "All". */
+    private static boolean isTotal(String from, String to) {
+        return Table.isTotal(from)
+                || Table.isTotal(to)
+                || (to.isEmpty() && (from.endsWith(" Total") || from.equals("All")));
+    }
+
+    /** Returns the cells of an end joined by colons, or an empty string if one of them is empty. */
+    private static String name(Table.Row row, List<Column> columns) {
+        if (columns.size() == 1) {
+            return row.text(columns.get(0).index);
+        }
+        List<String> parts =
+                columns.stream().map(column -> row.text(column.index)).toList();
+        return parts.contains("") ? "" : String.join(":", parts);
+    }
+
+    private static String displayName(List<Column> columns) {
+        return columns.stream().map(Column::displayName).collect(Collectors.joining("+"));
+    }
+
+    private List<String> rowsLeftOut() {
+        List<String> reasons = new ArrayList<>();
+        BiConsumer<Long, String> add = (count, reason) -> {
+            if (count > 0) {
+                reasons.add(reason);
+            }
+        };
+        add.accept(filtered, filtered + " without " + Messages.excerpt(filter.text()));
+        add.accept(lost, Messages.count(lost, "lost probe"));
+        add.accept(valueless, valueless + " without a value");
+        add.accept(totals, Messages.count(totals, "total"));
+        add.accept(remarks, remarks + " without a pair");
+        return reasons;
+    }
+
+    /** If the rows are grouped by sender, the nodes keep that order. Otherwise they are sorted, so that the order of rows has no effect. */
+    private List<Integer> order(List<String> names) {
+        if (senderChanges == senders.size()) {
+            Set<Integer> order = new LinkedHashSet<>(senders);
+            IntStream.range(0, names.size()).forEach(order::add);
+            return List.copyOf(order);
+        }
+        boolean numbers = names.stream().allMatch(name -> name.matches("\\d{1,9}"));
+        Comparator<Integer> byName = numbers
+                ? Comparator.comparingInt(id -> Integer.parseInt(names.get(id)))
+                : Comparator.comparing(names::get);
+        return IntStream.range(0, names.size()).boxed().sorted(byName).toList();
+    }
+}

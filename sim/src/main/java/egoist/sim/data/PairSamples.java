@@ -1,0 +1,176 @@
+package egoist.sim.data;
+
+import egoist.sim.data.internal.HeapLimit;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+
+/**
+ * The individual measurements of pairs, and their reduction to one value for each pair. Lost probes, written as 0 or as a placeholder such
+ * as 99999, are removed first, so that they do not distort the statistic.
+ */
+final class PairSamples {
+    /** 320 MB. */
+    private static final int MAX_SAMPLES = 40_000_000;
+
+    private static final int NODE_BITS = 13;
+    private static final int VALUE_BITS = 31;
+
+    /** A delay of up to this many steps of the file's resolution may be rounded to zero in another measurement. */
+    private static final int ROUNDING_STEPS = 3;
+
+    private final DataFile file;
+
+    /** Sender, receiver and value packed into one number, which sorts by pair and then by value. */
+    private long[] samples = new long[1024];
+
+    private int count;
+
+    PairSamples(DataFile file) {
+        this.file = file;
+    }
+
+    void add(int from, int to, int value) {
+        if (count == MAX_SAMPLES) {
+            throw DataException.in(file.path(), "holds more than " + MAX_SAMPLES + " measurements");
+        }
+        if (count == samples.length) {
+            int capacity = Math.min(count * 2, MAX_SAMPLES);
+            HeapLimit.require(file.path(), (long) Long.BYTES * (count + capacity));
+            samples = Arrays.copyOf(samples, capacity);
+        }
+        samples[count++] = pack(from, to, value);
+    }
+
+    private static long pack(int from, int to, int value) {
+        return ((long) from << NODE_BITS | to) << VALUE_BITS | value;
+    }
+
+    private int from(int index) {
+        return (int) (samples[index] >>> (VALUE_BITS + NODE_BITS));
+    }
+
+    private int to(int index) {
+        return (int) (samples[index] >>> VALUE_BITS) & ((1 << NODE_BITS) - 1);
+    }
+
+    private int value(int index) {
+        return (int) (samples[index] & Integer.MAX_VALUE);
+    }
+
+    /** Replaces each node id {@code i} by {@code newIds[i]}. */
+    void renumber(int[] newIds) {
+        for (int i = 0; i < count; i++) {
+            samples[i] = pack(newIds[from(i)], newIds[to(i)], value(i));
+        }
+    }
+
+    /** Returns the matrix of each pair's statistic, and reports what was combined or removed. */
+    int[][] reduce(int size, ValueScale scale, List<String> notes, List<String> warnings) {
+        Arrays.sort(samples, 0, count);
+        if (IntStream.range(1, count)
+                .anyMatch(i -> from(i) != to(i) && samples[i] >>> VALUE_BITS == samples[i - 1] >>> VALUE_BITS)) {
+            notes.add(
+                    0,
+                    "the " + scale.wanted().statistic().name().toLowerCase(Locale.ROOT)
+                            + " of each pair's measurements");
+            removeLostProbes(scale, notes, warnings);
+        }
+        int[][] values = new int[size][size];
+        for (int[] row : values) {
+            Arrays.fill(row, ValueScale.MISSING);
+        }
+        for (int start = 0; start < count; ) {
+            int end = endOfPair(start);
+            values[from(start)][to(start)] = statistic(scale.wanted().statistic(), start, end);
+            start = end;
+        }
+        return values;
+    }
+
+    private int endOfPair(int start) {
+        int end = start + 1;
+        while (end < count && samples[end] >>> VALUE_BITS == samples[start] >>> VALUE_BITS) {
+            end++;
+        }
+        return end;
+    }
+
+    private void removeLostProbes(ValueScale scale, List<String> notes, List<String> warnings) {
+        Double missing = scale.wanted().missing();
+        if (missing != null) {
+            long removed = missing.isNaN() ? 0 : remove(scale.value(missing));
+            if (removed > 0) {
+                notes.add(Messages.count(removed, "lost probe") + " left out, as the setting 'missing' specifies");
+            }
+        } else if (scale.wanted().quantity() != Quantity.LOAD) {
+            int largest = values().max().orElse(0);
+            int second = values().filter(value -> value < largest).max().orElse(0);
+            long occurrences = values().filter(value -> value == largest).count();
+            if (scale.wanted().quantity() == Quantity.LATENCY
+                    && MatrixCleaner.isPlaceholder(largest, occurrences, second, scale)) {
+                warnings.add(scale.asWritten(largest) + " in " + Messages.count(remove(largest), "measurement")
+                        + " is read as a lost probe, " + MatrixCleaner.placeholderReason(second, scale));
+            }
+            removeStrayZeros(scale, warnings);
+        }
+    }
+
+    private IntStream values() {
+        return IntStream.range(0, count).map(this::value);
+    }
+
+    private int remove(int placeholder) {
+        int before = count;
+        count = 0;
+        for (int i = 0; i < before; i++) {
+            if (value(i) != placeholder) {
+                samples[count++] = samples[i];
+            }
+        }
+        return before - count;
+    }
+
+    /** Removes the zeros of pairs whose other measurements are too large to be rounded to zero. */
+    private void removeStrayZeros(ValueScale scale, List<String> warnings) {
+        double resolution = Math.min(scale.factor(), values().reduce(0, ZeroMeaning::gcd));
+        int kept = 0;
+        long doubtful = 0;
+        for (int start = 0; start < count; ) {
+            int end = endOfPair(start);
+            int positive = start;
+            while (positive < end && value(positive) == 0) {
+                positive++;
+            }
+            boolean mixed = positive < end && from(start) != to(start);
+            int first = mixed && value(positive) > ROUNDING_STEPS * resolution ? positive : start;
+            doubtful += mixed ? positive - first : 0;
+            System.arraycopy(samples, first, samples, kept, end - first);
+            kept += end - first;
+            start = end;
+        }
+        if (kept < count) {
+            warnings.add("0 in " + Messages.count(count - kept, "measurement")
+                    + " is read as a lost probe, because the pair's other values are"
+                    + " much larger; set 'missing: 0' to confirm this, or 'missing: none' to keep it");
+        }
+        if (doubtful > 0) {
+            warnings.add("0 in " + Messages.count(doubtful, "measurement")
+                    + " is read as a very small value; if it marks a lost probe, set 'missing: 0'");
+        }
+        count = kept;
+    }
+
+    private int statistic(Statistic statistic, int start, int end) {
+        return switch (statistic) {
+            case MINIMUM -> value(start);
+            case MEDIAN -> (int) (((long) value((start + end - 1) / 2) + value((start + end) / 2) + 1) / 2);
+            case MEAN ->
+                (int) Math.round((double) IntStream.range(start, end)
+                                .mapToLong(this::value)
+                                .sum()
+                        / (end - start));
+        };
+    }
+}

@@ -1,0 +1,166 @@
+package egoist.sim.data;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * A table viewed as a list of pairs: its header and a sample of its columns. Every format with one row for each measurement is converted
+ * to such a table, so that all of them share the rules for choosing columns.
+ */
+final class PairTable {
+    /** The rows that are read to find the header and to distinguish a list from a matrix. */
+    private static final int PREVIEW_ROWS = 200;
+
+    private static final int MAX_SAMPLE_CELLS = 40_000;
+
+    /** A wider table is a list of pairs only if its header or a setting names the ends. */
+    static final int MAX_UNNAMED_WIDTH = 100;
+
+    private static final int MAX_WIDTH = 1_000;
+
+    /** Fewer rows of plain numbers are not recognized as a list. */
+    private static final int MIN_NUMERIC_ROWS = 3;
+
+    final DataFile file;
+    final TableDialect dialect;
+    final TableHeader header;
+
+    /** The first rows below the header. */
+    private final List<Table.Row> preview;
+
+    private PairTable(DataFile file, TableDialect dialect, TableHeader header, List<Table.Row> rows) {
+        this.file = file;
+        this.dialect = dialect;
+        this.header = header;
+        this.preview = rows.stream().filter(this::isData).toList();
+    }
+
+    /** @throws DataException if the file is not a table of at most {@link #MAX_WIDTH} columns */
+    static PairTable open(DataFile file, Selection selection) {
+        TableDialect dialect = file.dialect();
+        List<Table.Row> rows = new ArrayList<>();
+        try (Table table = new Table(file)) {
+            int cells = 0;
+            while (rows.size() < PREVIEW_ROWS && cells < MAX_SAMPLE_CELLS) {
+                Table.Row row = table.next(MAX_WIDTH);
+                if (row == null) {
+                    break;
+                }
+                rows.add(row);
+                cells += row.size();
+            }
+        }
+        if (rows.isEmpty()) {
+            throw DataException.in(file.path(), "has no rows");
+        }
+        return new PairTable(
+                file, dialect, TableHeader.of(rows, dialect.above(), dialect.separator(), selection), rows);
+    }
+
+    /** Returns whether a row lies below the header and is not a repeated header, a blank row or a line of text. */
+    boolean isData(Table.Row row) {
+        if (row.line() <= header.lastLine() || row.cells().equals(header.firstRow())) {
+            return false;
+        }
+        int filled = 0;
+        for (int column = 0; column < row.size() && filled < 2; column++) {
+            filled += row.text(column).isEmpty() ? 0 : 1;
+        }
+        return filled == 2;
+    }
+
+    /** Returns the columns with the cells of the first rows. */
+    List<Column> previewColumns() {
+        return columns(preview);
+    }
+
+    /** Returns the columns with the cells of the first rows that pass a filter, wherever these are in the file. */
+    List<Column> sampleColumns(Predicate<Table.Row> filter) {
+        List<Table.Row> rows = new ArrayList<>();
+        int max = MAX_SAMPLE_CELLS / header.titles().size();
+        try (Table table = new Table(file)) {
+            int cells = 0;
+            for (Table.Row row = table.next();
+                    row != null && rows.size() < max && cells < 2 * MAX_SAMPLE_CELLS;
+                    row = table.next()) {
+                if (isData(row) && filter.test(row)) {
+                    rows.add(row);
+                    cells += row.size();
+                }
+            }
+        }
+        return columns(rows);
+    }
+
+    private List<Column> columns(List<Table.Row> rows) {
+        List<String> titles = header.titles();
+        List<Table.Row> sample =
+                rows.stream().filter(row -> !Table.isTotal(row.text(0))).toList();
+        List<Column> columns = new ArrayList<>();
+        for (int index = 0; index < titles.size(); index++) {
+            int at = index;
+            String title = titles.get(index);
+            List<String> cells = sample.stream().map(row -> row.text(at)).toList();
+            columns.add(new Column(
+                    index, title, titles.indexOf(title) == titles.lastIndexOf(title), cells, dialect.decimal()));
+        }
+        return columns;
+    }
+
+    /** Returns whether the table is a list of pairs rather than a matrix. It may still be ambiguous which columns to read. */
+    boolean isListOfPairs() {
+        int width = header.titles().size();
+        boolean named = width <= MAX_WIDTH && EndRole.namesBothEnds(header.titles(), 0);
+        if (width < 2 || (!named && (width < 3 || width > MAX_UNNAMED_WIDTH || preview.isEmpty()))) {
+            return false;
+        }
+        List<Column> columns = previewColumns();
+        List<Column> texts = columns.stream().filter(Column::isText).toList();
+        if (!texts.isEmpty() && headsColumnsOfValues(texts.get(0), columns)) {
+            return false;
+        }
+        boolean square = Math.abs(preview.size() - width) <= 1 && preview.size() <= width;
+        boolean twoNames = texts.size() > 2
+                || (texts.size() == 2
+                        && (!square
+                                || texts.get(1).index == texts.get(0).index + 1
+                                || texts.get(0).overlaps(texts.get(1))));
+        if (named || twoNames) {
+            return true;
+        }
+        if (preview.stream().anyMatch(row -> row.size() < width)
+                || (!header.isPresent() && preview.size() < MIN_NUMERIC_ROWS)) {
+            return false;
+        }
+        return hasNumberedEnds(columns, square, Wanted.LATENCY) || hasNumberedEnds(columns, square, Wanted.BANDWIDTH);
+    }
+
+    /** In a matrix, the names in the first text column are also the headings of columns of values. */
+    private boolean headsColumnsOfValues(Column names, List<Column> columns) {
+        Set<String> rowNames = names.distinct();
+        return columns.stream()
+                        .filter(column -> !column.isText() && rowNames.contains(column.title))
+                        .count()
+                > 1;
+    }
+
+    /** Node ids look like delays, so such a table is a list only if a heading or its shape leaves no doubt. */
+    private boolean hasNumberedEnds(List<Column> columns, boolean square, Wanted wanted) {
+        ValueColumn values = new ValueColumn(file, wanted);
+        try {
+            EndColumns ends = EndColumns.choose(file, columns, Selection.AUTO);
+            if (!ends.all().stream().allMatch(column -> column.isText() || column.isWholeNumbers())) {
+                return false;
+            }
+            if (columns.stream().anyMatch(column -> column.cellUnit() == null && values.isDescribed(column))) {
+                return true;
+            }
+            return !square
+                    && values.inTable(columns, ends.all()).index > ends.to().get(0).index;
+        } catch (DataException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package egoist.sim.data;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The choices that the reader made for a file. A text is empty where the format leaves no choice.
+ *
+ * @param format the {@link Form#id} of the format
+ * @param from where the senders were taken from, such as a column's heading or {@code rows}
+ * @param to where the receivers were taken from
+ * @param value where the measurements were taken from
+ * @param unitOrigin where the unit came from, such as {@code "the heading"}
+ * @param rowsLeftOut a count and a reason for each group of unused rows, such as {@code "2 lost probes"}
+ * @param columnsLeftOut the headings of unused columns
+ */
+public record ReadChoices(
+        String format,
+        String from,
+        String to,
+        String value,
+        String unitOrigin,
+        List<String> rowsLeftOut,
+        List<String> columnsLeftOut) {
+    /** No choices. */
+    public static final ReadChoices NONE = new ReadChoices("", "", "", "", "", List.of(), List.of());
+
+    private static final int MAX_COLUMNS_SHOWN = 12;
+
+    public ReadChoices {
+        rowsLeftOut = List.copyOf(rowsLeftOut);
+        columnsLeftOut = List.copyOf(columnsLeftOut);
+    }
+
+    ReadChoices withFormat(String id) {
+        return new ReadChoices(id, from, to, value, unitOrigin, rowsLeftOut, columnsLeftOut);
+    }
+
+    ReadChoices withColumns(String sender, String receiver, String measurement) {
+        return new ReadChoices(format, sender, receiver, measurement, unitOrigin, rowsLeftOut, columnsLeftOut);
+    }
+
+    ReadChoices withUnitOrigin(String origin) {
+        return new ReadChoices(format, from, to, value, origin, rowsLeftOut, columnsLeftOut);
+    }
+
+    /** Returns a copy with further unused rows and columns. */
+    ReadChoices withLeftOut(List<String> rows, List<String> columns) {
+        return new ReadChoices(
+                format,
+                from,
+                to,
+                value,
+                unitOrigin,
+                Stream.concat(rowsLeftOut.stream(), rows.stream()).toList(),
+                Stream.concat(columnsLeftOut.stream(), columns.stream()).toList());
+    }
+
+    /** Returns the clauses that the summary line shows. */
+    List<String> clauses() {
+        List<String> clauses = new ArrayList<>();
+        if (!from.isEmpty()) {
+            clauses.add("from: " + from + ", to: " + to + (value.isEmpty() ? "" : ", value: " + value));
+        }
+        if (!unitOrigin.isEmpty()) {
+            clauses.add("unit from " + unitOrigin);
+        }
+        if (!rowsLeftOut.isEmpty()) {
+            clauses.add("rows left out: " + String.join(", ", rowsLeftOut));
+        }
+        if (!columnsLeftOut.isEmpty()) {
+            clauses.add("columns left out: " + Messages.list(columnsLeftOut, MAX_COLUMNS_SHOWN));
+        }
+        return clauses;
+    }
+}

@@ -1,0 +1,62 @@
+package egoist.sim.data;
+
+import java.util.Set;
+
+/**
+ * The link latencies of an Internet provider from the Rocketfuel project ({@code latencies.intra}): lines {@code from to delay}, with router
+ * names such as {@code New+York,+NY239}.
+ */
+final class RocketfuelFormat implements Form {
+    @Override
+    public String id() {
+        return "rocketfuel";
+    }
+
+    @Override
+    public String name() {
+        return "Rocketfuel map";
+    }
+
+    @Override
+    public String describes() {
+        return "the links of an Internet provider from Rocketfuel (latencies.intra); one-way delays in ms";
+    }
+
+    @Override
+    public Set<String> settings() {
+        return Topology.SETTINGS;
+    }
+
+    @Override
+    public boolean recognises(DataFile file) {
+        String[] fields =
+                file.beginning().stripLeading().split("\n", 2)[0].strip().split("\\s+", 4);
+        return fields.length == 3
+                && (file.name().endsWith(".intra") || (fields[0].contains(",+") && fields[1].contains(",+")));
+    }
+
+    @Override
+    public Measurements read(DataFile file, Wanted wanted) {
+        if (wanted.quantity() == Quantity.BANDWIDTH) {
+            throw DataException.in(file.path(), "is a Rocketfuel map, which has delays but no bandwidths");
+        }
+        // The two files of a map have the same layout and differ only in their names.
+        if (file.name().endsWith("weights.intra") && wanted.unit() == null) {
+            throw DataException.in(
+                    file.path(),
+                    "holds Rocketfuel's routing weights, not delays; use latencies.intra, or set 'unit' to read weights as times");
+        }
+        Topology topology = new Topology(file, wanted);
+        ValueScale scale = ValueScale.of(wanted, Unit.MILLISECONDS, Kind.ONE_WAY);
+        try (FieldLines lines = new FieldLines(file)) {
+            while (lines.next()) {
+                double delay = lines.number(2);
+                if (delay < 0) {
+                    throw lines.error("a link has the negative delay " + lines.field(2));
+                }
+                topology.link(topology.node(lines.field(0)), topology.node(lines.field(1)), delay * scale.factor());
+            }
+        }
+        return topology.measurements(name(), "links", scale);
+    }
+}

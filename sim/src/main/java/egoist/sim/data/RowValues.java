@@ -1,0 +1,173 @@
+package egoist.sim.data;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts the value cell of each row in a list of pairs. The unit comes from the first of these that has one: the cell, a column of
+ * units, the setting {@code unit}, the heading, the name of the metric, the text above the table, the size of the numbers.
+ */
+final class RowValues {
+    /** Headings of the column that names the metric when the values are in a column called "value". */
+    private static final Set<String> METRICS =
+            Set.of("name", "metric", "field", "variable", "measurement", "metric name");
+
+    private static final int MAX_CACHED_UNITS = 100;
+
+    private final Wanted wanted;
+    private final Column column;
+    private final @Nullable Column unitColumn;
+    private final @Nullable Column metricColumn;
+    private final Map<String, Optional<Unit>> metricUnits = new HashMap<>();
+    private final ValueScale scale;
+
+    /** @param others the columns that are neither an end nor the value */
+    RowValues(PairTable table, Wanted wanted, Column column, List<Column> others, List<String> warnings) {
+        this.wanted = wanted;
+        this.column = column;
+        this.unitColumn = unitColumn(others);
+        this.metricColumn =
+                column.heading.unit() == null && column.heading.words().contains("value") ? metricColumn(others) : null;
+        Heading metric = Heading.of(metricColumn == null ? "" : metricColumn.cells.get(0));
+        if (metricColumn != null
+                && metricColumn.distinct().size() == 1
+                && wanted.selection().value() == null
+                && new ValueColumn(table.file, wanted).isExcluded(metric)) {
+            throw DataException.in(
+                    table.file.path(),
+                    "holds the metric '" + Messages.excerpt(metricColumn.cells.get(0)) + "', which does not look like "
+                            + wanted.quantity().plural() + "; to use it anyway, "
+                            + Messages.chooseOne("value", List.of(column.label())));
+        }
+        Caption caption = Caption.of(table.dialect.titleText(), wanted.quantity());
+        Kind kind = Stream.of(column.heading.kind(), metric.kind(), caption.kind())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(Kind.ROUND_TRIP);
+        this.scale = scale(metric, caption, kind, warnings);
+    }
+
+    private ValueScale scale(Heading metric, Caption caption, Kind kind, List<String> warnings) {
+        Unit inCells = column.cellUnit();
+        if (inCells != null
+                && fits(inCells)
+                && column.cells.stream()
+                        .allMatch(cell -> !(Amount.of(cell).number() > 0)
+                                || Amount.of(cell).unit() != null)) {
+            return ValueScale.written(wanted, inCells, kind, "the cells");
+        }
+        Unit inColumn = unitColumn == null
+                ? null
+                : Unit.of(unitColumn.distinct().iterator().next());
+        if (unitColumn != null && inColumn != null && fits(inColumn)) {
+            return ValueScale.written(wanted, inColumn, kind, "the column '" + unitColumn.displayName() + "'");
+        }
+        Unit inHeading = column.heading.unit();
+        if (inHeading != null && fits(inHeading)) {
+            return ValueScale.of(wanted, inHeading, kind, "the heading");
+        }
+        Unit inMetric = metric.unit();
+        if (inMetric != null && fits(inMetric)) {
+            return ValueScale.of(wanted, inMetric, kind, "the name of the metric");
+        }
+        Unit above = caption.unit();
+        return above != null
+                ? ValueScale.of(wanted, above, kind, "the text above the table")
+                : ValueScale.guess(wanted, column.positiveNumbers(), kind, true, warnings);
+    }
+
+    private boolean fits(@Nullable Unit unit) {
+        return unit != null && unit.quantity() == wanted.quantity();
+    }
+
+    /** Returns the column that gives each row's unit: "unit", or the value's heading followed by "unit". */
+    private @Nullable Column unitColumn(List<Column> others) {
+        for (Column other : others) {
+            List<String> subject = other.heading.words().stream()
+                    .filter(word -> !word.matches("units?|uom"))
+                    .toList();
+            boolean titled = subject.size() < other.heading.words().size()
+                    && (column.heading.words().containsAll(subject) || subject.equals(List.of("time")));
+            boolean untitled =
+                    other.title.isEmpty() && other.distinct().stream().allMatch(cell -> fits(Unit.of(cell)));
+            if ((titled || untitled) && !other.distinct().isEmpty()) {
+                return other;
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable Column metricColumn(List<Column> others) {
+        List<Column> found = others.stream()
+                .filter(other -> METRICS.contains(other.heading.text()) && other.isText())
+                .toList();
+        return found.stream()
+                .filter(other -> Heading.of(other.cells.get(0)).unit() != null)
+                .findFirst()
+                .orElse(found.isEmpty() ? null : found.get(0));
+    }
+
+    ValueScale scale() {
+        return scale;
+    }
+
+    /** Returns whether the unit is read from this column. */
+    boolean isUnitColumn(Column other) {
+        return other.equals(unitColumn);
+    }
+
+    /** Returns whether a row holds the number that the setting {@code missing} declares as "not measured". */
+    boolean isPlaceholder(Table.Row row) {
+        Double missing = wanted.missing();
+        return missing != null && row.amount(column.index).number() == missing;
+    }
+
+    /** Returns a row's value in one-way microseconds or kbit/s, or NaN if it has none. */
+    double of(Table.Row row) {
+        String text = row.text(column.index);
+        if (MissingValues.contains(text)) {
+            return Double.NaN;
+        }
+        Amount amount = row.amount(column.index);
+        Unit unit = amount.unit() != null ? amount.unit() : unitOf(row);
+        if (!amount.isNumber()) {
+            throw row.wrong(column.index, "'" + Messages.excerpt(text) + "' is not a number");
+        }
+        if (unit != null && !fits(unit)) {
+            throw row.wrong(
+                    column.index,
+                    unit + " is not a unit of " + wanted.quantity().plural() + "; select the right rows with 'where'");
+        }
+        return amount.number() * (unit == null ? scale.factor() : wanted.factorAt(unit, scale.kind()));
+    }
+
+    private @Nullable Unit unitOf(Table.Row row) {
+        if (unitColumn != null && !row.text(unitColumn.index).isEmpty()) {
+            Unit unit = Unit.of(row.text(unitColumn.index));
+            if (unit == null && wanted.unit() == null) {
+                throw row.wrong(
+                        unitColumn.index,
+                        "'" + Messages.excerpt(row.text(unitColumn.index))
+                                + "' is not a known unit; set 'unit', or select rows with 'where'");
+            }
+            return unit == null ? wanted.unit() : unit;
+        }
+        if (metricColumn == null || wanted.unit() != null) {
+            return null;
+        }
+        if (metricUnits.size() == MAX_CACHED_UNITS) {
+            metricUnits.clear();
+        }
+        return metricUnits
+                .computeIfAbsent(
+                        row.text(metricColumn.index),
+                        name -> Optional.ofNullable(Heading.of(name).unit()).filter(this::fits))
+                .orElse(null);
+    }
+}

@@ -1,0 +1,76 @@
+package egoist.sim.data;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Settings that override what the reader would detect. A null component leaves the choice to the reader.
+ *
+ * @param format the {@link Form#id} or {@link Form#name} of the file's format
+ * @param from the column of senders, by heading or by number from 1; several columns are joined with {@code +}
+ * @param to the column of receivers, written like {@code from}
+ * @param value the column or edge attribute that holds the measurement
+ * @param where keeps only rows in which each of these columns has the given value; the value {@code *} keeps all rows
+ * @param sheet the sheet of a workbook, by name or by number from 1
+ * @param transpose whether senders and receivers are swapped, so that the rows of a matrix are receivers
+ * @param shortestPaths whether a graph yields its best paths (true) or only its links (false)
+ */
+public record Selection(
+        @Nullable String format,
+        @Nullable String from,
+        @Nullable String to,
+        @Nullable String value,
+        Map<String, String> where,
+        @Nullable String sheet,
+        @Nullable Boolean transpose,
+        @Nullable Boolean shortestPaths) {
+    /** Leaves every choice to the reader. */
+    public static final Selection AUTO = new Selection(null, null, null, null, Map.of(), null, null, null);
+
+    public Selection {
+        where = Collections.unmodifiableMap(new LinkedHashMap<>(where));
+    }
+
+    /** Returns the keys of the given settings that only some formats support; see {@link Form#settings}. */
+    List<String> formatSpecificKeys() {
+        List<String> keys = new ArrayList<>();
+        if (from != null) {
+            keys.add("from");
+        }
+        if (to != null) {
+            keys.add("to");
+        }
+        if (value != null) {
+            keys.add("value");
+        }
+        if (!where.isEmpty()) {
+            keys.add("where");
+        }
+        if (shortestPaths != null) {
+            keys.add("paths");
+        }
+        return keys;
+    }
+
+    /** Returns whether a setting refers to a column, which makes a table a list of pairs. */
+    boolean namesColumns() {
+        return from != null || to != null || value != null || !where.isEmpty();
+    }
+
+    /** Returns a copy that uses these columns for senders and receivers unless the user chose others. */
+    Selection withDefaultEnds(String sender, String receiver) {
+        return new Selection(
+                format,
+                from == null ? sender : from,
+                to == null ? receiver : to,
+                value,
+                where,
+                sheet,
+                transpose,
+                shortestPaths);
+    }
+}

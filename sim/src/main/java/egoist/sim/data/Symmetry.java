@@ -1,0 +1,83 @@
+package egoist.sim.data;
+
+import java.util.function.IntBinaryOperator;
+
+/** Operations on the two directions of the pairs in a matrix. */
+final class Symmetry {
+    private Symmetry() {}
+
+    /**
+     * Copies each value to the opposite direction, provided that no pair has both directions.
+     *
+     * @param minValue the smallest value that counts as measured; 1 if 0 may be a placeholder
+     * @return whether values were copied
+     */
+    static boolean mirror(int[][] values, int minValue) {
+        boolean any = false;
+        for (int a = 0; a < values.length; a++) {
+            for (int b = 0; b < a; b++) {
+                boolean forward = values[a][b] >= minValue;
+                boolean backward = values[b][a] >= minValue;
+                if (forward && backward) {
+                    return false;
+                }
+                any |= forward || backward;
+            }
+        }
+        for (int a = 0; a < values.length && any; a++) {
+            for (int b = 0; b < a; b++) {
+                int value = Math.max(values[a][b], values[b][a]);
+                values[a][b] = value;
+                values[b][a] = value;
+            }
+        }
+        return any;
+    }
+
+    /** Swaps senders and receivers in place and returns the network with an updated summary. */
+    static Measurements transpose(Measurements network) {
+        int[][] values = network.values();
+        for (int a = 0; a < values.length; a++) {
+            for (int b = 0; b < a; b++) {
+                int value = values[a][b];
+                values[a][b] = values[b][a];
+                values[b][a] = value;
+            }
+        }
+        return network.with(network.understood().noted("transposed"))
+                .withChoices(choices -> choices.withColumns(choices.to(), choices.from(), choices.value()));
+    }
+
+    /** Returns the number of unordered pairs that have a value in at least one direction. */
+    static long linkedPairs(int[][] values) {
+        long pairs = 0;
+        for (int a = 0; a < values.length; a++) {
+            for (int b = 0; b < a; b++) {
+                pairs += values[a][b] < 0 && values[b][a] < 0 ? 0 : 1;
+            }
+        }
+        return pairs;
+    }
+
+    /** Returns whether every node can reach every other node along the values, taken as directed links. */
+    static boolean isStronglyConnected(int[][] values) {
+        return reachesAll(values.length, (from, to) -> values[from][to])
+                && reachesAll(values.length, (from, to) -> values[to][from]);
+    }
+
+    private static boolean reachesAll(int size, IntBinaryOperator link) {
+        boolean[] seen = new boolean[size];
+        int[] queue = new int[size];
+        int count = 1;
+        seen[0] = true;
+        for (int head = 0; head < count && count < size; head++) {
+            for (int to = 0; to < size; to++) {
+                if (!seen[to] && link.applyAsInt(queue[head], to) >= 0) {
+                    seen[to] = true;
+                    queue[count++] = to;
+                }
+            }
+        }
+        return count == size;
+    }
+}

@@ -1,0 +1,84 @@
+package egoist.sim.data;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Converts the contents of a file to a CSV table in memory, so that the readers of tables can process it. */
+final class TableBuilder {
+    /** About two million measurements. */
+    private static final int MAX_BYTES = 64 << 20;
+
+    private static final int MAX_COLUMNS = Measurements.MAX_NODES + 2;
+
+    private final DataFile file;
+    private final Map<String, Integer> columns = new LinkedHashMap<>();
+    private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+
+    TableBuilder(DataFile file) {
+        this.file = file;
+    }
+
+    /** Adds a row by column name. A new name adds a column, and the names become the header. */
+    void add(Map<String, String> row) {
+        row.keySet().forEach(name -> columns.putIfAbsent(name, columns.size()));
+        if (columns.size() > MAX_COLUMNS) {
+            throw DataException.in(file.path(), "has more than " + MAX_COLUMNS + " different keys");
+        }
+        add(columns.keySet().stream().map(name -> row.getOrDefault(name, "")).toList());
+    }
+
+    /** Adds a row by position. */
+    void add(List<String> row) {
+        byte[] line = line(row);
+        if (body.size() + line.length > MAX_BYTES) {
+            throw DataException.in(
+                    file.path(),
+                    "is larger than " + (MAX_BYTES >> 20) + " MB as a table; save it as CSV, which has no such limit");
+        }
+        body.writeBytes(line);
+    }
+
+    boolean isEmpty() {
+        return body.size() == 0;
+    }
+
+    /** Returns the table under the name of the original file. */
+    DataFile build() {
+        return DataFile.converted(file, bytes());
+    }
+
+    byte[] bytes() {
+        byte[] header = columns.isEmpty() ? new byte[0] : line(columns.keySet());
+        return ByteBuffer.allocate(header.length + body.size())
+                .put(header)
+                .put(body.toByteArray())
+                .array();
+    }
+
+    private static byte[] line(Collection<String> cells) {
+        StringBuilder line = new StringBuilder();
+        String separator = "";
+        for (String cell : cells) {
+            line.append(separator);
+            separator = ",";
+            if (cell.chars()
+                            .allMatch(
+                                    character -> character >= ' ' && character < 0x80 && ",\"#".indexOf(character) < 0)
+                    && cell.length() < CellReader.MAX_CELL_LENGTH / 2) {
+                line.append(cell);
+            } else {
+                // Long comments are cut, so that an unused column cannot make the table unreadable.
+                String text = cell.substring(0, Math.min(cell.length(), CellReader.MAX_CELL_LENGTH / 2 - 1));
+                line.append('"')
+                        .append(text.replace("\"", "\"\"").replace('\n', ' ').replace('\r', ' '))
+                        .append('"');
+            }
+        }
+        return line.append('\n').toString().getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,285 @@
+package egoist.sim.data;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a text table is written, as detected from its first lines.
+ *
+ * @param separator the separator of cells; a space stands for any run of spaces and tabs
+ * @param decimal the decimal separator
+ * @param titles the number of lines above the table
+ * @param titleText the titles and comments above the table
+ * @param above {@code titleText}, followed by the table's corner cell and the unit in a row of units, each in parentheses
+ * @param sample some of the positive numbers that are written without a unit
+ * @param cellUnit the unit written in the cells; null unless all sampled numbers have one
+ * @param numberedRows whether each row starts with its number and then a name
+ */
+record TableDialect(
+        char separator,
+        char decimal,
+        int titles,
+        String titleText,
+        String above,
+        double[] sample,
+        @Nullable Unit cellUnit,
+        boolean numberedRows) {
+    private static final char[] SEPARATORS = {'\t', ';', '|', ',', ' '};
+    private static final int LINES = 400;
+    private static final int FEWEST = 3;
+    private static final int ENOUGH = 1 << 15;
+    private static final int SAMPLE = 10_000;
+
+    /** Numbers that another separator holds together, or pieces of numbers or fields. */
+    private static final Pattern TORN =
+            Pattern.compile("[0-9.,eE+-]*[0-9][ \t]+[0-9.+-][0-9.,eE+ \t-]*|.*[0-9\"];[0-9\"].*|[,;].+|.+[,;]");
+
+    private static final Pattern DECIMAL_COMMA = Pattern.compile("[+-]?[0-9]*,[0-9]+([eE][+-]?[0-9]+)?\\D*");
+    private static final Pattern WHOLE = Pattern.compile("[1-9][0-9]*");
+    private static final Pattern THOUSANDS = Pattern.compile("[+-]?[1-9][0-9]{0,2}(,[0-9]{3})+");
+
+    static TableDialect of(DataFile file) {
+        List<String> lines = lines(file.beginning());
+        // Excel's convention for declaring the separator, which Grafana follows on request.
+        boolean declared = !lines.isEmpty() && lines.get(0).matches("sep=.");
+        char separator = declared ? lines.get(0).charAt(4) : file.isConverted() ? ',' : separator(lines);
+        int titles = file.isConverted() ? 0 : Math.max(declared ? 1 : 0, titles(lines, separator));
+        StringBuilder titleText = new StringBuilder();
+        for (int i = 0; i < lines.size() && (i < titles || MissingValues.isComment(lines.get(i))); i++) {
+            titleText.append(lines.get(i)).append('\n');
+        }
+        List<String> table = lines.subList(titles, lines.size());
+        List<List<String>> rows = table.stream()
+                .filter(TableDialect::isData)
+                .map(line -> split(line, separator))
+                .toList();
+        // A spreadsheet pads a title with empty cells to the width of the table.
+        rows.stream()
+                .takeWhile(row -> row.stream().skip(1).allMatch(String::isEmpty))
+                .filter(row -> !row.isEmpty())
+                .forEach(row -> titleText.append('(').append(row.get(0)).append(")\n"));
+        char decimal = decimal(table, separator);
+        List<Amount> sample = sample(rows, table.size() > FEWEST ? 1 : 0, decimal);
+        double[] plain = sample.stream()
+                .filter(amount -> amount.unit() == null)
+                .mapToDouble(Amount::number)
+                .toArray();
+        Unit cellUnit =
+                plain.length > 0 || sample.isEmpty() ? null : sample.get(0).unit();
+        return new TableDialect(
+                separator,
+                decimal,
+                titles,
+                titleText.toString(),
+                titleText + headerText(rows),
+                plain,
+                cellUnit,
+                hasNumberedRows(rows));
+    }
+
+    /** Returns a copy in which no line counts as a title. */
+    TableDialect withoutTitles() {
+        return new TableDialect(separator, decimal, 0, "", "", sample, cellUnit, numberedRows);
+    }
+
+    private static char separator(List<String> lines) {
+        char best = ',';
+        double bestShare = 0;
+        for (char candidate : SEPARATORS) {
+            double share = share(lines, candidate);
+            if (share > 0.9) {
+                return candidate == '\t' && isAligned(lines) ? ' ' : candidate;
+            }
+            if (share > bestShare) {
+                best = candidate;
+                bestShare = share;
+            }
+        }
+        return best;
+    }
+
+    /** Returns the corner cell, and the text of header rows that repeat one word such as a unit above every column. */
+    private static String headerText(List<List<String>> rows) {
+        StringBuilder text = new StringBuilder();
+        boolean corner = true;
+        for (List<String> row : rows.subList(0, Math.min(rows.size(), TableHeader.MAX_ROWS_ABOVE))) {
+            List<String> rest =
+                    row.stream().skip(1).filter(cell -> !cell.isEmpty()).toList();
+            if (corner && !rest.isEmpty()) {
+                text.append(row.get(0).length() < 2 ? "" : "(" + row.get(0) + ")");
+                corner = false;
+            }
+            if (rest.stream().anyMatch(cell -> Amount.of(cell).isNumber())) {
+                break;
+            }
+            if (!rest.isEmpty() && row.get(0).isEmpty() && Set.copyOf(rest).size() == 1) {
+                text.append('(').append(rest.get(0)).append(')');
+            }
+        }
+        return text.toString();
+    }
+
+    /** pandas' reset_index and R's write.csv put row numbers before the column of names. */
+    private static boolean hasNumberedRows(List<List<String>> rows) {
+        List<List<String>> body = rows.stream()
+                .dropWhile(row -> row.isEmpty() || !row.get(0).matches("[01]"))
+                .toList();
+        return body.size() > 1
+                && IntStream.range(0, body.size()).allMatch(index -> {
+                    List<String> row = body.get(index);
+                    return row.size() > 3
+                            && row.get(0)
+                                    .equals(Integer.toString(
+                                            Integer.parseInt(body.get(0).get(0)) + index))
+                            && !MissingValues.contains(row.get(1))
+                            && row.get(1).chars().anyMatch(Character::isLetter)
+                            && !Amount.of(row.get(1).replace(',', '.')).isNumber();
+                });
+    }
+
+    /** Whether tabs only align the lines below a header whose names blanks separate. */
+    private static boolean isAligned(List<String> lines) {
+        return titles(lines, '\t') > 0 && titles(lines, ' ') == 0 && share(lines, ' ') > 0.9;
+    }
+
+    /** Returns positive numbers from the first rows, skipping rows and columns that may hold names. */
+    private static List<Amount> sample(List<List<String>> rows, int skipped, char decimal) {
+        return rows.stream()
+                .skip(skipped)
+                .flatMap(row -> row.stream().skip(skipped))
+                .limit(SAMPLE)
+                .map(cell -> Amount.of(ValueScale.normalize(cell, decimal)))
+                .filter(amount -> amount.number() > 0)
+                .toList();
+    }
+
+    /** Some lines from the beginning, a few of them if they are long; a line without end is cut off. */
+    private static List<String> lines(String beginning) {
+        List<String> lines = new ArrayList<>();
+        int from = 0;
+        while (from < beginning.length() && lines.size() < LINES && (from < ENOUGH || lines.size() < FEWEST)) {
+            int end = beginning.indexOf('\n', from);
+            if (end < 0 && !lines.isEmpty() && beginning.length() == DataFile.BEGINNING) {
+                break;
+            }
+            end = end < 0 ? Math.min(beginning.length(), from + ENOUGH) : end;
+            lines.add(beginning.substring(from, end));
+            from = end + 1;
+        }
+        return lines;
+    }
+
+    private static boolean isData(String line) {
+        return !line.isBlank() && !MissingValues.isComment(line);
+    }
+
+    /** Cells of a line as far as a look needs them: quotes hold together what they enclose and go. */
+    static List<String> split(String line, char separator) {
+        List<String> cells = new ArrayList<>();
+        StringBuilder cell = new StringBuilder();
+        boolean quoted = false;
+        for (int i = 0; i < line.length(); i++) {
+            char character = line.charAt(i);
+            if (character == '"') {
+                quoted = !quoted;
+            } else if (!quoted && (character == separator || (separator == ' ' && character == '\t'))) {
+                if (separator != ' ' || cell.length() > 0) {
+                    cells.add(cell.toString().strip());
+                }
+                cell.setLength(0);
+            } else {
+                cell.append(character);
+            }
+        }
+        if (separator != ' ' || !cell.toString().isBlank()) {
+            cells.add(cell.toString().strip());
+        }
+        return cells;
+    }
+
+    /** The width that most lines have; the larger of two equally frequent ones. */
+    private static int width(List<List<String>> table) {
+        Map<Integer, Integer> widths = new HashMap<>();
+        int best = 0;
+        for (List<String> cells : table) {
+            int count = widths.merge(cells.size(), 1, Integer::sum);
+            int most = widths.getOrDefault(best, 0);
+            best = count > most || (count == most && cells.size() > best) ? cells.size() : best;
+        }
+        return best;
+    }
+
+    /** Share of the lines below the titles that a separator cuts into equally many whole cells. */
+    private static double share(List<String> lines, char separator) {
+        List<List<String>> table = lines.stream()
+                .filter(TableDialect::isData)
+                .map(line -> split(line, separator))
+                .toList();
+        int width = width(table);
+        if (width < 2) {
+            return 0;
+        }
+        double whole = 0;
+        int all = 0;
+        for (List<String> cells : table) {
+            if (all > 0 || cells.size() >= width - 1) {
+                long torn = cells.stream().filter(TableDialect::isTorn).count();
+                boolean even = cells.size() == width || (cells.size() == width - 1 && width > 2);
+                whole += even ? 1 - (double) torn / cells.size() : 0;
+                all++;
+            }
+        }
+        return whole / all;
+    }
+
+    private static boolean isTorn(String cell) {
+        return cell.length() > CellReader.MAX_CELL_LENGTH || TORN.matcher(cell).matches();
+    }
+
+    /** Lines above the first that is about as wide as most. */
+    private static int titles(List<String> lines, char separator) {
+        int width = width(lines.stream()
+                .filter(TableDialect::isData)
+                .map(line -> split(line, separator))
+                .toList());
+        for (int i = 0; i < lines.size(); i++) {
+            List<String> cells = isData(lines.get(i)) ? split(lines.get(i), separator) : List.of();
+            if (!cells.isEmpty()
+                    && (cells.size() >= width - 1
+                            || cells.stream().allMatch(cell -> Amount.of(cell).isNumber()))) {
+                return i;
+            }
+        }
+        return 0;
+    }
+
+    /** Whether commas are decimal ones or between thousands: 0,5 and 39,09 are the former, 1,234 beside 992 the latter. */
+    private static char decimal(List<String> lines, char separator) {
+        if (separator == ',') {
+            return '.';
+        }
+        int commas = 0;
+        int thousands = 0;
+        int without = 0;
+        for (String line : lines) {
+            for (String cell : split(line, separator)) {
+                if (cell.indexOf(',') >= 0 && cell.indexOf('.') > cell.indexOf(',')) {
+                    return '.';
+                }
+                if (DECIMAL_COMMA.matcher(cell).matches()) {
+                    commas++;
+                    thousands += THOUSANDS.matcher(cell).matches() ? 1 : 0;
+                } else if (WHOLE.matcher(cell).matches()) {
+                    without++;
+                }
+            }
+        }
+        return commas == 0 || (thousands == commas && without > 0) ? '.' : ',';
+    }
+}

@@ -1,0 +1,154 @@
+package egoist.sim.data;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The header of a list of pairs. It may follow title lines, span several rows (pandas, a row of units), be commented out (NumPy), lack
+ * the cell above the row names (R), or be absent.
+ *
+ * @param titles one for each column; all empty if there is no header
+ * @param lastLine the last line that precedes the data; 0 if the data starts at the top
+ * @param firstRow the header row as written, by which a repeated header in concatenated files is recognized
+ */
+record TableHeader(List<String> titles, int lastLine, List<String> firstRow) {
+    /** A header must start within this many rows. */
+    static final int MAX_ROWS_ABOVE = 12;
+
+    /** @param rows the first rows of the table, at least one */
+    static TableHeader of(List<Table.Row> rows, String textAbove, char separator, Selection selection) {
+        int main = mainRow(rows, selection);
+        if (main < 0) {
+            int width = rows.stream().mapToInt(Table.Row::size).max().orElse(0);
+            return new TableHeader(commentedOut(textAbove, separator, width), 0, List.of());
+        }
+        List<String> written = rows.get(main).cells();
+        int first = main;
+        while (first > 0 && continuesHeader(rows.get(first - 1), written)) {
+            first--;
+        }
+        int last = main;
+        while (last + 1 < rows.size() && continuesHeader(rows.get(last + 1), written)) {
+            last++;
+        }
+        List<String> titles = merge(rows.subList(first, last + 1), written.size());
+        if (hasRowNames(rows.subList(last + 1, rows.size()), titles.size())) {
+            titles.add(0, "");
+        }
+        return new TableHeader(titles, rows.get(last).line(), written);
+    }
+
+    boolean isPresent() {
+        return titles.stream().anyMatch(title -> !title.isEmpty());
+    }
+
+    /** Returns the index of the row that names the columns, or -1. */
+    private static int mainRow(List<Table.Row> rows, Selection selection) {
+        String from = selection.from();
+        int fullest = -1;
+        for (int at = 0; at < Math.min(rows.size(), MAX_ROWS_ABOVE); at++) {
+            Table.Row row = rows.get(at);
+            List<Table.Row> below = rows.subList(at + 1, rows.size());
+            boolean selected =
+                    from != null && !Amount.of(from).isNumber() && row.cells().contains(from);
+            if (selected || (filled(row) > 1 && namesBothEnds(row, below))) {
+                return at;
+            }
+            if (isWords(row) && !recurs(row, below)) {
+                fullest = fullest < 0 || filled(row) > filled(rows.get(fullest)) ? at : fullest;
+            } else if (filled(row) > 2) {
+                // pandas calls an unnamed column of values "0".
+                boolean unnamed = row.size() == 3 && row.text(2).equals("0") && below.size() > 2 && !recurs(row, below);
+                return fullest < 0 && unnamed && !row.amount(0).isNumber() ? at : fullest;
+            }
+        }
+        return fullest;
+    }
+
+    /** Nodes may be called "a" and "b" or "client" and "server" too, but then their names recur below. */
+    private static boolean namesBothEnds(Table.Row row, List<Table.Row> below) {
+        if (!EndRole.namesBothEnds(row.cells(), EndRole.NUMBERED)) {
+            return false;
+        }
+        boolean unmistakable = isWords(row) && EndRole.namesBothEnds(row.cells(), 0);
+        boolean alike = !isWords(row)
+                && !below.isEmpty()
+                && EndRole.namesBothEnds(below.get(0).cells(), EndRole.NUMBERED);
+        boolean possible = isWords(row) || row.cells().contains("0") || EndRole.namesBothEnds(row.cells(), 0);
+        return unmistakable || (possible && !alike && !recurs(row, below));
+    }
+
+    /** Returns whether one of the first two cells of a row reappears in those columns, as the name of a node does. */
+    private static boolean recurs(Table.Row row, List<Table.Row> below) {
+        Set<String> names = new HashSet<>(List.of(row.text(0), row.text(1)));
+        names.remove("");
+        return below.stream()
+                .filter(other -> !other.cells().equals(row.cells()))
+                .anyMatch(other -> names.contains(other.text(0)) || names.contains(other.text(1)));
+    }
+
+    /** Returns whether a row has words and no numbers, except percentiles such as "25%". */
+    private static boolean isWords(Table.Row row) {
+        return IntStream.range(0, row.size())
+                        .noneMatch(column -> row.amount(column).isNumber()
+                                && !row.text(column).endsWith("%"))
+                && row.cells().stream().anyMatch(cell -> !MissingValues.contains(cell));
+    }
+
+    private static long filled(Table.Row row) {
+        return row.cells().stream().filter(cell -> !cell.isEmpty()).count();
+    }
+
+    /** A further header row is empty in its first two cells and holds no measurements. */
+    private static boolean continuesHeader(Table.Row row, List<String> main) {
+        return row.size() == main.size()
+                && row.text(0).isEmpty()
+                && row.text(1).isEmpty()
+                && row.cells().stream().allMatch(cell -> !Amount.of(cell).isNumber() || cell.endsWith("%"));
+    }
+
+    /** Joins the cells of each column from top to bottom. A merged cell in the top row extends to the right. */
+    private static List<String> merge(List<Table.Row> rows, int width) {
+        List<String> titles = new ArrayList<>();
+        String top = "";
+        boolean spans = false;
+        for (int column = 0; column < width; column++) {
+            int at = column;
+            String lower = rows.stream()
+                    .skip(1)
+                    .map(row -> row.text(at))
+                    .filter(cell -> !cell.isEmpty())
+                    .collect(Collectors.joining(" "));
+            String cell = rows.get(0).text(column);
+            top = cell.isEmpty() && spans && !lower.isEmpty() ? top : cell;
+            spans = !top.isEmpty() && !lower.isEmpty();
+            titles.add((top + " " + lower).strip());
+        }
+        return titles;
+    }
+
+    /** R's write.table starts every row with a unique name, for which the header has no cell. */
+    private static boolean hasRowNames(List<Table.Row> rows, int width) {
+        return rows.size() > 1
+                && rows.stream()
+                        .allMatch(row -> row.size() == width + 1 && row.text(0).matches("\\d+"))
+                && rows.stream().anyMatch(row -> !row.text(width).isEmpty())
+                && rows.stream().map(row -> row.text(0)).distinct().count() == rows.size();
+    }
+
+    /** Returns the titles in a comment such as {@code # src dst rtt_us}, or empty titles if there is no such comment. */
+    private static List<String> commentedOut(String textAbove, char separator, int width) {
+        return textAbove
+                .lines()
+                .filter(line -> line.startsWith("#"))
+                .map(line -> TableDialect.split(line.substring(1), separator))
+                .filter(cells -> cells.size() == width && EndRole.namesBothEnds(cells, EndRole.NUMBERED))
+                .findFirst()
+                .orElse(Collections.nCopies(width, ""));
+    }
+}

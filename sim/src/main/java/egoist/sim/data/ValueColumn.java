@@ -1,0 +1,349 @@
+package egoist.sim.data;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the column or edge attribute that holds the measurement. Every format with named values uses these rules, which
+ * sim/docs/data-formats.md documents:
+ *
+ * <ol>
+ *   <li>Counts, deviations, timestamps and the like are never chosen.
+ *   <li>The remaining columns are classed by {@link Evidence}, and only the best class counts.
+ *   <li>If its columns are statistics of one thing, the preferred statistic wins. Otherwise the file is rejected as ambiguous.
+ * </ol>
+ */
+final class ValueColumn {
+    /** How clearly a column holds the wanted quantity, best first. */
+    private enum Evidence {
+        /** The heading names the quantity ({@code rtt}) or only a statistic ({@code mean}). */
+        NAMED,
+        /** The heading or the cells have a suitable unit, or the heading is {@code value}. */
+        UNIT,
+        /** The cells are numbers. */
+        NUMBERS,
+        NONE
+    }
+
+    private static final Set<String> NEVER = Set.of(
+            "count",
+            "counts",
+            "cnt",
+            "n",
+            "num",
+            "number",
+            "nr",
+            "samples",
+            "size",
+            "bytes",
+            "packets",
+            "pkts",
+            "probes",
+            "pings",
+            "hop",
+            "hops",
+            "ttl",
+            "std",
+            "stddev",
+            "stdev",
+            "sd",
+            "dev",
+            "deviation",
+            "mdev",
+            "mad",
+            "iqr",
+            "var",
+            "variance",
+            "variation",
+            "sem",
+            "stderr",
+            "ci",
+            "jitter",
+            "range",
+            "spread",
+            "loss",
+            "lost",
+            "error",
+            "errors",
+            "err",
+            "success",
+            "distance",
+            "dist",
+            "km",
+            "miles",
+            "hidden",
+            "timestamp",
+            "date",
+            "datetime",
+            "epoch",
+            "unix",
+            "utc",
+            "checked",
+            "year",
+            "month",
+            "day",
+            "hour",
+            "id",
+            "index",
+            "idx",
+            "seq",
+            "sequence",
+            "row",
+            "unnamed",
+            "port",
+            "start",
+            "end",
+            "run",
+            "round",
+            "trial",
+            "attempt",
+            "attempts",
+            "retries",
+            "iteration",
+            "sum",
+            "bucket",
+            "ratio",
+            "rank",
+            "diff",
+            "delta",
+            "timeout",
+            "timeouts",
+            "interval",
+            "threshold",
+            "limit",
+            "unit",
+            "units",
+            "label",
+            "latitude",
+            "longitude",
+            "lon",
+            "lng",
+            "asn");
+
+    /** Words for packet counts in a table of delays; in a table of bandwidths they give the direction. */
+    private static final Set<String> DIRECTIONS =
+            Set.of("sent", "transmitted", "xmt", "snt", "received", "rcvd", "rcv", "recv", "raw");
+
+    /** Words for times that are something other than the delay of a path. */
+    private static final Set<String> OTHER_TIMES = Set.of(
+            "queue",
+            "queuing",
+            "queueing",
+            "processing",
+            "dns",
+            "resolve",
+            "lookup",
+            "setup",
+            "handshake",
+            "tls",
+            "serialization",
+            "transmission",
+            "gc",
+            "disk",
+            "backoff",
+            "retry",
+            "elapsed",
+            "uptime",
+            "runtime",
+            "age",
+            "offset");
+
+    private static final Set<String> LOAD_WORDS = Set.of("load", "cpu", "utilization", "utilisation");
+    private static final Set<String> MEDIAN = Set.of("median", "med", "p50");
+    private static final Set<String> MEAN = Set.of("mean", "avg", "average");
+    private static final Set<String> MINIMUM = Set.of("min", "minimum", "best", "amin");
+    private static final Set<String> MAXIMUM = Set.of("max", "maximum", "worst", "wrst", "amax");
+    private static final Set<String> FILLERS = Set.of("of", "percentile", "value");
+    private static final Pattern PERCENTILE = Pattern.compile("p\\d+");
+
+    /** With fewer rows, values that count up may be a coincidence. */
+    private static final int MIN_ROW_NUMBERS = 8;
+
+    private final DataFile file;
+    private final Wanted wanted;
+
+    ValueColumn(DataFile file, Wanted wanted) {
+        this.file = file;
+        this.wanted = wanted;
+    }
+
+    /**
+     * Chooses among the columns of a table.
+     *
+     * @param columns all columns, which the setting {@code value} may name
+     * @param taken the columns that have another role
+     * @throws DataException if no column or more than one could hold the measurement
+     */
+    Column inTable(List<Column> columns, List<Column> taken) {
+        String name = wanted.selection().value();
+        if (name != null) {
+            return Column.require(file, columns, "value", name);
+        }
+        List<Column> free =
+                columns.stream().filter(column -> !taken.contains(column)).toList();
+        for (Evidence evidence : List.of(Evidence.NAMED, Evidence.UNIT, Evidence.NUMBERS)) {
+            List<Column> candidates =
+                    free.stream().filter(column -> evidence(column) == evidence).toList();
+            if (!candidates.isEmpty()) {
+                return best(candidates);
+            }
+        }
+        List<String> numeric =
+                Column.labels(free.stream().filter(Column::isNumeric).toList());
+        throw DataException.in(
+                file.path(),
+                "is a list of pairs without a column of " + wanted.quantity().plural()
+                        + (numeric.isEmpty()
+                                ? "; no other column holds numbers"
+                                : "; the columns with numbers look like something else; to use one anyway, "
+                                        + Messages.chooseOne("value", numeric)));
+    }
+
+    /** Chooses among the attributes of edges, where only the name counts as evidence; returns null if none is suitable. */
+    @Nullable
+    Column inGraph(List<Column> attributes) {
+        String name = wanted.selection().value();
+        if (name != null) {
+            return Column.require(file, attributes, "value", name);
+        }
+        List<Column> named = attributes.stream()
+                .filter(attribute -> evidence(attribute) == Evidence.NAMED)
+                .toList();
+        List<Column> candidates = !named.isEmpty()
+                ? named
+                : attributes.stream()
+                        .filter(attribute -> evidence(attribute) != Evidence.NONE)
+                        .filter(attribute -> attribute.heading.unit() != null
+                                || (wanted.quantity() == Quantity.LATENCY
+                                        && attribute.heading.text().matches("time|value")))
+                        .toList();
+        return candidates.isEmpty() ? null : best(candidates);
+    }
+
+    /** Returns whether a column's heading names the wanted quantity or its unit. */
+    boolean isDescribed(Column column) {
+        return evidence(column).compareTo(Evidence.UNIT) <= 0;
+    }
+
+    /** Returns whether a heading names something that is never the wanted quantity, such as a count. */
+    boolean isExcluded(Heading heading) {
+        Unit unit = heading.unit();
+        boolean latency = wanted.quantity() == Quantity.LATENCY;
+        boolean counts = heading.hasAny(DIRECTIONS) && !heading.words().contains("raw") && unit == null;
+        return (unit != null && unit.quantity() != wanted.quantity())
+                || heading.hasAny(NEVER)
+                || (latency ? counts || heading.hasAny(Heading.BANDWIDTH_WORDS) : heading.hasAny(Heading.DELAY_WORDS));
+    }
+
+    /** Returns whether a heading names a measurement, a count or another number that cannot be the id of a node. */
+    static boolean namesNumbers(Heading heading) {
+        return heading.unit() != null
+                || (Stream.of(NEVER, DIRECTIONS, Heading.DELAY_WORDS, Heading.BANDWIDTH_WORDS)
+                                .anyMatch(heading::hasAny)
+                        && !heading.hasAny(Set.of("start", "end", "row", "index", "idx", "asn")))
+                || heading.words().stream().anyMatch(word -> isStatistic(word) || word.equals("value"));
+    }
+
+    private Set<String> quantityWords() {
+        return switch (wanted.quantity()) {
+            case LATENCY -> Heading.DELAY_WORDS;
+            case BANDWIDTH -> Heading.BANDWIDTH_WORDS;
+            case LOAD -> LOAD_WORDS;
+        };
+    }
+
+    private Evidence evidence(Column column) {
+        Heading heading = column.heading;
+        Unit cellUnit = column.cellUnit();
+        if (isExcluded(heading) || (cellUnit != null && cellUnit.quantity() != wanted.quantity())) {
+            return Evidence.NONE;
+        }
+        Set<String> subject = subject(heading);
+        boolean otherTime = heading.hasAny(OTHER_TIMES);
+        if (heading.hasAny(quantityWords()) && !otherTime) {
+            // A plain "rtt" counts even without numbers, so that bad cells cause an error instead of another column
+            // being read.
+            return column.hasNumbers() || quantityWords().containsAll(subject) ? Evidence.NAMED : Evidence.NONE;
+        }
+        boolean unit = heading.unit() != null || cellUnit != null;
+        boolean rate = unit && wanted.quantity() == Quantity.BANDWIDTH;
+        boolean rowNumbers = column.isRowNumbers() && (column.index == 0 || column.cells.size() >= MIN_ROW_NUMBERS);
+        if (!column.isNumeric() || (column.isTimestamps() && !rate) || rowNumbers) {
+            return Evidence.NONE;
+        }
+        if (subject.isEmpty() && heading.words().stream().anyMatch(ValueColumn::isStatistic)) {
+            return wanted.quantity() == Quantity.LATENCY ? Evidence.NAMED : Evidence.UNIT;
+        }
+        return (unit || heading.words().contains("value")) && !otherTime ? Evidence.UNIT : Evidence.NUMBERS;
+    }
+
+    /** Returns the words that describe what was measured, without those for the statistic and the direction. */
+    private static Set<String> subject(Heading heading) {
+        return heading.words().stream()
+                .filter(word -> !isStatistic(word) && !FILLERS.contains(word) && !DIRECTIONS.contains(word))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isStatistic(String word) {
+        return MEDIAN.contains(word)
+                || MEAN.contains(word)
+                || MINIMUM.contains(word)
+                || MAXIMUM.contains(word)
+                || PERCENTILE.matcher(word).matches();
+    }
+
+    private Column best(List<Column> all) {
+        List<Column> filled = all.stream().filter(Column::hasNumbers).toList();
+        List<Column> candidates = filled.isEmpty() ? all : filled;
+        // A bare statistic such as "max" belongs to whatever the other columns measure.
+        long subjects = candidates.stream()
+                .filter(column -> !subject(column.heading).isEmpty()
+                        || column.heading.words().stream().noneMatch(ValueColumn::isStatistic))
+                .map(column -> subject(column.heading))
+                .distinct()
+                .count();
+        List<Column> ranked =
+                candidates.stream().sorted(Comparator.comparingInt(this::rank)).toList();
+        List<Column> rivals = subjects > 1
+                ? ranked
+                : ranked.stream()
+                        .filter(column -> rank(column) == rank(ranked.get(0)))
+                        .toList();
+        if (rivals.size() > 1) {
+            throw DataException.in(
+                    file.path(),
+                    "several columns could hold the " + wanted.quantity().plural() + "; "
+                            + Messages.chooseOne("value", Column.labels(rivals)));
+        }
+        return rivals.get(0);
+    }
+
+    /** Returns the preference among statistics of one subject; lower is better. */
+    private int rank(Column column) {
+        Heading heading = column.heading;
+        Set<String> requested = switch (wanted.statistic()) {
+            case MEDIAN -> MEDIAN;
+            case MEAN -> MEAN;
+            case MINIMUM -> MINIMUM;
+        };
+        int statistic;
+        if (heading.hasAny(requested)) {
+            statistic = 0;
+        } else if (heading.hasAny(MEDIAN)) {
+            statistic = 1;
+        } else if (heading.words().stream().noneMatch(ValueColumn::isStatistic)) {
+            statistic = 2;
+        } else {
+            statistic = heading.hasAny(MEAN) ? 3 : heading.hasAny(MINIMUM) ? 4 : 5;
+        }
+        // What arrived measures a path better than what was sent. The Topology Zoo's "raw" speed is the one in bit/s.
+        boolean arrived = heading.hasAny(Set.of("received", "rcvd", "rcv", "recv", "raw"))
+                && wanted.quantity() == Quantity.BANDWIDTH;
+        return 3 * statistic + (arrived ? 0 : heading.hasAny(DIRECTIONS) ? 2 : 1);
+    }
+}

@@ -1,0 +1,142 @@
+package egoist.sim.data;
+
+import egoist.protocol.metric.PathAlgebra;
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Converts the numbers of a file to stored values (one-way microseconds or kbit/s), or to a negative code for a cell that has none.
+ *
+ * @param unit the unit of numbers that are written without one
+ * @param origin where that unit came from, as in {@link ReadChoices#unitOrigin}
+ * @param decimal the decimal separator
+ * @param factor converts a number without a unit
+ */
+record ValueScale(Wanted wanted, Unit unit, Kind kind, String origin, char decimal, double factor) {
+    /** The code for a pair that was not measured. */
+    static final int MISSING = PathAlgebra.NO_LINK;
+
+    /** The code for a number above {@link Quantity#max}. */
+    static final int TOO_LARGE = -2;
+
+    /** The code for a cell that is not a number. */
+    static final int TEXT = -3;
+
+    /** The origin of a unit that nothing specifies. */
+    static final String DEFAULT = "the default";
+
+    /** No network has a larger median round trip, in ms. */
+    static final double MAX_MEDIAN_MILLIS = 3_000;
+
+    /** Fewer numbers do not reveal their unit. */
+    private static final int MIN_SAMPLE = 6;
+
+    private static final Pattern POINT_GROUPING = Pattern.compile("(?<=[0-9])[.'\u00a0\u202f](?=[0-9]{3})");
+    private static final Pattern COMMA_GROUPING = Pattern.compile("(?<=[0-9])[,'\u00a0\u202f](?=[0-9]{3}(\\D|$))");
+
+    /** Returns the scale of a format that defines its unit. Settings take precedence. */
+    static ValueScale of(Wanted wanted, Unit unit, Kind kind) {
+        return of(wanted, unit, kind, "the format");
+    }
+
+    /** Returns the scale for a unit found at {@code origin}. Settings take precedence. */
+    static ValueScale of(Wanted wanted, Unit unit, Kind kind, String origin) {
+        Unit set = wanted.unit();
+        return set == null ? written(wanted, unit, kind, origin) : written(wanted, set, kind, "the setting 'unit'");
+    }
+
+    /** Returns the scale for a unit that is written with each number, which the setting {@code unit} does not override. */
+    static ValueScale written(Wanted wanted, Unit unit, Kind kind, String origin) {
+        return new ValueScale(
+                wanted, unit, wanted.kind() == null ? kind : wanted.kind(), origin, '.', wanted.factorAt(unit, kind));
+    }
+
+    /**
+     * Returns the scale for numbers whose unit the file does not specify: the default unit, unless no network has such a median.
+     *
+     * @param toolOutput whether bandwidths may be in bit/s, as measuring tools write them
+     */
+    static ValueScale guess(Wanted wanted, double[] sample, Kind kind, boolean toolOutput, List<String> warnings) {
+        Unit usual = switch (wanted.quantity()) {
+            case LATENCY -> Unit.MILLISECONDS;
+            case BANDWIDTH -> Unit.MEGABITS;
+            case LOAD -> Unit.PERCENT;
+        };
+        double[] sorted = Arrays.stream(sample).sorted().toArray();
+        double median = sorted.length == 0 ? 0 : sorted[sorted.length / 2];
+        Unit unit = usual;
+        if (usual == Unit.MILLISECONDS && sorted.length >= MIN_SAMPLE && median > MAX_MEDIAN_MILLIS) {
+            unit = median > MAX_MEDIAN_MILLIS * 1_000 ? Unit.NANOSECONDS : Unit.MICROSECONDS;
+        } else if (usual == Unit.MEGABITS && toolOutput && median >= 1e6) {
+            unit = Unit.BITS;
+        }
+        if (unit == usual || wanted.unit() != null) {
+            return of(wanted, usual, kind, DEFAULT);
+        }
+        warnings.add("the numbers are read as " + unit + ", because a median of " + Spread.number(median) + " " + usual
+                + " is implausible; set 'unit' to confirm or change this");
+        return written(wanted, unit, kind, "the size of the numbers");
+    }
+
+    ValueScale withDecimal(char separator) {
+        return new ValueScale(wanted, unit, kind, origin, separator, factor);
+    }
+
+    /** Converts a number. Zero stays zero, so that it can be distinguished from a very small value. */
+    int value(double number) {
+        return value(number, factor);
+    }
+
+    private int value(double number, double factor) {
+        if (!(number > 0)) {
+            return number == 0 ? 0 : MISSING;
+        }
+        double scaled = number * factor;
+        return scaled > wanted.quantity().max() ? TOO_LARGE : Math.max(1, (int) Math.round(scaled));
+    }
+
+    /** Converts a cell that may have a sign, an exponent, a unit or digit grouping. */
+    int value(String cell) {
+        if (MissingValues.contains(cell)) {
+            return MISSING;
+        }
+        Amount amount = Amount.of(normalize(cell, decimal));
+        Unit own = amount.unit();
+        if (!amount.isNumber() || (own != null && own.quantity() != wanted.quantity())) {
+            return TEXT;
+        }
+        return value(amount.number(), own == null ? factor : wanted.factorAt(own, kind));
+    }
+
+    /** Rewrites a number with a decimal point and without digit grouping. */
+    static String normalize(String cell, char decimal) {
+        String text = cell.replace('\u2212', '-');
+        if (decimal == ',') {
+            return POINT_GROUPING.matcher(text).replaceAll("").replace(',', '.');
+        }
+        return text.indexOf(',') < 0 && text.indexOf('\u00a0') < 0 && text.indexOf('\'') < 0
+                ? text
+                : COMMA_GROUPING.matcher(text).replaceAll("");
+    }
+
+    /** Returns the largest number, in the file's unit, that can be stored. */
+    double largest() {
+        return wanted.quantity().max() / factor;
+    }
+
+    /** Formats a stored value in the file's unit. */
+    String asWritten(int value) {
+        return BigDecimal.valueOf(Math.round(value / factor * 1_000), 3)
+                .stripTrailingZeros()
+                .toPlainString();
+    }
+
+    /** Describes the numbers, as in {@link Understood#unit}. */
+    String text() {
+        return wanted.quantity() != Quantity.LATENCY
+                ? unit.toString()
+                : (kind == Kind.ROUND_TRIP ? "round trips in " : "one-way delays in ") + unit;
+    }
+}

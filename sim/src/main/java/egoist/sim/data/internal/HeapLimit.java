@@ -1,0 +1,23 @@
+package egoist.sim.data.internal;
+
+import egoist.sim.data.DataException;
+import java.nio.file.Path;
+
+/** Rejects a file before its contents would exhaust the Java heap. The heap size decides only whether a file is read, never how. */
+public final class HeapLimit {
+    /** The old generation of the serial and parallel collectors is two thirds of the heap. */
+    private static final double USABLE_SHARE = 0.6;
+
+    private HeapLimit() {}
+
+    /** @throws DataException if the heap cannot hold this many bytes of the file's contents */
+    public static void require(Path file, long bytes) {
+        long heap = Runtime.getRuntime().maxMemory();
+        if (bytes > USABLE_SHARE * heap) {
+            throw DataException.in(
+                    file,
+                    "is too large for the Java heap of " + (heap >> 20)
+                            + " MB; raise the limit, for example with JDK_JAVA_OPTIONS=-Xmx4g");
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package egoist.sim.churn;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import egoist.sim.PublicData;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Traces of churn in the forms archives and programs have them. */
+class TraceFormatsTest {
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource({
+        "data-forms/failure-trace-archive-cut-60.tab, 60, 520170, 0.95",
+        "data-forms/peersim-sessions-phones-cut-60.txt, 60, 713, 0.29"
+    })
+    @Tag("public-data")
+    void archivesGiveTheSessionsStatedBesideThem(String file, int nodes, double median, double present) {
+        SessionTrace trace = TraceFile.read(PublicData.path(file));
+        assertEquals(nodes, trace.nodes().size());
+        List<Long> lengths = new ArrayList<>();
+        double up = 0;
+        double all = 0;
+        for (SessionTrace.Node node : trace.nodes()) {
+            int last = node.upMicros().length - 1;
+            boolean around = last > 0 && node.upMicros()[0] == 0 && node.downMicros()[last] == node.spanMicros();
+            for (int i = 0; i <= last; i++) {
+                long length = node.downMicros()[i] - node.upMicros()[i];
+                up += length;
+                if (!around || (i > 0 && i < last)) {
+                    lengths.add(length);
+                }
+            }
+            if (around) {
+                lengths.add(node.downMicros()[0] + node.spanMicros() - node.upMicros()[last]);
+            }
+            all += node.spanMicros();
+        }
+        Collections.sort(lengths);
+        assertEquals(present, up / all, 0.006);
+        assertEquals(median, lengths.get(lengths.size() / 2) / 1e6, median * 0.03);
+    }
+
+    @Test
+    void aByteOrderMarkBelongsToNoName() {
+        SessionTrace trace = TraceFile.read(Path.of("src/test/resources/tables/churn-trace-saved-by-excel.csv"));
+        assertEquals(6, trace.nodes().size());
+        assertArrayEquals(new long[] {500_000_000L}, trace.nodes().get(5).upMicros());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sessions-from-postgresql.csv, 3600, 7200",
+        "trace-offset.csv, 28800, 39600",
+        "xlsx-dates.xlsx, 43200, 43200"
+    })
+    void offsetsAndSpreadsheetDatesGiveTheRightSessions(String file, double shortest, double longest) {
+        SessionTrace trace = TraceFile.read(Path.of("src/test/resources/tables", file));
+        assertEquals(shortest, trace.summary().understood().spread().minimum());
+        assertEquals(longest, trace.summary().understood().spread().maximum());
+    }
+
+    private SessionTrace read(String text) throws IOException {
+        return TraceFile.read(Files.write(folder.resolve("trace.csv"), text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "node,up_s,down_s|a,0,10|a,20,30|",
+                "node, up_s, down_s\r|a, 0, 10\r|a, 20, 30\r|\r|",
+                "node;up_s;down_s|a;0,0;10,0|a;20,0;30,0|",
+                "node\tup_ms\tdown_ms|a\t20000\t30000|a\t0\t10000|",
+                "\"Node\",\"Start\",\"End\"|a,1700000000,1700000010|a,1700000020,|b,1700000000,1700000030|",
+                "node,start,end|a,2023-11-14 23:00:00+01,2023-11-14T22:00:10Z|a,2023-11-14T16:30:20-0530,2023-11-14 22:00:30 UTC|",
+                "node,start,end|a,1700000000000,1700000010000|a,1700000020000,1700000030000|",
+                "node,start,end|a,2023-11-14T22:13:20Z,2023-11-14T22:13:30Z|a,2023-11-14 22:13:40,2023-11-14 22:13:50|"
+            })
+    void sessionsAreReadHoweverTheyAreWritten(String text) throws IOException {
+        SessionTrace.Node node = read(text.replace('|', '\n')).nodes().get(0);
+        assertArrayEquals(new long[] {0, 20_000_000}, node.upMicros());
+        assertArrayEquals(new long[] {10_000_000, 30_000_000}, node.downMicros());
+        assertEquals(30_000_000, node.spanMicros());
+    }
+
+    @Test
+    void aScenarioMayCountFromTheBeginningOrInUnixTime() throws IOException {
+        SessionTrace trace = read("node,up_s,down_s\na,1700000000,1700000010\n");
+        assertEquals(5_000_000, trace.since(5_000_000));
+        assertEquals(5_000_000, trace.since(1_700_000_005_000_000L));
+    }
+}

@@ -1,0 +1,128 @@
+package egoist.sim.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.sim.PublicData;
+import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A damaged file of any format is either read or rejected with a message. The default tests damage small files at random. The test
+ * tagged {@code experiment} runs the fuzzer Jazzer for {@code -Degoist.fuzz.seconds} (default 60) and leaves its findings in {@code
+ * target/fuzz}.
+ */
+class DamagedFilesTest {
+    private static final int DAMAGED_COPIES = 150;
+    private static final int MAX_SAMPLE_BYTES = 100_000;
+
+    @Test
+    void smallFilesOfEveryFormAreRead() {
+        SmallFiles.all().forEach((name, bytes) -> assertTrue(FuzzedFiles.read(bytes, Wanted.LATENCY), name));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void damagedFilesAreReadOrRejected(long seed) {
+        damage(SmallFiles.all(), DAMAGED_COPIES, seed, Runnable::run);
+    }
+
+    @Test
+    @Tag("live")
+    void damagedFilesAreReadOrRejectedWithinASecond() {
+        damage(SmallFiles.all(), DAMAGED_COPIES, 3, read -> assertTrue(Damage.seconds(read) < Damage.MOST_SECONDS));
+    }
+
+    @Test
+    @Tag("public-data")
+    void damagedPublicFilesAreReadOrRejected() throws IOException {
+        Map<String, byte[]> samples = new TreeMap<>();
+        try (Stream<Path> files = Files.list(PublicData.path("data-forms"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (Files.size(file) < MAX_SAMPLE_BYTES) {
+                    samples.put(file.getFileName().toString(), Files.readAllBytes(file));
+                }
+            }
+        }
+        damage(samples, 12, 1, Runnable::run);
+    }
+
+    private static void damage(Map<String, byte[]> samples, int copies, long seed, Consumer<Runnable> runner) {
+        SplittableRandom random = new SplittableRandom(seed);
+        samples.forEach((name, sample) -> {
+            for (int copy = 0; copy < copies; copy++) {
+                byte[] damaged = Damage.to(sample, random);
+                Wanted wanted = copy % 4 == 3 ? Wanted.BANDWIDTH : Wanted.LATENCY;
+                try {
+                    runner.accept(() -> FuzzedFiles.read(damaged, wanted));
+                } catch (RuntimeException | StackOverflowError | OutOfMemoryError | AssertionError e) {
+                    String text = new String(damaged, StandardCharsets.ISO_8859_1);
+                    throw new AssertionError(name + ", seed " + seed + ", copy " + copy + ": " + text, e);
+                }
+            }
+        });
+    }
+
+    /** Jazzer, led by what code its inputs reach, in a process of its own, as it loads itself into the JVM. */
+    @ParameterizedTest
+    @ValueSource(strings = {"egoist.sim.data.FuzzedFiles", "egoist.sim.scenario.FuzzedTables"})
+    @Tag("experiment")
+    void jazzerFindsNothing(String target) throws Exception {
+        int seconds = Integer.getInteger("egoist.fuzz.seconds", 60);
+        Path found = Path.of("target/fuzz", target).toAbsolutePath();
+        Files.createDirectories(found);
+        for (Map.Entry<String, byte[]> sample : SmallFiles.all().entrySet()) {
+            Files.write(found.resolve(sample.getKey()), sample.getValue());
+        }
+        Path log = Path.of("target/fuzz", target + ".log");
+        Process process = new ProcessBuilder(List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx512m",
+                        "-cp",
+                        classPath(),
+                        "com.code_intelligence.jazzer.Jazzer",
+                        "--target_class=" + target,
+                        "--instrumentation_includes=egoist.**",
+                        "--custom_hook_includes=egoist.**",
+                        "--reproducer_path=" + found,
+                        "-artifact_prefix=" + found + "/",
+                        "-max_total_time=" + seconds,
+                        "-max_len=8192",
+                        "-rss_limit_mb=1536",
+                        "-timeout=30",
+                        "-print_final_stats=1",
+                        found.toString()))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        process.waitFor();
+        List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
+        lines.stream().filter(line -> line.startsWith("stat::")).forEach(System.out::println);
+        assertEquals(
+                0, process.exitValue(), String.join("\n", lines.subList(Math.max(0, lines.size() - 40), lines.size())));
+    }
+
+    private static String classPath() {
+        if (Thread.currentThread().getContextClassLoader() instanceof URLClassLoader loader) {
+            return Arrays.stream(loader.getURLs()).map(URL::getPath).collect(Collectors.joining(File.pathSeparator));
+        }
+        return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+    }
+}
