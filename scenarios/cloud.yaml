@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: cloud
 description: >
-  Figure 1 of the CoNEXT 2008 paper for node load and available bandwidth. Delays and bandwidths are measured between 60
-  regions of AWS, Azure and GCP and downloaded on first use; loads are generated. --set network='{}' generates everything.
+  Figure 1 of the CoNEXT 2008 paper for node load and available bandwidth. On generated worlds as it stands; measured
+  matrices are given by --set network.latency=..., network.load=..., network.bandwidth=..., or see cloud-measured.yaml.
 mode: game
 peers: 50
 k: 2..8
@@ -11,5 +11,4 @@ policies: [k-random, k-closest, k-regular, best-response, full-mesh]
 seeds: 10
 seed: 1
 network:
-  latency: {model: matrix, data: clouds}
-  bandwidth: {model: matrix, data: clouds-bandwidth}
+  latency: geographic

@@ -98,9 +98,9 @@ class PublishedDataSetsTest {
     /** The reference matrices were extracted from the same files by other code. */
     @Test
     void theCloudScenarioHasTheReceivedThroughputOfSixtyRegions() {
-        var named = read("cloud", "peers=all").network();
+        var named = read("cloud-measured", "peers=all").network();
         var reference = read(
-                        "cloud",
+                        "cloud-measured",
                         "network.latency.file=" + PublicData.path("data/cloud3-60-rtt.csv.gz"),
                         "network.bandwidth.file=" + PublicData.path("data/cloud3-60-bw-mbps.csv.gz"))
                 .network();
