@@ -42,8 +42,9 @@ public interface Environment {
     void solve(WiringProblem problem);
 
     /**
-     * The problem with the link costs that determine when messages really arrive, for a policy that
-     * {@linkplain egoist.protocol.policy.WiringPolicy#observesDeliveries observes deliveries}. Only a simulator knows them.
+     * Returns the problem with the link costs that determine when messages really arrive, for a policy that
+     * {@linkplain egoist.protocol.policy.WiringPolicy#observesDeliveries observes deliveries}. Only a simulator knows
+     * these costs; the default returns the problem unchanged.
      */
     default WiringProblem withDeliveryCosts(WiringProblem problem) {
         return problem;

@@ -9,13 +9,12 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Best response: the wiring with the least cost for the peer itself, given the links of all others (EGOIST, CoNEXT 2008, section
- * 2.1). It is found by local search from the present wiring. With a threshold it is BR(epsilon) of section 4.3, which rewires
- * only for a sufficient gain.
+ * Best response: the wiring that minimises the peer's own cost, given the links of all other peers (EGOIST, CoNEXT
+ * 2008, section 2.1). It is approximated by local search from the current wiring. With a threshold it is BR(epsilon)
+ * of section 4.3, which rewires only for a sufficient gain.
  *
- * <p>The search swaps one link at a time. Among equally good swaps it takes the one with the smallest id of the entering peer,
- * then of the leaving one, so the wiring depends only on the problem. An unreachable target weighs more than the costs of all
- * reachable ones.
+ * <p>The search swaps one link at a time. Ties go to the smallest id of the entering peer, then of the leaving peer,
+ * so the result depends only on the problem. Reaching one more target outweighs any reduction of path costs.
  */
 public final class BestResponse implements WiringPolicy {
     private static final int[] NONE = {};
@@ -24,15 +23,16 @@ public final class BestResponse implements WiringPolicy {
     private final ThreadLocal<? extends SwapSearch> search;
     private final LinkUse use;
 
-    /** A best response that takes every gain. */
+    /** Creates a best response that accepts any gain. */
     public BestResponse() {
         this(0);
     }
 
     /**
-     * Best response by steepest descent from the present wiring.
+     * Creates a best response that uses steepest descent from the current wiring.
      *
-     * @param threshold share of its present cost that a peer must save by all swaps of a decision together, 0 to 1
+     * @param threshold fraction of its cost, from 0 to 1, that a decision's swaps must together save for the peer to
+     *     adopt them
      * @throws IllegalArgumentException if the threshold is outside that range
      */
     public BestResponse(double threshold) {
@@ -40,11 +40,11 @@ public final class BestResponse implements WiringPolicy {
     }
 
     /**
-     * Best response with a given search.
+     * Creates a best response with restarts or another swap order.
      *
      * @param threshold as in {@link #BestResponse(double)}
-     * @param starts number of searches, 1 to 1000: the first from the present wiring, the others from random ones. Six nearly
-     *     always find the optimum
+     * @param starts number of searches, 1 to 1000: the first from the current wiring, the others from random ones. Six
+     *     nearly always find the optimum
      * @param order order in which swaps are tried
      * @throws IllegalArgumentException if a number is outside its range
      */
@@ -53,13 +53,14 @@ public final class BestResponse implements WiringPolicy {
     }
 
     /**
-     * Best response that ends hopeless searches early.
+     * Creates a best response that abandons searches that are unlikely to exceed the threshold.
      *
      * @param threshold as in {@link #BestResponse(double)}
-     * @param starts as in {@link #BestResponse(double, int, SwapOrder)}; 1 if searches end early
-     * @param order order in which swaps are tried; steepest if searches end early
-     * @param earlyStop a search ends if that many more swaps, as good as its last one, would not exceed the threshold; 0 for never
-     * @throws IllegalArgumentException if a number is outside its range, or they contradict each other
+     * @param starts as in {@link #BestResponse(double, int, SwapOrder)}; must be 1 with an early stop
+     * @param order order in which swaps are tried; must be steepest with an early stop
+     * @param earlyStop a search stops if this many further swaps, each as good as the last, would not exceed the
+     *     threshold; 0 never stops early
+     * @throws IllegalArgumentException if a number is outside its range, or the arguments conflict
      */
     public BestResponse(double threshold, int starts, SwapOrder order, int earlyStop) {
         this(
@@ -75,18 +76,18 @@ public final class BestResponse implements WiringPolicy {
     }
 
     /**
-     * The same where links carry traffic both ways. The links of others to the peer are there whatever it chooses, so it looks for
-     * those that serve it best beside them.
+     * Returns this policy for links that carry traffic in both directions. The peer treats its in-links as fixed
+     * links, and chooses the links that best complement them.
      */
     public BestResponse bothWays() {
         return new BestResponse(rule, search, LinkUse.BOTH_WAYS);
     }
 
     /**
-     * The same wirings by the plain definition of the search. It is hundreds of times slower, and tests compare the faster
-     * searches with it.
+     * Returns a best response that uses the reference implementation of the search. It chooses the same wirings but is
+     * hundreds of times slower. Tests compare the fast search with it.
      *
-     * @param paths creates the path search of each thread
+     * @param paths creates the shortest-path search for each thread
      */
     public static BestResponse byDefinition(Supplier<ShortestPaths> paths) {
         return new BestResponse(
@@ -107,7 +108,8 @@ public final class BestResponse implements WiringPolicy {
         int[] own = Arrays.stream(search.get().improve(together, theirs, rule).toArray())
                 .filter(peer -> !linksHere[peer])
                 .toArray();
-        // Only a peer that everybody is linked to has links left. It doubles theirs, which may close.
+        // Links are left over only if the peer is already connected to all others. It spends them on duplicating
+        // in-links, because their owners may close those.
         int[] doubled = Arrays.stream(problem.linkable())
                 .filter(peer -> linksHere[peer])
                 .limit(problem.degree() - own.length)

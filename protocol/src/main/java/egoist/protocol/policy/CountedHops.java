@@ -9,11 +9,12 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A policy for messages that every peer looks at before it passes them on: each link costs that time too. The time of a message
- * has it once less than its path has links, which changes no choice.
+ * Wraps a policy so that it accounts for the time each peer takes to validate a message before forwarding it. That
+ * time is added to the cost of every link. This overstates each path by one validation, which does not change any
+ * choice.
  */
 public final class CountedHops implements WiringPolicy {
-    /** The setting of policies that may count hops. */
+    /** The parameter that sets the validation time. */
     public static final Parameter VALIDATION = Parameter.duration(
             "validation",
             "0s",
@@ -23,12 +24,15 @@ public final class CountedHops implements WiringPolicy {
 
     private final WiringPolicy policy;
     private final int hopMicros;
-    /** Where there are hubs, the arrays of an overlay are megabytes of room: too much to make for each decision. */
+    /**
+     * A reusable overlay for each thread. With high-degree hubs its arrays take megabytes, too much to allocate per
+     * decision.
+     */
     private final ThreadLocal<Overlay> spare;
 
     /**
-     * @param policy that chooses by delay, and keeps no overlay beyond its decision
-     * @param hopMicros time that a peer takes, at least 0
+     * @param policy a policy that chooses by delay and does not retain the overlay after a decision
+     * @param hopMicros validation time per hop, at least 0
      */
     public CountedHops(WiringPolicy policy, int hopMicros) {
         this.policy = policy;
@@ -36,12 +40,12 @@ public final class CountedHops implements WiringPolicy {
         this.spare = ThreadLocal.withInitial(() -> new Overlay(0, 1));
     }
 
-    /** The policy that chooses. */
+    /** Returns the wrapped policy. */
     public WiringPolicy policy() {
         return policy;
     }
 
-    /** The policy with the time that is given. */
+    /** Wraps {@code policy} if the parameters set a validation time; otherwise returns it unchanged. */
     public static WiringPolicy of(WiringPolicy policy, Parameters parameters) {
         int micros = Math.toIntExact(parameters.micros(VALIDATION.name()));
         return micros == 0 ? policy : new CountedHops(policy, micros);

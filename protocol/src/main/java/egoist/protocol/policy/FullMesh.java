@@ -3,20 +3,22 @@ package egoist.protocol.policy;
 import egoist.protocol.overlay.Wiring;
 
 /**
- * Full mesh: a link to every member, whatever k is. With shortest paths over it, it is the bound that no wiring of k links can
- * beat (EGOIST, CoNEXT 2008, section 4.2). With at most one relay it is RON (Andersen, Balakrishnan, Kaashoek, Morris, SOSP
- * 2001); the quorum system of Sontag, Zhang, Phanishayee, Andersen and Karger (CoNEXT 2009) finds the same paths with less
- * traffic. Without relays it is the underlying network.
+ * Full mesh: a link to every member, regardless of k. With shortest-path routing it is the bound that no wiring of k
+ * links can beat (EGOIST, CoNEXT 2008, section 4.2). With at most one relay it is RON (Andersen, Balakrishnan,
+ * Kaashoek, Morris, SOSP 2001); the quorum system of Sontag, Zhang, Phanishayee, Andersen and Karger (CoNEXT 2009)
+ * finds the same paths with less traffic. Without relays it is the underlying network.
  */
 public final class FullMesh implements WiringPolicy {
     private final int mostRelays;
 
-    /** A full mesh with paths of any length. */
+    /** Creates a full mesh whose paths may use any number of relays. */
     public FullMesh() {
         this(ANY_RELAYS);
     }
 
-    /** @param mostRelays greatest number of relays on a path, 0 or more */
+    /**
+     * @param mostRelays maximum number of relays on a path, 0 or more
+     */
     public FullMesh(int mostRelays) {
         this.mostRelays = mostRelays;
     }

@@ -13,17 +13,17 @@ public final class HybridBestResponse implements WiringPolicy {
     private final SearchRule rule;
     private final ThreadLocal<SwapEngine> engine = ThreadLocal.withInitial(SwapEngine::new);
 
-    /** Two donated links: one ring to the neighbours by id. */
+    /** Creates the policy with two donated links, which form one ring in order of id. */
     public HybridBestResponse() {
         this(2, List.of(), 0);
     }
 
     /**
-     * @param donated number of donated links (k2), even and at least 2; a peer with fewer links donates all
-     * @param offsets for each ring the distance to the neighbour in the order of members, {@code donated / 2} numbers from 1 up;
-     *     if empty, the rings are spread evenly, and the first one links to the next peer
+     * @param donated number of donated links (k2), even and at least 2; a peer with fewer links donates all of them
+     * @param offsets for each of the {@code donated / 2} rings, the distance to the neighbour in the order of members,
+     *     at least 1; if empty, the offsets are spread evenly, starting at 1
      * @param threshold as in {@link BestResponse}, for the links that are not donated
-     * @throws IllegalArgumentException if the values contradict each other
+     * @throws IllegalArgumentException if the arguments conflict
      */
     public HybridBestResponse(int donated, List<Integer> offsets, double threshold) {
         if (donated < 2 || donated % 2 != 0) {
@@ -46,7 +46,7 @@ public final class HybridBestResponse implements WiringPolicy {
         return engine.get().improve(problem, donatedBy(problem), rule);
     }
 
-    /** The neighbours of self on both sides of each ring, beginning with the first ring. */
+    /** Returns self's two neighbours on each ring, starting with the first ring. */
     private int[] donatedBy(WiringProblem problem) {
         int[] members = problem.ring();
         int place = problem.ringPlace();

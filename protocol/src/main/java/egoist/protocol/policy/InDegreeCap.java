@@ -7,9 +7,10 @@ import java.util.Comparator;
 import java.util.stream.IntStream;
 
 /**
- * Best response with a cap on in-links (the doubly constrained game of EGOIST, ToN 2011, section IV.B): no peer links to one that
- * already has nu = n^gamma links from others, rounded up and at least k. The paper adds a large penalty for such links. Here
- * peers above the cap are no candidates. Only if too few others remain, the least popular of them are candidates too.
+ * Best response with a cap on in-links (the doubly constrained game of EGOIST, ToN 2011, section IV.B). No peer links
+ * to one that already has nu = n^gamma in-links, rounded up and at least k. The paper adds a large penalty for such
+ * links. This implementation excludes peers at the cap from the candidates, and readmits the least popular of them
+ * only if too few candidates remain.
  */
 public final class InDegreeCap implements WiringPolicy {
     private final double gamma;
@@ -44,7 +45,7 @@ public final class InDegreeCap implements WiringPolicy {
                 .toArray();
     }
 
-    /** For each peer id the number of others that link to it. */
+    /** Returns, for each peer id, its number of in-links from members other than self. */
     private static int[] popularity(WiringProblem problem) {
         Overlay overlay = problem.overlay();
         int[] popularity = new int[overlay.peers()];

@@ -6,11 +6,12 @@ import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 
 /**
- * k-Closest: the k best direct links, that is those with the least delay or load, or the most bandwidth. They are chosen anew in
- * each epoch, so they change only when measurements change (EGOIST, CoNEXT 2008, sections 3.2 and 4.2).
+ * k-Closest: the k best direct links, that is, those with the least delay or load or the most bandwidth. They are
+ * chosen again in each epoch, and change only when measurements change (EGOIST, CoNEXT 2008, sections 3.2 and 4.2).
  *
- * <p>Equal links rank in the peer's own {@linkplain WiringProblem#tieOrder order}. If all its links cost the same, as under the
- * load metric, peers rank by their best outgoing link. Then all peers choose the least loaded ones, as in the paper's figure.
+ * <p>Ties follow the peer's own {@linkplain WiringProblem#tieOrder order}. If all its links cost the same, as under
+ * the load metric, candidates are ranked by their best outgoing link. All peers then choose the least loaded
+ * neighbours, as in the paper's figure.
  */
 public final class KClosest implements WiringPolicy {
     @Override
@@ -18,7 +19,10 @@ public final class KClosest implements WiringPolicy {
         return Wiring.of(best(problem, problem.linkable(), problem.degree()));
     }
 
-    /** The {@code count} peers of {@code pool} with the best direct links, or all of {@code pool} if it has no more. */
+    /**
+     * Returns the {@code count} peers of {@code pool} with the best direct links, or all of {@code pool} if it is
+     * smaller.
+     */
     public static int[] best(WiringProblem problem, int[] pool, int count) {
         int[] sorted = allCostTheSame(problem)
                 ? TieOrder.sorted(problem.ties(), pool, peer -> onward(problem, peer))
@@ -26,7 +30,7 @@ public final class KClosest implements WiringPolicy {
         return count < sorted.length ? Arrays.copyOf(sorted, count) : sorted;
     }
 
-    /** Whether self has the same link cost to all candidates, so that direct links cannot rank them. */
+    /** Returns whether self has the same link cost to all candidates, so that direct links cannot rank them. */
     private static boolean allCostTheSame(WiringProblem problem) {
         int cost = PathAlgebra.NO_LINK;
         for (int peer : problem.members()) {
@@ -43,7 +47,7 @@ public final class KClosest implements WiringPolicy {
         return problem.algebra() == PathAlgebra.ADDITIVE ? cost : PathAlgebra.MAX_WIDTH - cost;
     }
 
-    /** Rank of a peer by its best outgoing link; the last rank if it has none. */
+    /** Returns the rank of a peer's best outgoing link, or the worst rank if it has none. */
     private static long onward(WiringProblem problem, int peer) {
         Overlay overlay = problem.overlay();
         long best = PathAlgebra.MAX_WIDTH + 1L;

@@ -22,7 +22,7 @@ public final class KRandom implements WiringPolicy {
         return Wiring.of(Arrays.copyOf(pool, wanted));
     }
 
-    /** Moves the present neighbours that can still be linked to the front of the pool. Returns their number. */
+    /** Moves the current neighbours that are still candidates to the front of the pool, and returns their number. */
     private static int keepCurrent(WiringProblem problem, int[] pool, int wanted) {
         int kept = 0;
         for (int i = 0; i < pool.length && kept < wanted; i++) {

@@ -26,7 +26,7 @@ public final class KRegular implements WiringPolicy {
         return Wiring.of(chosen);
     }
 
-    /** Takes the first free peer at or after that place on the ring. There must be one. */
+    /** Claims and returns the first free peer at or after the given ring position. One must exist. */
     private static int firstFree(int[] ring, int place, boolean[] free) {
         int at = place;
         while (!free[ring[at]]) {

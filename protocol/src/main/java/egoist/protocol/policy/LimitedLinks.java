@@ -9,12 +9,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A policy with a limit of links for each peer, its own and those of others to it: nobody opens a link to a peer that has so
- * many. Without it, peers that are good for many would get any number.
+ * Wraps a policy so that no peer opens a link to one that has reached a limit on its links, counting both directions.
+ * Without a limit, well-placed peers would attract any number of links.
  *
- * @param policy one whose links are used both ways
- * @param mostLinks greatest number of links of a peer, or {@link TwoWayLinks#ANY_LINKS}
- * @param inLinks greatest number of in-links for each link that a peer opens; 0 for any number
+ * @param policy a policy whose links carry traffic in both directions
+ * @param mostLinks maximum number of links per peer, or {@link TwoWayLinks#ANY_LINKS}
+ * @param inLinks maximum number of in-links per link that a peer opens; 0 for no limit
  */
 public record LimitedLinks(WiringPolicy policy, int mostLinks, double inLinks) implements WiringPolicy {
     private static final List<Parameter> PARAMETERS = List.of(
@@ -31,19 +31,19 @@ public record LimitedLinks(WiringPolicy policy, int mostLinks, double inLinks) i
                     1_000,
                     "greatest number of in-links for each link that a peer opens, 2.5 in Perigee; 0 for no limit"));
 
-    /** The settings of a policy, and those of the limit. */
+    /** Returns a policy's own parameters followed by those of the limits. */
     public static List<Parameter> with(Parameter... own) {
         return Stream.concat(Stream.of(own), PARAMETERS.stream()).toList();
     }
 
-    /** The policy under the limits that are given, if any. */
+    /** Wraps {@code policy} if the parameters set a limit; otherwise returns it unchanged. */
     public static WiringPolicy of(WiringPolicy policy, Parameters parameters) {
         return limit(parameters)
                 ? new LimitedLinks(policy, parameters.integer("most-links"), parameters.number("in-links"))
                 : policy;
     }
 
-    /** Whether any limit is given. */
+    /** Returns whether the parameters set a limit. */
     static boolean limit(Parameters parameters) {
         return parameters.integer("most-links") > 0 || parameters.number("in-links") > 0;
     }

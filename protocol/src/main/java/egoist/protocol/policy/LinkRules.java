@@ -4,7 +4,7 @@ import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import java.util.List;
 
-/** The rules that best response plays by: its own, or those of overlays that pass messages on. */
+/** The parameters that adapt best response to gossip overlays: two-way links, link limits and validation time. */
 final class LinkRules {
     private static final Parameter LINKS = Parameter.choice(
             "links",
@@ -12,12 +12,13 @@ final class LinkRules {
             List.of("one-way", "both-ways"),
             "both-ways: links carry traffic both ways, so a peer opens half as many and also sends over its in-links");
 
-    /** All settings. */
     static final List<Parameter> PARAMETERS = LimitedLinks.with(LINKS, CountedHops.VALIDATION);
 
     private LinkRules() {}
 
-    /** One of two policies, by the use of links that is asked for, under the other rules that are given. */
+    /**
+     * Selects the one-way or two-way policy according to {@code links}, and wraps it as the other parameters require.
+     */
     static WiringPolicy apply(WiringPolicy oneWay, WiringPolicy bothWays, Parameters parameters) {
         boolean both = parameters.choice("links").equals("both-ways");
         if (!both && LimitedLinks.limit(parameters)) {

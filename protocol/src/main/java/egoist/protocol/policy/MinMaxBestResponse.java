@@ -4,9 +4,9 @@ import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 
 /**
- * Best response for the worst target: minimises the longest of a peer's paths instead of their sum (EGOIST, ToN 2011, section
- * VIII), by single swaps from the present wiring to a local optimum. Among wirings with equally long longest paths, the smaller
- * sum wins. It computes the whole table of path costs, so it suits hundreds of peers.
+ * Best response for the worst target: minimises a peer's longest path instead of the sum of its paths (EGOIST, ToN
+ * 2011, section VIII), by single swaps from the current wiring to a local optimum. On a tie, the smaller sum wins. It
+ * computes the full matrix of path costs, so it is suitable for hundreds of peers.
  */
 public final class MinMaxBestResponse implements WiringPolicy {
     @Override
@@ -15,7 +15,7 @@ public final class MinMaxBestResponse implements WiringPolicy {
         return Wiring.of(settled(table, resized(table, problem)));
     }
 
-    /** The present links, removed or added up to the allowed number. */
+    /** Returns the current links, greedily reduced or extended to the allowed number. */
     static int[] resized(HopTable table, WiringProblem problem) {
         int[] links = Arrays.stream(problem.current().toArray())
                 .filter(peer -> Arrays.binarySearch(table.hops, peer) >= 0)
@@ -29,7 +29,7 @@ public final class MinMaxBestResponse implements WiringPolicy {
         return links;
     }
 
-    /** Swaps until no swap helps. */
+    /** Swaps links until no swap improves the cost. */
     private static int[] settled(HopTable table, int[] start) {
         int[] links = start;
         for (int[] next = table.bestSwapped(links); next != links; next = table.bestSwapped(links)) {

@@ -7,13 +7,14 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * The optimal wiring, by branch and bound over all sets of links, to rate the local search. Among equally good wirings it takes
- * that of {@link BestResponse}, if that is one of them, otherwise the first in the order of ids.
+ * The optimal wiring, found by branch and bound over all sets of links. It serves to measure the quality of the local
+ * search. If the wiring of {@link BestResponse} is optimal, that one is returned; otherwise the first optimum in order
+ * of ids.
  */
 public final class OptimalWiring implements WiringPolicy {
     /**
-     * Greatest number of wirings times targets it accepts. That takes up to half a second a decision, and games have many
-     * decisions.
+     * Limit on the number of wirings times the number of targets. A decision of that size takes up to half a second,
+     * and a game has many decisions.
      */
     static final double LARGEST_SEARCH = 2e8;
 
@@ -62,7 +63,7 @@ public final class OptimalWiring implements WiringPolicy {
                 fewerCandidates));
     }
 
-    /** Number of ways to choose {@code links} of {@code candidates}. */
+    /** Returns the binomial coefficient: {@code candidates} choose {@code links}. */
     private static double wirings(int candidates, int links) {
         double ways = 1;
         for (int i = 0; i < links; i++) {
@@ -72,7 +73,8 @@ public final class OptimalWiring implements WiringPolicy {
     }
 
     /**
-     * Depth-first search over sets in ascending order of ids. A branch ends where even all later peers together could not win.
+     * Depth-first search over sets of links in ascending order of ids. A branch is pruned if it could not beat the
+     * best wiring even with links to all remaining candidates.
      */
     private static final class Search {
         private final WiringProblem problem;
@@ -109,7 +111,7 @@ public final class OptimalWiring implements WiringPolicy {
             }
         }
 
-        /** Path costs without any link. */
+        /** Returns the path costs of a peer without links. */
         long[] nothing() {
             long[] costs = new long[problem.overlay().peers()];
             Arrays.fill(costs, problem.algebra().unreachable());

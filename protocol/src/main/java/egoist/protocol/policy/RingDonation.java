@@ -4,18 +4,18 @@ import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 
 /**
- * The ring that keeps k-Random and k-Closest connected: if the overlay is not strongly connected, every peer replaces its
- * costliest link by one to its successor on the ring of ids (EGOIST, CoNEXT 2008, section 3.2, and ToN 2011, footnote 1). The
- * papers do not say which link is donated, nor the order of the ring. On public PlanetLab data, only a full ring by id with the
- * costliest link donated reproduces the published ratios.
+ * The ring that keeps k-Random and k-Closest connected. If the overlay is not strongly connected, every peer replaces
+ * its most expensive link with a link to its successor on the ring of ids (EGOIST, CoNEXT 2008, section 3.2, and ToN
+ * 2011, footnote 1). The papers specify neither the donated link nor the order of the ring. On public PlanetLab data,
+ * only a full ring by id with the most expensive link donated reproduces the published ratios.
  */
 public final class RingDonation {
     private RingDonation() {}
 
     /**
-     * {@code chosen} with a donated link to the ring successor of {@code problem.self()}: added if the degree allows, otherwise
-     * in place of the costliest link. Equal links rank in the peer's own {@linkplain WiringProblem#tieOrder order}. A peer
-     * without candidates donates nothing.
+     * Returns {@code chosen} with a donated link to the ring successor of {@code problem.self()}. The link is added if
+     * the degree allows, and otherwise replaces the most expensive link. Ties follow the peer's own {@linkplain
+     * WiringProblem#tieOrder order}. A peer without candidates donates nothing.
      */
     public static Wiring donate(WiringProblem problem, Wiring chosen) {
         int successor = successor(problem);
@@ -31,7 +31,7 @@ public final class RingDonation {
         return Wiring.of(kept, new int[] {successor});
     }
 
-    /** The next member after self on the ring that can be linked; -1 if there is none. */
+    /** Returns the next member on the ring that self may link to, or -1 if there is none. */
     public static int successor(WiringProblem problem) {
         boolean[] mayLink = problem.mayLink();
         int[] ring = problem.ring();

@@ -10,13 +10,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Best response among a sample of the peers (EGOIST, BUCS-TR-2007-013, section 5): m random candidates, or with topology bias
- * (BRtp) the best m of m' random ones. They are ranked by b_ij = |F(j)| / sum of d(i, u) over u in F(j), where F(j) are the peers
- * within r hops of candidate j, itself included, and d(i, u) is the path cost through j.
+ * Best response among a sample of the peers (EGOIST, BUCS-TR-2007-013, section 5). The candidates are m random peers
+ * or, with topology bias (BRtp), the best m of m' random peers. These are ranked by b_ij = |F(j)| / sum of d(i, u)
+ * over u in F(j), where F(j) is the set of peers within r hops of candidate j, including j, and d(i, u) is the path
+ * cost through j.
  *
- * <p>The paper leaves some points open. Here present neighbours are candidates too, so that a good link is not lost because the
- * sample lacks it. Up to m peers that the neighbours do not reach are also candidates, because otherwise no peer might find them.
- * The cost counts all targets, not only the sample. Each epoch has a new sample.
+ * <p>The paper leaves some details open. Here the current neighbours are always candidates, so that a good link is not
+ * lost because the sample omits it. So are up to m peers that the neighbours do not reach, because otherwise no peer
+ * might link to them. The cost counts all targets, not only the sample. Each epoch draws a new sample.
  */
 public final class SampledBestResponse implements WiringPolicy {
     private final int sample;
@@ -46,7 +47,7 @@ public final class SampledBestResponse implements WiringPolicy {
         this.search = search;
     }
 
-    /** The same where links carry traffic both ways, as in {@link BestResponse#bothWays}. */
+    /** Returns this policy for links that carry traffic in both directions, as in {@link BestResponse#bothWays}. */
     public SampledBestResponse bothWays() {
         return new SampledBestResponse(sample, drawn, radius, search.bothWays());
     }
@@ -56,7 +57,7 @@ public final class SampledBestResponse implements WiringPolicy {
         return search.choose(problem.withCandidates(candidates(problem)));
     }
 
-    /** The candidates: the sample, the present neighbours, and unreachable peers, ascending. */
+    /** Returns the sample, the current neighbours and some unreachable peers, in ascending order. */
     int[] candidates(WiringProblem problem) {
         int[] pool = problem.linkable();
         int wanted = Math.max(sample, problem.degree());
@@ -74,7 +75,7 @@ public final class SampledBestResponse implements WiringPolicy {
 
     private int[] outOfReach(WiringProblem problem, int[] pool, int[] present) {
         if (present.length == 0) {
-            // For a newcomer all peers are unreachable, and it must compare only m.
+            // A newcomer reaches no peer yet, but must still compare only m candidates.
             return present;
         }
         byte[] reached = reached(problem, present);
@@ -82,7 +83,10 @@ public final class SampledBestResponse implements WiringPolicy {
         return draw(lost, sample, problem.seed() + 1);
     }
 
-    /** For each peer 1 if a path over these neighbours leads to it. A link without any bandwidth leads nowhere. */
+    /**
+     * Returns, for each peer, 1 if it is reachable through these neighbours and 0 otherwise. Links of bandwidth 0 do
+     * not count.
+     */
     private static byte[] reached(WiringProblem problem, int[] neighbours) {
         Overlay overlay = problem.overlay();
         boolean additive = problem.algebra() == PathAlgebra.ADDITIVE;
@@ -154,7 +158,7 @@ public final class SampledBestResponse implements WiringPolicy {
             return additive ? linkCost : PathAlgebra.MAX_WIDTH - linkCost;
         }
 
-        /** The rank value b of a candidate. */
+        /** Returns the candidate's ranking value b_ij. */
         double centrality(int candidate) {
             length[candidate] = length(problem.linkCosts()[candidate]);
             length[problem.self()] = 0;
@@ -175,7 +179,7 @@ public final class SampledBestResponse implements WiringPolicy {
             return count / Math.max(1, sum);
         }
 
-        /** Paths with the fewest hops count; among these the one with the least cost. */
+        /** Relaxes the links of one peer in the breadth-first search, and returns the new number of peers reached. */
         private int expand(int peer, int before) {
             int count = before;
             int first = peer * overlay.stride();

@@ -6,15 +6,15 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * Minimises the cost of all peers together, C(S) of EGOIST (ToN 2011, section II), instead of the peer's own cost, by single
- * swaps from its present wiring to a local optimum. No paper uses it as a policy. It serves to measure the cost of selfishness: a
- * game of such peers ends when no single swap lowers the social cost.
+ * Minimises the total cost of all peers, C(S) in EGOIST (ToN 2011, section II), instead of the peer's own cost, by
+ * single swaps from the current wiring to a local optimum. No paper uses it as a policy. It serves to measure the cost
+ * of selfishness: a game of such peers ends when no single swap lowers the social cost.
  *
- * <p>Among equal swaps the smallest id of the entering peer wins, then of the leaving one. All pairs of peers have the same
- * weight, whatever the preferences are.
+ * <p>Ties go to the smallest id of the entering peer, then of the leaving peer. All pairs of peers have the same
+ * weight, regardless of preferences.
  */
 public final class SocialBestResponse implements WiringPolicy {
-    /** Greatest number of peers for which sums over all pairs fit 64 bits. */
+    /** Maximum number of peers for which sums over all pairs fit 64 bits. */
     static final int MOST_PEERS = 2000;
 
     @Override
@@ -27,7 +27,7 @@ public final class SocialBestResponse implements WiringPolicy {
         return Wiring.of(links);
     }
 
-    /** The present links, removed or added up to the allowed number. */
+    /** Returns the current links, greedily reduced or extended to the allowed number. */
     private static int[] resized(SocialTable table, WiringProblem problem) {
         int[] links = Arrays.stream(problem.current().toArray())
                 .filter(peer -> Arrays.binarySearch(table.hops, peer) >= 0)
@@ -71,7 +71,7 @@ public final class SocialBestResponse implements WiringPolicy {
         return SortedLinks.with(links, best);
     }
 
-    /** The links after the best swap; the same links if none helps. */
+    /** Returns the links after the best swap, or {@code links} itself if no swap improves them. */
     private static int[] swapped(SocialTable table, int[] links) {
         long most = table.gain(lengths(table, links));
         int entering = Integer.MAX_VALUE;

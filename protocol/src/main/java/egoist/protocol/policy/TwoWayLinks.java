@@ -5,16 +5,16 @@ import egoist.protocol.overlay.Overlay;
 import java.util.Arrays;
 
 /**
- * What matters to a peer where links carry traffic both ways: links of others to it serve it too, and the number of links of a
- * peer includes them.
+ * Helpers for policies whose links carry traffic in both directions. A peer can then send over its in-links, and they
+ * count towards its number of links.
  */
 public final class TwoWayLinks {
-    /** No limit of links. */
+    /** No limit on the number of links. */
     public static final int ANY_LINKS = 0;
 
     private TwoWayLinks() {}
 
-    /** For each peer id, whether it links to self and self does not link to it. */
+    /** Returns, for each peer id, whether it links to self while self does not link to it. */
     public static boolean[] linksHere(WiringProblem problem) {
         Overlay overlay = problem.overlay();
         boolean[] there = new boolean[overlay.peers()];
@@ -27,8 +27,8 @@ public final class TwoWayLinks {
     }
 
     /**
-     * The same problem without candidates that have as many links as they may, unless they are neighbours already. If too few
-     * others are left, all candidates remain.
+     * Returns the problem without the candidates that have reached {@code mostLinks}, except for current neighbours.
+     * If too few candidates would remain, all are kept.
      */
     public static WiringProblem withRoom(WiringProblem problem, int mostLinks) {
         if (mostLinks == ANY_LINKS) {

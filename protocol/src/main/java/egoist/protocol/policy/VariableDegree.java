@@ -5,18 +5,20 @@ import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 
 /**
- * Uses only as many links as a target length requires (PhD thesis, section 2.7, Algorithm 1). If the longest of a peer's paths
- * exceeds the target, it makes the best swap, and then adds the best link if that is not enough. Otherwise it drops the link
- * whose loss costs least, unless the target cannot be met with one link fewer, not even after a swap. It takes one such step in
- * each decision, and never has more than k links.
+ * Uses only as many links as are needed to meet a target path length (PhD thesis, section 2.7, Algorithm 1). If the
+ * peer's longest path exceeds the target, it makes the best swap, and adds the best link if that is not enough.
+ * Otherwise it drops the link whose loss costs least, provided that the target is still met, directly or after one
+ * swap. It takes one such step per decision and never has more than k links.
  *
- * <p>The thesis leaves some points open. Here a peer links to all others if there are at most k of them, as with every policy,
- * and a newcomer begins with one link.
+ * <p>The thesis leaves some details open. Here a newcomer starts with one link, and a peer links to all others if
+ * there are at most k of them, as under every policy.
  */
 public final class VariableDegree implements WiringPolicy {
     private final long targetMicros;
 
-    /** @param targetMicros greatest accepted path length, in the unit of link costs */
+    /**
+     * @param targetMicros maximum acceptable path length, in the unit of link costs
+     */
     public VariableDegree(long targetMicros) {
         this.targetMicros = targetMicros;
     }

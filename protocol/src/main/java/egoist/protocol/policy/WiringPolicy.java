@@ -6,18 +6,21 @@ import java.util.Optional;
 import java.util.function.IntBinaryOperator;
 
 /**
- * A rule by which a peer chooses its out-neighbours. Implementations are immutable, safe for use by many threads, and pure: the
- * same problem gives the same wiring. A policy that depends on earlier decisions returns a {@link Memory} from {@link #remember},
- * and finds it in the next problem.
+ * A rule by which a peer chooses its out-neighbours. Implementations must be immutable, thread-safe and pure: the same
+ * problem gives the same wiring. A policy that depends on earlier decisions returns a {@link Memory} from
+ * {@link #remember} and receives it in the next problem.
  */
 public interface WiringPolicy {
     /** How a policy keeps the overlay connected (EGOIST, CoNEXT 2008, section 3.2). */
     enum Connectivity {
-        /** By its own choice: unreachable targets outweigh all else, or its pattern contains a ring. */
+        /**
+         * The policy ensures connectivity itself, because it gives unreachable targets priority or its pattern
+         * contains a ring.
+         */
         SELFISH,
         /**
-         * By donated links: if the overlay is not strongly connected, every peer replaces its costliest link by one on a ring by
-         * id. Right for every policy whose own choice may leave targets unreachable.
+         * If the overlay is not strongly connected, every peer replaces its most expensive link with a link in a ring
+         * by id. Use this for any policy whose choice may leave targets unreachable.
          */
         RING
     }
@@ -32,122 +35,138 @@ public interface WiringPolicy {
         BOTH_WAYS
     }
 
-    /** Any number of relays on a path. */
+    /** No limit on the number of relays on a path. */
     int ANY_RELAYS = Integer.MAX_VALUE;
 
     /**
-     * The next wiring of {@code problem.self()}: at most {@code problem.degree()} neighbours out of {@code problem.linkable()},
-     * and all of these if there are no more.
+     * Returns the next wiring of {@code problem.self()}: at most {@code problem.degree()} neighbours from
+     * {@code problem.linkable()}, and all of them if there are no more than that.
      */
     Wiring choose(WiringProblem problem);
 
     /**
-     * The same wiring as {@link #choose}, for a newcomer without links that nobody links to. It may be found faster.
+     * Returns the same wiring as {@link #choose} for a newcomer that has no links in either direction, possibly
+     * faster.
      *
-     * @param others sums of the other members' paths
+     * @param others the path sums of the other members
      */
     default Wiring chooseFirst(WiringProblem problem, PathSums others) {
         return choose(problem);
     }
 
     /**
-     * Whether the choice may depend on the seed or the memory. If not, a peer repeats its choice until something else changes, and
-     * need not be asked.
+     * Returns whether the choice may depend on the problem's seed ("draws lots") or memory. If not, a driver may skip
+     * a decision when nothing else has changed.
      */
     default boolean drawsLots() {
         return true;
     }
 
     /**
-     * Whether a peer that kept its links may still change them later although nothing else changed, because it draws new
-     * candidates or learns. A game of such a policy plays all its epochs; any other ends at its first epoch without a change.
+     * Returns whether a peer that kept its links may still change them later although nothing else changed, because
+     * the policy draws new candidates or learns. A game of such a policy plays all its epochs. Any other game ends at
+     * its first epoch without a change.
      */
     default boolean explores() {
         return drawsLots() && !followsMembershipAlone();
     }
 
     /**
-     * Whether it scores neighbours by when their messages arrive. A simulator then puts the true link costs into the problem
-     * instead of the announced ones, because a false announcement changes no arrival time. A real node has only announced costs.
+     * Returns whether the policy scores neighbours by when their messages arrive. A simulator then puts the true link
+     * costs into the problem instead of the announced ones, because a false announcement changes no arrival time. A
+     * real node has only announced costs.
      */
     default boolean observesDeliveries() {
         return false;
     }
 
     /**
-     * This policy with access to the link costs of all pairs, which only a simulator can give. Most policies do not use them.
+     * Returns this policy with access to the link costs of all pairs, which only a simulator can provide. Most
+     * policies do not use them.
      *
-     * @param costs the cost of a direct link by the ids of its ends; always the same for a pair, and safe for many threads
+     * @param costs maps the ids of two peers to the cost of a direct link; must be constant and thread-safe
      */
     default WiringPolicy withAllCosts(IntBinaryOperator costs) {
         return this;
     }
 
     /**
-     * The memory for the next problem, after {@link #choose} returned {@code chosen} for this one. Must be pure too.
+     * Returns the memory for the next problem, after {@link #choose} returned {@code chosen} for this one. Must also
+     * be pure.
      */
     default Memory remember(WiringProblem problem, Wiring chosen) {
         return Memory.NONE;
     }
 
-    /** Whether {@link #remember} may return anything but {@link Memory#NONE}. If not, no problem needs to be made for it. */
+    /**
+     * Returns whether {@link #remember} may return anything but {@link Memory#NONE}. If not, a driver need not call
+     * it.
+     */
     default boolean remembers() {
         return true;
     }
 
-    /** How this policy keeps the overlay connected. */
+    /** Returns how this policy keeps the overlay connected. */
     default Connectivity connectivity() {
         return Connectivity.RING;
     }
 
-    /** The direction in which its links carry traffic. */
+    /** Returns the direction in which this policy's links carry traffic. */
     default LinkUse linkUse() {
         return LinkUse.ONE_WAY;
     }
 
-    /** Whether its choice follows from who is present, and from nothing else that may change: such a policy never re-wires. */
+    /**
+     * Returns whether the choice depends only on the set of members, so that the policy never rewires without churn.
+     */
     default boolean followsMembershipAlone() {
         return false;
     }
 
-    /** Greatest number of relays on a path over its links. It concerns routing, not the choice of links. */
+    /** Returns the maximum number of relays on a path. This limits routing, not the choice of links. */
     default int mostRelays() {
         return ANY_RELAYS;
     }
 
     /**
-     * The degree of a problem for a configured k and a number of members. It is k, except for a full mesh. If links carry traffic
-     * both ways it is half of k, rounded down and at least 1; see {@link #degree(int, int, int)} for an odd k.
+     * Returns the number of links that a peer chooses, for a configured k and a number of members. It is k, except for
+     * a full mesh. With two-way links it is half of k, rounded down and at least 1; see {@link #degree(int, int, int)}
+     * for an odd k.
      */
     default int degree(int configured, int members) {
         return linkUse() == LinkUse.BOTH_WAYS ? Math.max(1, configured / 2) : configured;
     }
 
     /**
-     * The degree of one peer in a simulation. If links carry traffic both ways and k is odd, peers with an odd id open one more
-     * link, so that all policies have k directed links for each peer.
+     * Returns the number of links that one peer of a simulation chooses. With two-way links and an odd k, peers with
+     * an odd id open one more link, so that all policies average k directed links per peer.
      */
     default int degree(int configured, int members, int peer) {
         int degree = degree(configured, members);
         return linkUse() == LinkUse.BOTH_WAYS && 2 * degree + 1 == configured ? degree + peer % 2 : degree;
     }
 
-    /** The limit on the links of a peer that opens {@code degree}, in-links included; {@link TwoWayLinks#ANY_LINKS} for none. */
+    /**
+     * Returns the limit on the links, including in-links, of a peer that opens {@code degree} links;
+     * {@link TwoWayLinks#ANY_LINKS} for no limit.
+     */
     default int mostLinks(int degree) {
         return TwoWayLinks.ANY_LINKS;
     }
 
-    /** What part of the rule cannot act when a peer opens only {@code degree} links; empty if all of it can. */
+    /**
+     * Returns a warning if part of the policy has no effect with only {@code degree} links per peer; otherwise empty.
+     */
     default Optional<String> degreeWarning(int degree) {
         return Optional.empty();
     }
 
     /**
-     * Rejects overlays in which a decision would take hours, before a run starts. Most policies accept any size.
+     * Rejects, before a run starts, an overlay in which a decision would take hours. Most policies accept any size.
      *
      * @param peers n, at least 2
      * @param degree k, at least 1
-     * @throws IllegalArgumentException naming the limits
+     * @throws IllegalArgumentException if the overlay is too large; the message gives the limits
      */
     default void admit(int peers, int degree) {}
 }

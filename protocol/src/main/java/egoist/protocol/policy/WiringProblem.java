@@ -7,25 +7,25 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a peer knows when it chooses its out-neighbours. Policies must not change it, and its creator must not change the
- * arrays before the answer.
+ * Everything that a peer knows when it chooses its out-neighbours. Policies must not modify it, and its creator must
+ * not modify the arrays until the policy has returned.
  *
  * @param self the deciding peer
  * @param degree k, the number of links it may have; at least 1
  * @param algebra how link costs combine along a path
- * @param overlay the links of all peers as self knows them; it may hold links out of self, which a policy must skip: what is left
- *     is the residual graph
- * @param linkCosts for each peer id, the cost of a direct link from self to it, 0 to {@link PathAlgebra#MAX_LINK_COST}, or
- *     {@link PathAlgebra#NO_LINK} if no link is possible (self, and peers that are absent or not measured)
- * @param members ids of the members, self included, ascending; they are the targets of the cost
- * @param ring the same ids in the order of the ring, which is the same for all peers
- * @param weights for each peer id its weight as a target (the p_ij of the paper, as integers that sum to at most 2^30); null for
- *     a weight of 1 each
- * @param candidates ids self may link to, ascending; null for every member with a link cost
- * @param current the wiring self has now
- * @param seed for policies that need random numbers, so that the same problem has the same answer
- * @param memory what the policy remembered of earlier decisions
- * @param ties a number of self, the same for all its decisions, which determines {@link #tieOrder}
+ * @param overlay the links of all peers as known to self. It may contain self's own links, which a policy must ignore;
+ *     the rest is the <em>residual graph</em>
+ * @param linkCosts for each peer id, the cost of a direct link from self, 0 to {@link PathAlgebra#MAX_LINK_COST}, or
+ *     {@link PathAlgebra#NO_LINK} if no link is possible (self, non-members and unmeasured peers)
+ * @param members ids of the members, including self, ascending; these are the targets whose paths make up the cost
+ * @param ring the same ids in ring order, which is the same for all peers
+ * @param weights for each peer id, its weight as a target (p_ij in the paper, as integers that sum to at most 2^30);
+ *     null if all are 1
+ * @param candidates ids that self may link to, ascending; null for every member with a link cost
+ * @param current self's current wiring
+ * @param seed the seed for any random numbers that the policy needs, so that the same problem has the same answer
+ * @param memory what the policy remembered from earlier decisions
+ * @param ties the seed of {@link #tieOrder}; the same in all decisions of one peer
  */
 public record WiringProblem(
         int self,
@@ -42,10 +42,10 @@ public record WiringProblem(
         Memory memory,
         long ties) {
 
-    /** Used instead of a peer's own number: ties go to the smaller id, as in journals of the first version. */
+    /** The value of {@code ties} that breaks ties by the smaller id, as journals of format version 1 require. */
     public static final long TIES_BY_ID = Long.MIN_VALUE;
 
-    /** A problem in which ties are broken by the id of self. */
+    /** Creates a problem whose tie order is seeded with the id of self. */
     public WiringProblem(
             int self,
             int degree,
@@ -75,7 +75,7 @@ public record WiringProblem(
                 self);
     }
 
-    /** A problem whose ring is that of the ids. */
+    /** Creates a problem whose ring is in order of id. */
     public WiringProblem(
             int self,
             int degree,
@@ -91,7 +91,7 @@ public record WiringProblem(
         this(self, degree, algebra, overlay, linkCosts, members, members, weights, candidates, current, seed, memory);
     }
 
-    /** The same without a memory. */
+    /** Creates a problem whose ring is in order of id, with an empty memory. */
     public WiringProblem(
             int self,
             int degree,
@@ -106,19 +106,19 @@ public record WiringProblem(
         this(self, degree, algebra, overlay, linkCosts, members, weights, candidates, current, seed, Memory.NONE);
     }
 
-    /** The same problem with other candidates. */
+    /** Returns a copy with different candidates. */
     public WiringProblem withCandidates(int @Nullable [] sample) {
         return new WiringProblem(
                 self, degree, algebra, overlay, linkCosts, members, ring, weights, sample, current, seed, memory, ties);
     }
 
-    /** The same problem at other costs. */
+    /** Returns a copy with a different overlay and different link costs. */
     public WiringProblem withCosts(Overlay known, int[] costs) {
         return new WiringProblem(
                 self, degree, algebra, known, costs, members, ring, weights, candidates, current, seed, memory, ties);
     }
 
-    /** The same problem for another number of links. */
+    /** Returns a copy with a different number of links. */
     public WiringProblem withDegree(int links) {
         return new WiringProblem(
                 self,
@@ -136,7 +136,7 @@ public record WiringProblem(
                 ties);
     }
 
-    /** The same problem with other present links and another memory. */
+    /** Returns a copy with a different current wiring and memory. */
     public WiringProblem after(Wiring wiring, Memory past) {
         return new WiringProblem(
                 self,
@@ -154,7 +154,7 @@ public record WiringProblem(
                 ties);
     }
 
-    /** The same problem with peers in another order on the ring. */
+    /** Returns a copy with a different ring order. */
     public WiringProblem onRing(int[] order) {
         return new WiringProblem(
                 self,
@@ -172,7 +172,7 @@ public record WiringProblem(
                 ties);
     }
 
-    /** The same problem where ties are broken by another number. */
+    /** Returns a copy with a different seed for the tie order. */
     public WiringProblem withTies(long own) {
         return new WiringProblem(
                 self,
@@ -191,15 +191,15 @@ public record WiringProblem(
     }
 
     /**
-     * Rank of a peer among equally good ones, different for each; the lower half of the number is its id. The order is always the
-     * same for self, but differs from peer to peer. If many links cost the same, as in a table of regions, a common order would
-     * lead all peers to the same few neighbours.
+     * Returns a unique rank for breaking ties between equally good peers; lower is preferred, and the low 32 bits are
+     * the peer's id. Each deciding peer has its own fixed order. If many links cost the same, as in a table of
+     * regions, a shared order would send all peers to the same few neighbours.
      */
     public long tieOrder(int peer) {
         return TieOrder.place(ties, peer);
     }
 
-    /** Position of self on the ring. */
+    /** Returns the index of self in {@link #ring}. */
     public int ringPlace() {
         int place = 0;
         while (ring[place] != self) {
@@ -208,7 +208,7 @@ public record WiringProblem(
         return place;
     }
 
-    /** For each peer id, whether self may link to it. */
+    /** Returns, for each peer id, whether self may link to it. */
     public boolean[] mayLink() {
         boolean[] may = new boolean[linkCosts.length];
         for (int peer : linkable()) {
@@ -218,7 +218,8 @@ public record WiringProblem(
     }
 
     /**
-     * Ids that self may link to: members other than self with a link cost, limited to the candidates if those are given.
+     * Returns the ids that self may link to: the other members that have a link cost, restricted to the candidates if
+     * any are given.
      */
     public int[] linkable() {
         int[] from = candidates == null ? members : candidates;
