@@ -96,16 +96,16 @@ public final class BestResponse implements WiringPolicy {
 
     @Override
     public Wiring choose(WiringProblem problem) {
-        return use == LinkUse.ONE_WAY ? search.get().improve(problem, NONE, rule) : besideTheirs(problem);
+        return use == LinkUse.ONE_WAY ? search.get().improve(problem, NONE, rule) : chooseWithInLinks(problem);
     }
 
-    private Wiring besideTheirs(WiringProblem problem) {
+    private Wiring chooseWithInLinks(WiringProblem problem) {
         boolean[] linksHere = TwoWayLinks.linksHere(problem);
-        int[] theirs = Arrays.stream(problem.members())
+        int[] inLinks = Arrays.stream(problem.members())
                 .filter(peer -> linksHere[peer] && problem.linkCosts()[peer] != PathAlgebra.NO_LINK)
                 .toArray();
-        WiringProblem together = problem.withDegree(problem.degree() + theirs.length);
-        int[] own = Arrays.stream(search.get().improve(together, theirs, rule).toArray())
+        WiringProblem together = problem.withDegree(problem.degree() + inLinks.length);
+        int[] own = Arrays.stream(search.get().improve(together, inLinks, rule).toArray())
                 .filter(peer -> !linksHere[peer])
                 .toArray();
         // Links are left over only if the peer is already connected to all others. It spends them on duplicating

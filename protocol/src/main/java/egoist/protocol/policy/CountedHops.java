@@ -28,7 +28,7 @@ public final class CountedHops implements WiringPolicy {
      * A reusable overlay for each thread. With high-degree hubs its arrays take megabytes, too much to allocate per
      * decision.
      */
-    private final ThreadLocal<Overlay> spare;
+    private final ThreadLocal<Overlay> reusable;
 
     /**
      * @param policy a policy that chooses by delay and does not retain the overlay after a decision
@@ -37,7 +37,7 @@ public final class CountedHops implements WiringPolicy {
     public CountedHops(WiringPolicy policy, int hopMicros) {
         this.policy = policy;
         this.hopMicros = hopMicros;
-        this.spare = ThreadLocal.withInitial(() -> new Overlay(0, 1));
+        this.reusable = ThreadLocal.withInitial(() -> new Overlay(0, 1));
     }
 
     /** Returns the wrapped policy. */
@@ -62,8 +62,8 @@ public final class CountedHops implements WiringPolicy {
     }
 
     private WiringProblem longer(WiringProblem problem) {
-        Overlay overlay = problem.overlay().copy(this::longer, spare.get());
-        spare.set(overlay);
+        Overlay overlay = problem.overlay().copy(this::longer, reusable.get());
+        reusable.set(overlay);
         int[] linkCosts = Arrays.stream(problem.linkCosts())
                 .map(cost -> cost == PathAlgebra.NO_LINK ? cost : longer(cost))
                 .toArray();

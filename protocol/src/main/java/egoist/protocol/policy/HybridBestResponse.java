@@ -49,12 +49,12 @@ public final class HybridBestResponse implements WiringPolicy {
     /** Returns self's two neighbours on each ring, starting with the first ring. */
     private int[] donatedBy(WiringProblem problem) {
         int[] members = problem.ring();
-        int place = problem.ringPlace();
+        int position = problem.ringPlace();
         int[] neighbours = new int[donated];
         for (int ring = 0; ring < donated / 2; ring++) {
             int offset = (offsets.length > 0 ? offsets[ring] : 1 + ring * members.length / donated) % members.length;
-            neighbours[2 * ring] = members[(place + offset) % members.length];
-            neighbours[2 * ring + 1] = members[(place + members.length - offset) % members.length];
+            neighbours[2 * ring] = members[(position + offset) % members.length];
+            neighbours[2 * ring + 1] = members[(position + members.length - offset) % members.length];
         }
         return neighbours;
     }

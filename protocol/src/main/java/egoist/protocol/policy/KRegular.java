@@ -27,8 +27,8 @@ public final class KRegular implements WiringPolicy {
     }
 
     /** Claims and returns the first free peer at or after the given ring position. One must exist. */
-    private static int firstFree(int[] ring, int place, boolean[] free) {
-        int at = place;
+    private static int firstFree(int[] ring, int position, boolean[] free) {
+        int at = position;
         while (!free[ring[at]]) {
             at = (at + 1) % ring.length;
         }

@@ -12,7 +12,7 @@ public final class MinMaxBestResponse implements WiringPolicy {
     @Override
     public Wiring choose(WiringProblem problem) {
         HopTable table = new HopTable(problem);
-        return Wiring.of(settled(table, resized(table, problem)));
+        return Wiring.of(localOptimum(table, resized(table, problem)));
     }
 
     /** Returns the current links, greedily reduced or extended to the allowed number. */
@@ -30,7 +30,7 @@ public final class MinMaxBestResponse implements WiringPolicy {
     }
 
     /** Swaps links until no swap improves the cost. */
-    private static int[] settled(HopTable table, int[] start) {
+    private static int[] localOptimum(HopTable table, int[] start) {
         int[] links = start;
         for (int[] next = table.bestSwapped(links); next != links; next = table.bestSwapped(links)) {
             links = next;

@@ -14,8 +14,8 @@ public final class OneSwapBestResponse implements WiringPolicy {
 
     @Override
     public Wiring choose(WiringProblem problem) {
-        long lot = new SplitMix64(problem.seed()).nextLong();
-        return engine.get().improveOne(problem, NONE, lot);
+        long random = new SplitMix64(problem.seed()).nextLong();
+        return engine.get().improveOne(problem, NONE, random);
     }
 
     @Override

@@ -24,7 +24,7 @@ public final class OptimalWiring implements WiringPolicy {
         refuseIfTooLarge(choice.enterable().length, choice.free(), problem.members().length - 1);
         Wiring start = new BestResponse().choose(problem);
         Search search = new Search(problem, choice, WiringCost.of(problem, start));
-        search.branch(0, 0, search.nothing());
+        search.branch(0, 0, search.withoutLinks());
         return search.found.length == 0 ? start : Wiring.of(search.found);
     }
 
@@ -65,11 +65,11 @@ public final class OptimalWiring implements WiringPolicy {
 
     /** Returns the binomial coefficient: {@code candidates} choose {@code links}. */
     private static double wirings(int candidates, int links) {
-        double ways = 1;
+        double count = 1;
         for (int i = 0; i < links; i++) {
-            ways = ways * (candidates - i) / (i + 1);
+            count = count * (candidates - i) / (i + 1);
         }
-        return ways;
+        return count;
     }
 
     /**
@@ -96,7 +96,7 @@ public final class OptimalWiring implements WiringPolicy {
             this.links = new int[choice.free()];
             this.paths = new long[choice.free() + 1][problem.overlay().peers()];
             PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
-            throughLater[count] = nothing();
+            throughLater[count] = withoutLinks();
             for (int i = count - 1; i >= 0; i--) {
                 through[i] = new long[problem.overlay().peers()];
                 dijkstra.fromRewired(
@@ -107,18 +107,18 @@ public final class OptimalWiring implements WiringPolicy {
                         problem.linkCosts(),
                         through[i]);
                 throughLater[i] = new long[problem.overlay().peers()];
-                either(through[i], throughLater[i + 1], throughLater[i]);
+                mergeBest(through[i], throughLater[i + 1], throughLater[i]);
             }
         }
 
         /** Returns the path costs of a peer without links. */
-        long[] nothing() {
+        long[] withoutLinks() {
             long[] costs = new long[problem.overlay().peers()];
             Arrays.fill(costs, problem.algebra().unreachable());
             return costs;
         }
 
-        private void either(long[] a, long[] b, long[] better) {
+        private void mergeBest(long[] a, long[] b, long[] better) {
             boolean additive = problem.algebra() == PathAlgebra.ADDITIVE;
             for (int target = 0; target < better.length; target++) {
                 better[target] = additive ? Math.min(a[target], b[target]) : Math.max(a[target], b[target]);
@@ -135,12 +135,12 @@ public final class OptimalWiring implements WiringPolicy {
                 return;
             }
             for (int i = from; i <= through.length - (links.length - depth); i++) {
-                either(reached, throughLater[i], paths[depth]);
+                mergeBest(reached, throughLater[i], paths[depth]);
                 if (!WiringCost.of(problem, paths[depth]).betterThan(best, problem.algebra())) {
                     return;
                 }
                 links[depth] = choice.enterable()[i];
-                either(reached, through[i], paths[depth]);
+                mergeBest(reached, through[i], paths[depth]);
                 branch(depth + 1, i + 1, paths[depth]);
             }
         }

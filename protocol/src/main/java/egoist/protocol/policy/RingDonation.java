@@ -35,9 +35,9 @@ public final class RingDonation {
     public static int successor(WiringProblem problem) {
         boolean[] mayLink = problem.mayLink();
         int[] ring = problem.ring();
-        int place = problem.ringPlace();
+        int position = problem.ringPlace();
         for (int step = 1; step < ring.length; step++) {
-            int next = ring[(place + step) % ring.length];
+            int next = ring[(position + step) % ring.length];
             if (mayLink[next]) {
                 return next;
             }

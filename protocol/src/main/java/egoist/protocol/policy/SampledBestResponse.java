@@ -61,19 +61,19 @@ public final class SampledBestResponse implements WiringPolicy {
     int[] candidates(WiringProblem problem) {
         int[] pool = problem.linkable();
         int wanted = Math.max(sample, problem.degree());
-        int[] lots = draw(pool, Math.max(wanted, drawn), problem.seed());
-        int[] best = lots.length > wanted ? mostCentral(problem, lots, wanted) : lots;
+        int[] drawnPeers = draw(pool, Math.max(wanted, drawn), problem.seed());
+        int[] best = drawnPeers.length > wanted ? mostCentral(problem, drawnPeers, wanted) : drawnPeers;
         int[] present = Arrays.stream(problem.current().toArray())
                 .filter(peer -> Arrays.binarySearch(pool, peer) >= 0)
                 .toArray();
-        return Stream.of(best, present, outOfReach(problem, pool, present))
+        return Stream.of(best, present, unreachablePeers(problem, pool, present))
                 .flatMapToInt(Arrays::stream)
                 .sorted()
                 .distinct()
                 .toArray();
     }
 
-    private int[] outOfReach(WiringProblem problem, int[] pool, int[] present) {
+    private int[] unreachablePeers(WiringProblem problem, int[] pool, int[] present) {
         if (present.length == 0) {
             // A newcomer reaches no peer yet, but must still compare only m candidates.
             return present;
@@ -115,25 +115,25 @@ public final class SampledBestResponse implements WiringPolicy {
     }
 
     private static int[] draw(int[] pool, int count, long seed) {
-        int[] lots = pool.clone();
-        int drawn = Math.min(count, lots.length);
-        RandomSample.draw(lots, 0, drawn, lots.length, new SplitMix64(seed));
-        return Arrays.copyOf(lots, drawn);
+        int[] drawnPeers = pool.clone();
+        int drawn = Math.min(count, drawnPeers.length);
+        RandomSample.draw(drawnPeers, 0, drawn, drawnPeers.length, new SplitMix64(seed));
+        return Arrays.copyOf(drawnPeers, drawn);
     }
 
-    private int[] mostCentral(WiringProblem problem, int[] lots, int count) {
+    private int[] mostCentral(WiringProblem problem, int[] drawnPeers, int count) {
         Vicinity vicinity = new Vicinity(problem);
-        double[] centrality = new double[lots.length];
-        for (int i = 0; i < lots.length; i++) {
-            centrality[i] = vicinity.centrality(lots[i]);
+        double[] centrality = new double[drawnPeers.length];
+        for (int i = 0; i < drawnPeers.length; i++) {
+            centrality[i] = vicinity.centrality(drawnPeers[i]);
         }
-        return IntStream.range(0, lots.length)
+        return IntStream.range(0, drawnPeers.length)
                 .boxed()
                 .sorted((a, b) -> centrality[a] != centrality[b]
                         ? Double.compare(centrality[b], centrality[a])
-                        : Long.compare(problem.tieOrder(lots[a]), problem.tieOrder(lots[b])))
+                        : Long.compare(problem.tieOrder(drawnPeers[a]), problem.tieOrder(drawnPeers[b])))
                 .limit(count)
-                .mapToInt(i -> lots[i])
+                .mapToInt(i -> drawnPeers[i])
                 .toArray();
     }
 
@@ -186,12 +186,12 @@ public final class SampledBestResponse implements WiringPolicy {
             for (int link = first; link < first + overlay.degree(peer); link++) {
                 int target = overlay.targets()[link];
                 long step = length(overlay.costs()[link]);
-                long there = additive ? length[peer] + step : Math.max(length[peer], step);
+                long pathLength = additive ? length[peer] + step : Math.max(length[peer], step);
                 if (length[target] < 0) {
                     reached[count++] = target;
-                    length[target] = there;
+                    length[target] = pathLength;
                 } else {
-                    length[target] = Math.min(length[target], there);
+                    length[target] = Math.min(length[target], pathLength);
                 }
             }
             return count;

@@ -15,7 +15,7 @@ import java.util.Locale;
  */
 public final class SocialBestResponse implements WiringPolicy {
     /** Maximum number of peers for which sums over all pairs fit 64 bits. */
-    static final int MOST_PEERS = 2000;
+    static final int MAX_PEERS = 2000;
 
     @Override
     public Wiring choose(WiringProblem problem) {
@@ -95,7 +95,7 @@ public final class SocialBestResponse implements WiringPolicy {
     }
 
     private static long[] lengths(SocialTable table, int[] links) {
-        long[] lengths = table.nothing();
+        long[] lengths = table.withoutLinks();
         for (int hop : links) {
             lengths = table.with(lengths, hop);
         }
@@ -114,12 +114,12 @@ public final class SocialBestResponse implements WiringPolicy {
 
     @Override
     public void admit(int peers, int degree) {
-        if (peers > MOST_PEERS) {
+        if (peers > MAX_PEERS) {
             throw new IllegalArgumentException(String.format(
                     Locale.ROOT,
                     "the cost of all %d peers together is out of reach; it can be minimised for up to %d",
                     peers,
-                    MOST_PEERS));
+                    MAX_PEERS));
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.Arrays;
 final class SocialTable {
     /**
      * The length used for a missing path: over twelve days in microseconds. Sums over all pairs of
-     * {@link SocialBestResponse#MOST_PEERS} peers still fit a long.
+     * {@link SocialBestResponse#MAX_PEERS} peers still fit a long.
      */
     static final long MISSING = 1L << 40;
 
@@ -108,7 +108,7 @@ final class SocialTable {
     }
 
     /** Returns the distances from self to all targets if self has no links. */
-    long[] nothing() {
+    long[] withoutLinks() {
         long[] far = new long[members.length];
         Arrays.fill(far, MISSING);
         far[Arrays.binarySearch(members, self)] = 0;

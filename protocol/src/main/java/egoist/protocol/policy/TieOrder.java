@@ -12,7 +12,7 @@ final class TieOrder {
      * Returns the tie-breaking rank of a peer under the seed {@code ties}. The low 32 bits of the rank are the peer's
      * id.
      */
-    static long place(long ties, int peer) {
+    static long rank(long ties, int peer) {
         return ties == WiringProblem.TIES_BY_ID ? peer : mix(mix(ties) + peer) << 32 | peer;
     }
 
@@ -43,13 +43,13 @@ final class TieOrder {
             sorted[first] = (int) keyed[first];
             return;
         }
-        long[] places = new long[end - first];
-        for (int i = 0; i < places.length; i++) {
-            places[i] = place(ties, (int) keyed[first + i]);
+        long[] ranks = new long[end - first];
+        for (int i = 0; i < ranks.length; i++) {
+            ranks[i] = rank(ties, (int) keyed[first + i]);
         }
-        Arrays.sort(places);
-        for (int i = 0; i < places.length; i++) {
-            sorted[first + i] = (int) places[i];
+        Arrays.sort(ranks);
+        for (int i = 0; i < ranks.length; i++) {
+            sorted[first + i] = (int) ranks[i];
         }
     }
 }

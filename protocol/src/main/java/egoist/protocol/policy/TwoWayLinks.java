@@ -17,13 +17,13 @@ public final class TwoWayLinks {
     /** Returns, for each peer id, whether it links to self while self does not link to it. */
     public static boolean[] linksHere(WiringProblem problem) {
         Overlay overlay = problem.overlay();
-        boolean[] there = new boolean[overlay.peers()];
+        boolean[] incoming = new boolean[overlay.peers()];
         for (int member : problem.members()) {
-            there[member] = member != problem.self()
+            incoming[member] = member != problem.self()
                     && !problem.current().contains(member)
                     && overlay.cost(member, problem.self()) != PathAlgebra.NO_LINK;
         }
-        return there;
+        return incoming;
     }
 
     /**

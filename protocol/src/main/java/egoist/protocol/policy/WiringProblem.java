@@ -196,7 +196,7 @@ public record WiringProblem(
      * regions, a shared order would send all peers to the same few neighbours.
      */
     public long tieOrder(int peer) {
-        return TieOrder.place(ties, peer);
+        return TieOrder.rank(ties, peer);
     }
 
     /** Returns the index of self in {@link #ring}. */

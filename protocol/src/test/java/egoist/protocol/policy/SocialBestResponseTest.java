@@ -84,7 +84,7 @@ class SocialBestResponseTest {
         for (long seed = 0; seed < 30; seed++) {
             WiringProblem problem = problem(algebra, linksEach, seed);
             SocialTable table = new SocialTable(problem);
-            long[] lengths = table.nothing();
+            long[] lengths = table.withoutLinks();
             int[] links = {};
             long before = socialCost(problem, links);
             long none = table.gain(lengths);
