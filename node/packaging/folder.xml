@@ -15,6 +15,9 @@
         <include>sim/*.md</include>
         <include>node/*.md</include>
         <include>protocol/*.md</include>
+        <include>sim/docs/**</include>
+        <include>node/docs/**</include>
+        <include>protocol/docs/**</include>
         <include>benchmarks/*.md</include>
         <include>benchmarks/figures/*</include>
         <include>sim/src/main/resources/egoist/sim/program/driver.py</include><!-- an example for other languages -->
