@@ -15,7 +15,7 @@ final class NodeExitCodes {
         Map<String, String> codes = new LinkedHashMap<>();
         codes.put("0", "done");
         codes.put("1", "it failed; the message says why");
-        codes.put("2", "the command line or the configuration has a mistake");
+        codes.put("2", "the command line or the configuration has an error");
         codes.put("3", "the node answers but is not ready");
         codes.put("4", "the node does not answer");
         return codes;

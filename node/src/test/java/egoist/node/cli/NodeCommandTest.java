@@ -121,7 +121,7 @@ class NodeCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         strat                     | there is no command 'strat'             | start
-        members --format jsno     | --format: 'jsno' is none of table, json | json
+        members --format jsno     | --format: 'jsno' is not one of table, json | json
         members --stat failed     | there is no option '--stat'             | --state
         """)
     void aMistypedCommandLineIsToldInThreeLines(String line, String told, String meant) {
@@ -251,7 +251,7 @@ class NodeCommandTest {
         assertTrue(out.toString().contains("any node can join"), out.toString());
         assertTrue(out.toString().contains("did you mean $EGOIST_K?"), out.toString());
         assertEquals(2, run("config", "check", "-c", file.toString(), "--k", "99", "--protocol.ping", "soon"));
-        assertTrue(err.toString().contains("--k: E014 k") && err.toString().contains("2 mistakes"), err.toString());
+        assertTrue(err.toString().contains("--k: E014 k") && err.toString().contains("2 errors"), err.toString());
         run(
                 Map.of("EGOIST_LOG_LEVEL", "debug"),
                 "config",

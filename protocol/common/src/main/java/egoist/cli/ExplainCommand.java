@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim explain} and {@code egoist node explain}: print the long explanation of an error code. */
 @Command(
         name = "explain",
-        description = "Explains the code of an error; without one, lists all codes.",
+        description = "Explains an error code. Without a code, lists all codes.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  ${ROOT-COMMAND-NAME} explain", "  ${ROOT-COMMAND-NAME} explain E014"},

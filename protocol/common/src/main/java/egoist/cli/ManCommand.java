@@ -15,14 +15,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "man",
         hidden = true,
-        description = "Writes the manual pages of this half of egoist; 'egoist man DIR' writes all.",
+        description = "Writes the manual pages of '${ROOT-COMMAND-NAME}'; 'egoist man DIR' writes all pages.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist man ~/.local/share/man", "  egoist man target/manuals"},
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:written", "1:a bug in Egoist", "2:the folder cannot be written"})
 public final class ManCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", description = "a folder of manuals; the pages go into DIR/man1")
+    @Parameters(paramLabel = "DIR", description = "the manual folder; pages are written to DIR/man1")
     private Path folder = Path.of("");
 
     @Spec

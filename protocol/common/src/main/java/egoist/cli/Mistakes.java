@@ -32,7 +32,9 @@ public final class Mistakes implements IParameterExceptionHandler {
             String word = unmatched.getUnmatched().get(0);
             return word.startsWith("-")
                     ? "there is no option '" + word + "'"
-                    : commands(error).isEmpty() ? "'" + word + "' is too much" : "there is no command '" + word + "'";
+                    : commands(error).isEmpty()
+                            ? "'" + word + "' is an unexpected argument"
+                            : "there is no command '" + word + "'";
         }
         List<String> allowed = allowed(error);
         if (allowed.isEmpty()
@@ -43,7 +45,7 @@ public final class Mistakes implements IParameterExceptionHandler {
         }
         return allowed.isEmpty()
                 ? String.valueOf(error.getMessage())
-                : name(error.getArgSpec()) + ": '" + error.getValue() + "' is none of " + String.join(", ", allowed);
+                : name(error.getArgSpec()) + ": '" + error.getValue() + "' is not one of " + String.join(", ", allowed);
     }
 
     private static Optional<String> suggestion(ParameterException error) {

@@ -57,7 +57,7 @@ public final class Signals {
                 handle(name, former);
             }
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the former signal handler cannot be restored", e);
+            throw new IllegalStateException("the previous signal handler cannot be restored", e);
         }
     }
 

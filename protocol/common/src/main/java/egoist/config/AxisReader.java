@@ -45,7 +45,10 @@ final class AxisReader {
             if (!(named.get("key") instanceof YamlScalar setting)
                     || given == null
                     || named.entries().size() != 2) {
-                wrong(values.origin(), path, "a named axis is {key: network.loss, values: [...]}, with nothing else");
+                wrong(
+                        values.origin(),
+                        path,
+                        "a named axis must be {key: network.loss, values: [...]}, with no other keys");
                 return;
             }
             key = setting.text();
@@ -70,7 +73,7 @@ final class AxisReader {
                 if (item instanceof YamlScalar scalar && scalar.value() != null) {
                     texts.add(scalar.text());
                 } else {
-                    wrong(item.origin(), path, "a value of an axis is a number or text; write a map in quotes");
+                    wrong(item.origin(), path, "an axis value must be a number or text; put a map in quotes");
                 }
             }
         } else if (value instanceof YamlScalar scalar && scalar.value() != null) {
@@ -95,7 +98,10 @@ final class AxisReader {
         BigDecimal last = new BigDecimal(range.group(2));
         BigDecimal step = range.group(3) == null ? BigDecimal.ONE : new BigDecimal(range.group(3));
         if (first.compareTo(last) > 0 || step.signum() <= 0) {
-            wrong(scalar.origin(), path, "a range goes up, in steps above 0, not '" + scalar.shown() + "'");
+            wrong(
+                    scalar.origin(),
+                    path,
+                    "a range must be ascending, with a step above 0, not '" + scalar.shown() + "'");
             return;
         }
         for (BigDecimal value = first; value.compareTo(last) <= 0; value = value.add(step)) {

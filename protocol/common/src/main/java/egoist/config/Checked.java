@@ -13,7 +13,7 @@ public record Checked<T>(@Nullable T value, List<Problem> problems) {
     public Checked {
         problems = List.copyOf(problems);
         if ((value == null) == problems.isEmpty()) {
-            throw new IllegalArgumentException("either a value or problems");
+            throw new IllegalArgumentException("exactly one of a value and problems is required");
         }
     }
 

@@ -107,7 +107,7 @@ public final class ConfigReader {
                     ConfigCodes.NOT_A_MAP,
                     value.origin(),
                     KeyPath.ROOT,
-                    "a " + format.noun() + " is lines of 'key: value', not " + value.described(),
+                    "a " + format.noun() + " must consist of 'key: value' lines, not " + value.described(),
                     format.startingHelp()));
             return Checked.failed(problems);
         }

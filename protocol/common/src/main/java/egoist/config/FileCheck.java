@@ -24,7 +24,9 @@ final class FileCheck {
         if (!Files.exists(file)) {
             return "no such file";
         }
-        return Files.isReadable(file) ? null : "the file may not be read by you (permissions" + permissions(file) + ")";
+        return Files.isReadable(file)
+                ? null
+                : "you are not allowed to read the file (permissions" + permissions(file) + ")";
     }
 
     /** Returns the file's owner and permissions, if available, so that the user can see what to change. */

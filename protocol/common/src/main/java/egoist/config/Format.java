@@ -32,7 +32,7 @@ public record Format(String noun, String title, Shape.Block root, String startin
     private static void collect(Shape.Block block, KeyPath path, String wanted, List<String> homes) {
         for (Key key : block.keys()) {
             if (key.name().equals(wanted)) {
-                homes.add(path.isRoot() ? "at the top" : "under '" + path + "'");
+                homes.add(path.isRoot() ? "at the top level" : "under '" + path + "'");
             }
             if (key.shape() instanceof Shape.Block inner) {
                 collect(inner, path.child(key.name()), wanted, homes);

@@ -18,7 +18,7 @@ public final class InvalidConfigException extends RuntimeException {
 
     /** Formats the errors, separated by blank lines and followed by their count. */
     public static String text(List<Problem> problems) {
-        String count = problems.size() == 1 ? "1 mistake" : problems.size() + " mistakes";
+        String count = problems.size() == 1 ? "1 error" : problems.size() + " errors";
         return problems.stream().map(Problem::text).collect(Collectors.joining("\n\n")) + "\n\n" + count;
     }
 }

@@ -52,7 +52,7 @@ public final class KeyListing {
         lines.add(
                 "A name alone, or `{" + selected.discriminator() + ": name, parameter: value}`" + more(selected) + ".");
         lines.add("");
-        lines.add("| " + kind + " | what it is | parameters |");
+        lines.add("| " + kind + " | description | parameters |");
         lines.add("| --- | --- | --- |");
         for (Registry.Entry<?> entry : selected.registry().entries()) {
             StringJoiner parameters = new StringJoiner("<br>");

@@ -54,7 +54,7 @@ final class Overrides {
                     new Origin(source, 1, 1, equals),
                     KeyPath.ROOT,
                     "'" + text.substring(0, equals)
-                            + "' is no key: write keys with dots between, as in policies[0].epsilon"));
+                            + "' is not a key: separate keys with dots, as in policies[0].epsilon"));
             return tree;
         }
         return apply(tree, parts, given(parts, source, text.substring(equals + 1), equals + 1));
@@ -246,14 +246,14 @@ final class Overrides {
             YamlValue value) {
         Origin origin = parts.get(path.parts().size()).origin();
         if (!(here instanceof YamlList list)) {
-            problems.add(refused(origin, path, "'" + path + "' is no list"));
+            problems.add(refused(origin, path, "'" + path + "' is not a list"));
             return null;
         }
         if (index >= list.items().size()) {
             problems.add(refused(
                     origin,
                     path.child(index),
-                    "the list has no [" + index + "]; its last is ["
+                    "the list has no [" + index + "]; its last index is ["
                             + (list.items().size() - 1) + "]"));
             return null;
         }

@@ -14,24 +14,25 @@ public interface Programs {
             new Key(
                     "jars",
                     new Shape.Several(
-                            new Shape.Scalar(Parameter.text("jars", null, "a jar it needs, by its path")), "jars"),
+                            new Shape.Scalar(Parameter.text("jars", null, "path of a jar that the program needs")),
+                            "jars"),
                     null,
                     false,
-                    "jars it needs"),
+                    "jars that the program needs"),
             new Key(
                     "class",
-                    new Shape.Scalar(Parameter.text("class", null, "which class of the file it is")),
+                    new Shape.Scalar(Parameter.text("class", null, "the class to use")),
                     null,
                     false,
-                    "which class of the file it is, if there are several"));
+                    "the class to use, if the file has several"));
 
     /** The additional keys that a reference to a script accepts. */
     List<Key> SCRIPT_KEYS = List.of(new Key(
             "decision-timeout",
-            new Shape.Scalar(Parameter.duration("decision-timeout", null, "1s", "1d", "how long a decision may take")),
+            new Shape.Scalar(Parameter.duration("decision-timeout", null, "1s", "1d", "time limit for one decision")),
             null,
             false,
-            "how long a decision may take, if not 60s"));
+            "time limit for one decision; 60s by default"));
 
     /** Returns a regular expression for the names that refer to a program file. */
     String names();

@@ -27,7 +27,7 @@ public final class RangeText {
      */
     public static List<Integer> values(String text) {
         if (!COMPILED.matcher(text).matches()) {
-            throw new IllegalArgumentException("'" + text + "' is no range like 2..8 or 20..100 step 20");
+            throw new IllegalArgumentException("'" + text + "' is not a range like 2..8 or 20..100 step 20");
         }
         Set<Integer> values = new LinkedHashSet<>();
         for (String range : text.split(",")) {

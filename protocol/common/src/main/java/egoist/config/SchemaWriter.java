@@ -149,10 +149,10 @@ final class SchemaWriter {
     private static ObjectNode sweeps() {
         ObjectNode schema = JSON.objectNode().put("type", "object");
         ObjectNode properties = schema.putObject("additionalProperties").putObject("properties");
-        properties.putObject("key").put("description", "the setting, as after --set");
+        properties.putObject("key").put("description", "the key of the setting, written as for --set");
         properties
                 .putObject("values")
-                .put("description", "the values it takes: a list, or a range like 0..0.1 step 0.02");
+                .put("description", "the values of the setting: a list, or a range like 0..0.1 step 0.02");
         return schema;
     }
 

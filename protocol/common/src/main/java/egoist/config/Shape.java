@@ -109,7 +109,7 @@ public sealed interface Shape {
         /** Returns the discriminator key as a parameter whose choices are the registry's names. */
         Parameter name() {
             return Parameter.choice(
-                    discriminator, null, List.copyOf(registry.names()), "which " + registry.kind() + " it is");
+                    discriminator, null, List.copyOf(registry.names()), "name of the " + registry.kind());
         }
 
         /** Returns the built-in entry or the user program's entry that a value names, if any. */

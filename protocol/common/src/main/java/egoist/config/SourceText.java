@@ -44,7 +44,7 @@ final class SourceText {
             return failed(
                     ConfigCodes.TOO_LARGE,
                     Origin.whole(nameOnly),
-                    "the file is larger than 1 MiB, the most a configuration may have");
+                    "the file is larger than 1 MiB, the limit for a configuration");
         }
         return decode(file, bytes);
     }

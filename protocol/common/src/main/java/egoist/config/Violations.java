@@ -41,7 +41,7 @@ final class Violations {
     }
 
     Problem twice(YamlValue value, KeyPath path) {
-        return Problem.of(ConfigCodes.WRONG_COUNT, value.origin(), path, "the list holds the same value twice");
+        return Problem.of(ConfigCodes.WRONG_COUNT, value.origin(), path, "the list contains the same value twice");
     }
 
     Problem emptyText(YamlValue value, KeyPath path, Shape shape) {
@@ -111,7 +111,7 @@ final class Violations {
             message = "there is no " + selected.registry().kind() + " " + shown;
         } else if (inner instanceof Shape.Scalar scalar) {
             allowed = scalar.parameter().allowed();
-            message = shown + " is none of the allowed values";
+            message = shown + " is not an allowed value";
         }
         return new Problem(
                 ConfigCodes.NOT_ALLOWED,
@@ -136,7 +136,7 @@ final class Violations {
         } else if (inner instanceof Shape.Selected selected) {
             Optional<? extends Registry.Entry<?>> entry = selected.entry(value);
             entry.ifPresent(named -> selected.keys(named).forEach(known -> allowed.add(known.name())));
-            message = "'" + shortened(key) + "' is no parameter of "
+            message = "'" + shortened(key) + "' is not a parameter of "
                     + selected.registry().kind() + " '"
                     + entry.map(Registry.Entry::name).orElse("?") + "'";
             List<String> owners = owners(selected.registry(), key);
@@ -159,7 +159,7 @@ final class Violations {
         if (missing != null) {
             help.add("'" + key + "' is " + missing.expects());
         }
-        Nearest.of(key, map.entries().keySet()).ifPresent(close -> help.add("did you mean it by '" + close + "'?"));
+        Nearest.of(key, map.entries().keySet()).ifPresent(close -> help.add("is it misspelled as '" + close + "'?"));
         return new Problem(
                 ConfigCodes.MISSING_KEY,
                 root.keyOrigin(path),

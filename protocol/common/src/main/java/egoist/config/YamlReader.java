@@ -108,7 +108,8 @@ final class YamlReader {
                                 ConfigCodes.NOT_USED,
                                 event,
                                 KeyPath.ROOT,
-                                "a second document begins before this line; a configuration is one document");
+                                "a second document begins before this line; a configuration must be a single"
+                                        + " document");
                     }
                     root = value(event, KeyPath.ROOT);
                 }
@@ -142,7 +143,7 @@ final class YamlReader {
         }
         if (tag.isPresent() && !tag.get().equals("!")) {
             problems.add(Problem.of(
-                    ConfigCodes.NOT_USED, origin(event), path, "tags like '" + tag.get() + "' are not used here"));
+                    ConfigCodes.NOT_USED, origin(event), path, "tags like '" + tag.get() + "' are not supported"));
         }
         if (event instanceof NodeEvent node && node.getAnchor().isPresent()) {
             anchors.put(node.getAnchor().get(), new Anchored(value, values - before));
@@ -157,7 +158,7 @@ final class YamlReader {
                     ConfigCodes.NOT_USED,
                     alias,
                     path,
-                    "the alias '*" + alias.getAlias() + "' names nothing that is complete before this place");
+                    "the alias '*" + alias.getAlias() + "' is undefined or recursive");
         }
         count(alias, anchored.size());
         return anchored.value();
@@ -170,7 +171,7 @@ final class YamlReader {
                     ConfigCodes.TOO_DEEP,
                     event,
                     KeyPath.ROOT,
-                    "more than " + MAX_VALUES + " values, counting repetitions by aliases");
+                    "more than " + MAX_VALUES + " values after expanding aliases");
         }
     }
 
@@ -224,7 +225,7 @@ final class YamlReader {
                     ConfigCodes.NOT_USED,
                     key,
                     path.child(MERGE),
-                    "'<<' takes over the keys of a map, like '<<: *name', or of a list of maps"));
+                    "'<<' must refer to a map, like '<<: *name', or to a list of maps"));
         }
     }
 
@@ -310,14 +311,14 @@ final class YamlReader {
             return "indent with spaces, not tabs";
         }
         if (problem.contains("mapping values are not allowed")) {
-            return "check the indentation of this line and the one above; text that holds ': ' needs quotes";
+            return "check the indentation of this line and the one above; text that contains ': ' needs quotes";
         }
         if (problem.contains("<block end>") || problem.contains("could not find expected ':'")) {
             return "this line or the one above is indented differently from its neighbours, or lacks 'key: value'";
         }
         if (problem.contains("expected ',' or")) {
-            return "a bracket or brace opened before this place is not closed, or a comma is missing";
+            return "a bracket or brace opened before this position is not closed, or a comma is missing";
         }
-        return "check brackets, quotes and indentation around this place";
+        return "check brackets, quotes and indentation around this position";
     }
 }

@@ -34,7 +34,7 @@ public sealed interface YamlValue {
                 return "empty";
             }
             if (value instanceof String) {
-                return text.isEmpty() ? "an empty text" : "the text '" + shown() + "'";
+                return text.isEmpty() ? "an empty string" : "the text '" + shown() + "'";
             }
             return value instanceof Boolean ? text : "the number " + shown();
         }

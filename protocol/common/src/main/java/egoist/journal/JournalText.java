@@ -49,7 +49,7 @@ final class JournalText {
         } catch (MalformedMessageException e) {
             throw new IllegalArgumentException("not a message: " + e.getMessage(), e);
         }
-        throw new IllegalArgumentException("a message of an unknown kind");
+        throw new IllegalArgumentException("unknown message type");
     }
 
     /** Removes the original signed bytes from announcements, because those bytes contain global ids. */

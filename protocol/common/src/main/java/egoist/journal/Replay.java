@@ -71,7 +71,7 @@ public final class Replay {
     public static Outcome of(Iterator<String> lines) {
         return of(lines, policy -> {
             throw new IllegalArgumentException("the peer chose its links by '" + policy.name()
-                    + "', which is none of the policies of this Egoist");
+                    + "', which is not a policy of this version of Egoist");
         });
     }
 
@@ -117,7 +117,7 @@ public final class Replay {
                     biases.put(id, JournalText.bias(parts[2]));
                 }
             } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
-                throw new IllegalArgumentException("line " + line + ": a peer and its place or bias are expected", e);
+                throw new IllegalArgumentException("line " + line + ": expected a peer and its place or bias", e);
             }
         }
         return null;
@@ -159,7 +159,7 @@ public final class Replay {
 
     private Map<String, String> header() {
         if (!lines.hasNext() || !next().equals(VERSION)) {
-            throw new IllegalArgumentException("line 1: not a journal; the first line of one is '" + VERSION + "'");
+            throw new IllegalArgumentException("line 1: not a journal; the first line must be '" + VERSION + "'");
         }
         Map<String, String> header = new TreeMap<>();
         while (lines.hasNext()) {
@@ -234,7 +234,7 @@ public final class Replay {
         written.clear();
         return outputs.equals(did)
                 ? null
-                : "line " + line + ": the log says '" + outputs + "', the peer did '" + did + "'";
+                : "line " + line + ": the journal has '" + outputs + "', but the replay produced '" + did + "'";
     }
 
     private @Nullable String differentDecision(PeerConfig config, String adopted) {
@@ -245,7 +245,9 @@ public final class Replay {
         problem = null;
         decisions++;
         String again = JournalText.of(config.policy().choose(asked));
-        return again.equals(adopted) ? null : "the log adopts '" + adopted + "', the policy chooses '" + again + "'";
+        return again.equals(adopted)
+                ? null
+                : "the journal adopts '" + adopted + "', but the policy chooses '" + again + "'";
     }
 
     private void apply(JournaledPeer peer, String kind, String rest) {

@@ -51,7 +51,7 @@ public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
             if (!again.equals(answer)) {
                 throw new InvalidProgramException(file + " gave two answers to one problem, "
                         + Arrays.toString(answer.toArray()) + " and " + Arrays.toString(again.toArray()) + " ("
-                        + where(problem) + "): a policy must depend on the problem and its memory alone");
+                        + where(problem) + "): a policy must depend only on the problem and its memory");
             }
         }
         return answer;
@@ -93,10 +93,10 @@ public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
         for (int link : links) {
             if (link < 0 || link >= may.length || !may[link]) {
                 return chose + link + (link == problem.self() ? ", the peer itself," : "")
-                        + " is no peer it may link to";
+                        + " is not a peer that it may link to";
             }
             if (taken[link]) {
-                return chose + link + " stands twice";
+                return chose + link + " appears twice";
             }
             taken[link] = true;
         }

@@ -36,7 +36,7 @@ final class ClassChoice {
                 try {
                     urls[i] = jars.get(i).toUri().toURL();
                 } catch (MalformedURLException e) {
-                    throw new IllegalArgumentException("no place of a jar: " + jars.get(i), e);
+                    throw new IllegalArgumentException("invalid jar path: " + jars.get(i), e);
                 }
             }
             return urls;

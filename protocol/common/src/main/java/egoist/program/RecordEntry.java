@@ -36,7 +36,7 @@ final class RecordEntry {
         for (RecordComponent component : components) {
             if (RESERVED_KEYS.contains(component.getName())) {
                 throw new InvalidProgramException(file + ": '" + component.getName()
-                        + "' cannot be a parameter, because that key has a meaning of its own; rename the component");
+                        + "' cannot be a parameter, because that key is reserved; rename the component");
             }
             parameters.add(parameter(
                     component,
@@ -104,7 +104,7 @@ final class RecordEntry {
             return Parameter.choice(name, value == null ? null : ((Enum<?>) value).name(), words, about);
         }
         throw new InvalidProgramException(file + ": '" + name + "' is a " + kind.getSimpleName()
-                + ", and a parameter is an int, double, boolean, String or enum");
+                + ", but a parameter must be an int, double, boolean, String or enum");
     }
 
     private Object create(Parameters given) {
@@ -117,7 +117,7 @@ final class RecordEntry {
         try {
             return instantiate(type.getDeclaredConstructor(kinds), values);
         } catch (NoSuchMethodException e) {
-            throw new IllegalStateException("every record has a constructor of its components", e);
+            throw new IllegalStateException("every record has a canonical constructor", e);
         }
     }
 

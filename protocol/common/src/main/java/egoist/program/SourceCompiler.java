@@ -102,7 +102,8 @@ final class SourceCompiler {
                 try {
                     places.add(Path.of(source.getLocation().toURI()).toString());
                 } catch (URISyntaxException e) {
-                    throw new IllegalStateException("the program is at no readable place: " + source.getLocation(), e);
+                    throw new IllegalStateException(
+                            "cannot read the location of Egoist's classes: " + source.getLocation(), e);
                 }
             }
         }
@@ -130,6 +131,6 @@ final class SourceCompiler {
         }
         int more = errors.size() - MAX_ERRORS_SHOWN;
         return String.join("\n", errors.subList(0, Math.min(errors.size(), MAX_ERRORS_SHOWN)))
-                + (more > 0 ? "\nand " + more + " more mistakes" : "");
+                + (more > 0 ? "\nand " + more + " more errors" : "");
     }
 }

@@ -147,7 +147,7 @@ class ConfigReaderTest {
         String told = InvalidConfigException.text(reader.readGiven(over).problems());
         assertTrue(told.contains("$COOK_OVEN_DEGREES: E012 oven.degrees"), told);
         assertTrue(told.contains("$COOK_OVEN_RACK | tip"), told);
-        assertTrue(told.contains("2 mistakes"), told);
+        assertTrue(told.contains("2 errors"), told);
     }
 
     @Test

@@ -34,7 +34,7 @@ class MergeKeyTest {
     @Test
     void saysWhatItTakes() {
         assertEquals(
-                "dish.yaml:2:1 '<<' takes over the keys of a map, like '<<: *name', or of a list of maps",
+                "dish.yaml:2:1 '<<' must refer to a map, like '<<: *name', or to a list of maps",
                 read("name: &n soup\n<<: *n\n").problems().stream()
                         .map(problem -> problem.origin().text() + " " + problem.message())
                         .collect(Collectors.joining("\n")));

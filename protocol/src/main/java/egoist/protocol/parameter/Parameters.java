@@ -82,7 +82,7 @@ public final class Parameters {
 
     private static String choice(Parameter parameter, String value) {
         if (!parameter.allowed().contains(value)) {
-            throw new IllegalArgumentException("'" + value + "' is none of " + parameter.allowed());
+            throw new IllegalArgumentException("'" + value + "' is not one of " + parameter.allowed());
         }
         return value;
     }

@@ -61,8 +61,8 @@ public final class WiringPolicies {
                                                     0,
                                                     0,
                                                     100,
-                                                    "ends a search if so many more swaps, as good as its last one, would"
-                                                            + " not save epsilon; faster; 0: never")),
+                                                    "ends a search if this many more swaps, each as good as the last,"
+                                                            + " would not save epsilon; faster; 0 for never")),
                                     SEARCH.stream())
                             .toList(),
                     p -> bestResponse(p.number("epsilon"), p.integer("early-stop"), p))

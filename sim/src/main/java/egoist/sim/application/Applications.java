@@ -12,28 +12,34 @@ public final class Applications {
     /** A fresh registry of all applications; the default comes first. */
     public static Registry<Application> registry() {
         return new Registry<Application>("application")
-                .add("none", "nothing beside costs is measured", List.of(), p -> setting -> List.of())
+                .add("none", "only costs are measured", List.of(), p -> setting -> List.of())
                 .add(
                         "multipath",
-                        "transfers in parallel through all neighbours: bandwidth over the direct path's, and the most there can be",
+                        "parallel transfers through all neighbours: their bandwidth relative to the direct path,"
+                                + " and its upper bound",
                         List.of(),
                         p -> new Multipath())
                 .add(
                         "disjoint-paths",
-                        "paths from peer to peer that share no link, and no peer in between",
+                        "number of link-disjoint and of peer-disjoint paths between peers",
                         List.of(),
                         p -> new DisjointPaths())
-                .add("updates", "latency of a game's updates along the overlay", List.of(), p -> new UpdateLatency())
+                .add(
+                        "updates",
+                        "latency of a multiplayer game's updates over the overlay",
+                        List.of(),
+                        p -> new UpdateLatency())
                 .add(
                         "broadcast",
-                        "everybody sends a file to everybody by swarming: when that is finished; up to 200 peers",
+                        "time until every peer has sent a file to all others by swarming; up to 200 peers",
                         List.of(
                                 Parameter.number("file-mbytes", 100.0, 0.001, 1e6, "size of each file in megabytes"),
-                                Parameter.integer("chunks", 40, 1, 1_000, "pieces a file is sent in")),
+                                Parameter.integer("chunks", 40, 1, 1_000, "number of chunks per file")),
                         p -> new Broadcast(p.number("file-mbytes"), p.integer("chunks")))
                 .add(
                         "propagation",
-                        "every peer passes a message on: when half, nine tenths or nearly all have it, and in how many copies",
+                        "a flooded message: the time until half, 90 % or nearly all peers have it, and the number"
+                                + " of copies sent",
                         Propagation.PARAMETERS,
                         Propagation::of);
     }

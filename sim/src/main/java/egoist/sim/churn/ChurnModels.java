@@ -13,16 +13,17 @@ import org.apache.commons.math3.special.Gamma;
 /** The churn models a scenario can name. */
 public final class ChurnModels {
     private static final Parameter COMPRESSION = Parameter.number(
-            "compression", 1.0, 1e-6, 1e6, "time is compressed by this factor, which multiplies the churn rate by it");
+            "compression", 1.0, 1e-6, 1e6, "factor by which time is compressed, and so the churn rate multiplied");
 
-    private static final Parameter CRASHES =
-            Parameter.number("crashes", 0.5, 0, 1, "share of departures that happen without a word");
+    private static final Parameter CRASHES = Parameter.number(
+            "crashes", 0.5, 0, 1, "share of departures that are crashes, without notice to other peers");
 
-    private static final Parameter BEGIN = Parameter.duration("begin", "0s", "0s", "10000d", "nobody departs before");
+    private static final Parameter BEGIN =
+            Parameter.duration("begin", "0s", "0s", "10000d", "time before which no peer leaves");
 
     private static final List<Parameter> ON_OFF = List.of(
-            Parameter.duration("session", "30m", "1ms", "10000d", "mean time a peer stays"),
-            Parameter.duration("absence", "3m", "1ms", "10000d", "mean time a peer stays away"),
+            Parameter.duration("session", "30m", "1ms", "10000d", "mean time that a peer is online"),
+            Parameter.duration("absence", "3m", "1ms", "10000d", "mean time that a peer is offline"),
             COMPRESSION,
             CRASHES,
             BEGIN);
@@ -34,7 +35,10 @@ public final class ChurnModels {
                     "sessions of measured nodes: node,up_s,down_s, events of the Failure Trace Archive, or sessions of"
                             + " PeerSim"),
             Parameter.choice(
-                    "nodes", "all", List.of("all", "changing"), "which of them: all, or those seen both up and down"),
+                    "nodes",
+                    "all",
+                    List.of("all", "changing"),
+                    "which nodes of the trace to use: all, or those seen both up and down"),
             Parameter.duration("from", "0s", "0s", "100000d", "time of the trace at which the run begins"),
             COMPRESSION,
             CRASHES,
@@ -48,7 +52,7 @@ public final class ChurnModels {
                 .add("none", "all peers stay", List.of(), parameters -> (peers, until, seeds) -> List.of())
                 .add(
                         "exponential",
-                        "sessions and absences of exponential length, without memory",
+                        "exponentially distributed (memoryless) sessions and absences",
                         ON_OFF,
                         parameters -> onOff(
                                 parameters,
@@ -64,13 +68,21 @@ public final class ChurnModels {
                                 exponential(parameters.micros("absence"))))
                 .add(
                         "weibull",
-                        "sessions of Weibull length, as measured in file-sharing overlays",
-                        withShape(0.5, 0.1, "shape of session lengths; below 1, who stayed long stays longer"),
+                        "Weibull-distributed sessions, as measured in file-sharing overlays",
+                        withShape(
+                                0.5,
+                                0.1,
+                                "shape of the distribution of session lengths; below 1, long sessions tend to"
+                                        + " last even longer"),
                         parameters -> onOff(
                                 parameters,
                                 weibull(parameters.micros("session"), parameters.number("shape")),
                                 exponential(parameters.micros("absence"))))
-                .add("trace", "sessions as they were measured, with time compressed", TRACE, ChurnModels::trace);
+                .add(
+                        "trace",
+                        "sessions from a measured trace, optionally compressed in time",
+                        TRACE,
+                        ChurnModels::trace);
     }
 
     /**

@@ -20,21 +20,21 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim allow}: from which folders scenarios may start programs. */
 @Command(
         name = "allow",
-        description = "Lets scenarios start the policies and models of your own that are in a folder, with all later"
-                + " edits. Such a program can do all that you can do.",
+        description = "Allows scenarios to start your own policies and models from a folder, including later edits of"
+                + " them. These programs run with all your permissions.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist sim allow .", "  egoist sim allow --list", "  egoist sim allow --not ~/downloads/study"},
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:done", "1:a bug in Egoist", "2:there is no such folder, or it was not allowed"})
 final class AllowCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", arity = "0..*", description = "folders to allow, with the folders in them")
+    @Parameters(paramLabel = "DIR", arity = "0..*", description = "folders to allow, including their subfolders")
     private List<Path> folders = List.of();
 
     @Option(names = "--list", description = "print the allowed folders")
     private boolean list;
 
-    @Option(names = "--not", paramLabel = "DIR", description = "a folder that is not to be allowed any more")
+    @Option(names = "--not", paramLabel = "DIR", description = "remove a folder from the allowed folders")
     private List<Path> not = List.of();
 
     @Spec
@@ -43,7 +43,8 @@ final class AllowCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (folders.isEmpty() && not.isEmpty() && !list) {
-            throw new UserError("which folder? 'egoist sim allow .' allows this one, --list prints those allowed");
+            throw new UserError("give a folder: 'egoist sim allow .' allows the current one; --list prints the allowed"
+                    + " folders");
         }
         AllowedFolders allowed = AllowedFolders.ofUser();
         PrintWriter out = spec.commandLine().getOut();
@@ -58,13 +59,13 @@ final class AllowCommand implements Callable<Integer> {
                 if (!allowed.forbid(folder)) {
                     throw new UserError(folder + " is not among the allowed folders; see 'egoist sim allow --list'");
                 }
-                out.println("not allowed any more: " + folder);
+                out.println("no longer allowed: " + folder);
             }
             if (list) {
                 allowed.list().forEach(out::println);
             }
         } catch (IOException | UncheckedIOException e) {
-            throw new UserError("cannot keep the allowed folders: " + RunFolder.reason(e), e);
+            throw new UserError("cannot save the allowed folders: " + RunFolder.reason(e), e);
         }
         out.flush();
         return ExitCodes.OK;

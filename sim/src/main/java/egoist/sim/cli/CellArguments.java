@@ -20,31 +20,30 @@ final class CellArguments {
             names = "--only",
             paramLabel = "CONDITION",
             defaultValue = "",
-            description =
-                    "run only cells like policy=best-response,k=5 or 'loss < 0.1 and k = 2..4'; names are policy, k, n,"
-                            + " metric, seed and the axes of the sweep")
+            description = "run only the cells that match, like policy=best-response,k=5 or 'loss < 0.1 and k = 2..4';"
+                    + " names are policy, k, n, metric, seed and the axes of the sweep")
     private String only = "";
 
     @Option(
             names = "--shard",
             paramLabel = "I/N",
             converter = ShardConverter.class,
-            description = "run the I-th of N parts; 'egoist sim merge' puts the parts together")
+            description = "run only part I of N; 'egoist sim merge' combines the parts")
     private @Nullable Shard shard;
 
     @Option(
             names = "--until-ci",
             paramLabel = "SHARE",
             converter = ShareConverter.class,
-            description =
-                    "add seeds until every mean cost has a 95 %% interval of at most plus-minus this share, like 2%%; from at least 5 seeds")
+            description = "add seeds until the 95 %% confidence interval of every mean cost is within plus or minus"
+                    + " this share, like 2%%; uses at least 5 seeds")
     private @Nullable Double untilCi;
 
     @Option(
             names = "--max-seeds",
             paramLabel = "N",
             defaultValue = "200",
-            description = "where --until-ci gives up; default ${DEFAULT-VALUE}")
+            description = "maximum number of seeds for --until-ci; default ${DEFAULT-VALUE}")
     private int mostSeeds = 200;
 
     /** Reads {@code 2%} and {@code 0.02}. */
@@ -58,7 +57,7 @@ final class CellArguments {
                     ? Double.parseDouble(matcher.group(1)) / (matcher.group(2).isEmpty() ? 1 : 100)
                     : 0;
             if (share <= 0 || share >= 1) {
-                throw new TypeConversionException("'" + text + "' is no share between 0 and 1, like 2% or 0.02");
+                throw new TypeConversionException("'" + text + "' is not a share between 0 and 1, like 2% or 0.02");
             }
             return share;
         }
@@ -66,7 +65,7 @@ final class CellArguments {
 
     RunSpec spec(ScenarioArguments arguments, Sweep sweep) {
         if (shard != null && untilCi != null) {
-            throw new UserError("--until-ci needs the results of all cells, --shard has only a part of them; give one");
+            throw new UserError("--until-ci cannot be combined with --shard: it needs the results of all cells");
         }
         if (mostSeeds < 1 || mostSeeds > MOST_SEEDS) {
             throw new UserError("--max-seeds must be from 1 to " + MOST_SEEDS + ", not " + mostSeeds);

@@ -20,14 +20,17 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim check}: tries a policy of the user's own before a scenario does. */
 @Command(
         name = "check",
-        description =
-                "Tries a policy of your own on random problems: whether its answers are legal and do not depend on"
-                        + " earlier ones, and how many it gives in a second.",
+        description = "Tests your own policy on random problems: checks that its answers are legal and independent of"
+                + " earlier ones, and measures its speed.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist sim check my-policy.py", "  egoist sim check MyPolicy.java"},
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:it can be used", "1:a bug in Egoist", "2:it cannot; the message says why"})
+        exitCodeList = {
+            "0:the policy can be used",
+            "1:a bug in Egoist",
+            "2:the policy cannot be used; the message gives the reason"
+        })
 final class CheckCommand implements Callable<Integer> {
     private static final int[] SIZES = {50, 300, 1000};
     private static final int MOST_EPOCHS = 40;
@@ -48,12 +51,13 @@ final class CheckCommand implements Callable<Integer> {
                     new PolicyTrial(() -> (WiringPolicy) program.entry().create(Map.of()));
             trial.decide();
             out.println(PolicyTrial.PROBLEMS
-                    + " random problems: its answers are legal, and the same in another order after a new start");
+                    + " random problems: its answers are legal, and the same in another order after a"
+                    + " restart");
             for (int peers : SIZES) {
                 double rate = trial.rate(peers);
                 out.printf(
                         Locale.ROOT,
-                        "%,5d peers: %,.0f decisions in a second of one core; a game of %d epochs takes %,.1f s%n",
+                        "%,5d peers: %,.0f decisions per second on one core; a game of %d epochs takes %,.1f s%n",
                         peers,
                         rate,
                         MOST_EPOCHS,

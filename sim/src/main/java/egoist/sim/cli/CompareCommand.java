@@ -27,8 +27,8 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code egoist sim compare}: did it get better or worse? */
 @Command(
         name = "compare",
-        description = "Compares run B with run A, or the policies of one run with one of them, seed by seed:"
-                + " better, worse or no difference, by paired t-tests corrected by Holm's method.",
+        description = "Compares run B with run A, or the policies of one run with one of them. Reports better, worse or"
+                + " no difference, using t-tests paired by seed with Holm's correction.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -41,24 +41,24 @@ import picocli.CommandLine.TypeConversionException;
         exitCodeList = {
             "0:nothing got worse, or better with --fail-on better",
             "1:a bug in Egoist",
-            "2:a folder holds no usable run, or the runs have nothing in common",
+            "2:a folder contains no usable run, or the runs have nothing in common",
             "3:something got worse, or better with --fail-on better"
         })
 final class CompareCommand implements Callable<Integer> {
-    @Parameters(index = "0", paramLabel = "DIR_A", description = "folder of the run to compare with")
+    @Parameters(index = "0", paramLabel = "DIR_A", description = "folder of the baseline run")
     private Path before = Path.of("");
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "DIR_B",
-            description = "folder of the run in question; left out with --against")
+            description = "folder of the run to judge; omit it with --against")
     private @Nullable Path after;
 
     @Option(
             names = "--against",
             paramLabel = "POLICY",
-            description = "compare the policies of DIR_A with this one of them")
+            description = "compare the other policies of DIR_A with this policy")
     private @Nullable String against;
 
     @Option(
@@ -73,36 +73,37 @@ final class CompareCommand implements Callable<Integer> {
     @Option(
             names = "--measure",
             paramLabel = "MEASURE",
-            description = "compare a measure of measures.csv instead, what it is of behind a colon:"
+            description = "compare a measure from measures.csv instead; its subject follows a colon, like"
                     + " propagation-p90-ms:without-size")
     private @Nullable String measure;
 
-    @Option(names = "--more-is-better", description = "of that measure; by default less is")
+    @Option(
+            names = "--more-is-better",
+            description = "higher values of --measure are better; by default lower values are")
     private boolean moreIsBetter;
 
     @Option(
             names = "--level",
             paramLabel = "P",
             defaultValue = "0.05",
-            description = "a difference counts if chance alone explains it with less than this probability;"
-                    + " default ${DEFAULT-VALUE}")
+            description = "significance level: a difference counts only if its corrected p-value is below this; default"
+                    + " ${DEFAULT-VALUE}")
     private double level;
 
     @Option(
             names = "--tolerance",
             paramLabel = "SHARE",
             defaultValue = "0",
-            description =
-                    "and if it is more than this share of A's mean: 0.01 is one per cent; default ${DEFAULT-VALUE}")
+            description = "a difference counts only if it exceeds this share of A's mean: 0.01 is one per cent; default"
+                    + " ${DEFAULT-VALUE}")
     private double tolerance;
 
     @Option(
             names = "--fail-on",
             paramLabel = "OUTCOME",
             defaultValue = "worse",
-            description =
-                    "what ends in exit code 3: ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}. With --against YOURS, better asks"
-                            + " whether another policy of k links beats yours")
+            description = "the outcome that gives exit code 3: ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}. With"
+                    + " --against YOURS, better tests whether another policy with k links beats yours")
     private Outcome failOn = Outcome.WORSE;
 
     @Mixin

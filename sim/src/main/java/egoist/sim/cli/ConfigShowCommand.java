@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim config show}: every effective value, and its origin. */
 @Command(
         name = "show",
-        description = "Prints every setting a run would use: the file's, those of --set, and the defaults.",
+        description = "Prints every setting that a run would use, from the file, --set and the defaults.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -25,12 +25,14 @@ import picocli.CommandLine.Spec;
             "  egoist sim config show scenarios/quickstart.yaml --format json"
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:shown", "1:a bug in Egoist", "2:the scenario cannot be used; every mistake is listed"})
+        exitCodeList = {"0:shown", "1:a bug in Egoist", "2:the scenario cannot be used; every error is listed"})
 final class ConfigShowCommand implements Callable<Integer> {
     @Mixin
     private ScenarioArguments scenario = new ScenarioArguments();
 
-    @Option(names = "--origin", description = "also where each value comes from: a line of the file, --set or default")
+    @Option(
+            names = "--origin",
+            description = "also print where each value comes from: a line of the file, --set or the default")
     private boolean origin;
 
     @Mixin

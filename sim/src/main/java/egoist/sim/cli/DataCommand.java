@@ -34,9 +34,8 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim data}: how scenarios read a file of measurements. */
 @Command(
         name = "data",
-        description =
-                "Shows what is understood of a file of measured delays, bandwidths or sessions, and what is odd about it."
-                        + " Its commands list and download public data sets.",
+        description = "Shows how a file of measured delays, bandwidths or sessions is read, and warns about suspicious"
+                + " values. The subcommands list and download public data sets.",
         mixinStandardHelpOptions = true,
         subcommands = {DataListCommand.class, DataGetCommand.class},
         footerHeading = "%nExamples:%n",
@@ -47,11 +46,15 @@ import picocli.CommandLine.Spec;
             "  egoist sim data iperf.csv --bandwidth --set unit=gbps"
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:understood", "1:a bug in Egoist", "2:the file cannot be used, or the other not be written"})
+        exitCodeList = {"0:understood", "1:a bug in Egoist", "2:the file cannot be used, or --out cannot be written"})
 final class DataCommand implements Callable<Integer> {
     private static final int MOST_ROWS = 100;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "FILE", description = "a file, or a folder of a file a node")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "a file, or a folder with one file per node")
     private Path file = Path.of("");
 
     @Option(
@@ -63,15 +66,14 @@ final class DataCommand implements Callable<Integer> {
 
     @Option(
             names = "--bandwidth",
-            description = "the file holds bandwidths, and --set those of the bandwidth model 'matrix'")
+            description = "the file contains bandwidths; --set then takes the settings of the bandwidth model 'matrix'")
     private boolean bandwidth;
 
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description =
-                    "write the network in the plain form: round trips in ms (or Mbit/s), nan for what was not measured;"
-                            + " names go to FILE.nodes.csv")
+            description = "write the network in the plain format: round trips in ms (or Mbit/s), nan for what was not"
+                    + " measured; names go to FILE.nodes.csv")
     private @Nullable Path out;
 
     @Spec
@@ -126,7 +128,7 @@ final class DataCommand implements Callable<Integer> {
         try {
             return PlainForm.write(network, quantity, target);
         } catch (FileAlreadyExistsException e) {
-            throw new UserError(e.getFile() + " exists already; it was not touched", e);
+            throw new UserError(e.getFile() + " already exists; it was not changed", e);
         } catch (IOException e) {
             throw new UserError("cannot write " + target + ": " + RunFolder.reason(e), e);
         }

@@ -38,7 +38,7 @@ final class DataGetCommand implements Callable<Integer> {
 
     @Option(
             names = {"-q", "--quiet"},
-            description = "no progress; only paths and errors")
+            description = "print only paths and errors, no progress")
     private boolean quiet;
 
     @Spec

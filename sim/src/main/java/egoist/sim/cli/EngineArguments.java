@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 
 /** How many threads run the cells. */
 final class EngineArguments {
-    @Option(names = "-j", paramLabel = "N", description = "threads; default one per processor")
+    @Option(names = "-j", paramLabel = "N", description = "number of threads; default one per processor")
     private @Nullable Integer threads;
 
     /** Whether a number of threads was asked for. */

@@ -9,7 +9,7 @@ final class FormatArgument {
             names = "--format",
             paramLabel = "FORMAT",
             defaultValue = "table",
-            description = "of the result on standard output: ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}")
+            description = "format of standard output: ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}")
     private ResultTable.Format format = ResultTable.Format.TABLE;
 
     ResultTable.Format format() {

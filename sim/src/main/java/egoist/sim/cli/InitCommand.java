@@ -28,9 +28,8 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim init}: a commented scenario to start from. */
 @Command(
         name = "init",
-        description =
-                "Writes a commented scenario to start from: all settings, or a copy of a shipped one. If FILE ends in"
-                        + " .py or .java, writes a policy of your own instead, and allows its folder.",
+        description = "Writes a commented scenario to start from, with all settings or as a copy of a shipped scenario."
+                + " If FILE ends in .py or .java, writes a policy template instead and allows its folder.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -39,17 +38,20 @@ import picocli.CommandLine.Spec;
             "  egoist sim init my-policy.py"
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:written", "1:a bug in Egoist", "2:the file exists already or cannot be written"})
+        exitCodeList = {"0:written", "1:a bug in Egoist", "2:the file already exists or cannot be written"})
 final class InitCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "FILE",
             defaultValue = "scenario.yaml",
             arity = "0..1",
-            description = "default ${DEFAULT-VALUE}")
+            description = "the file to write; default ${DEFAULT-VALUE}")
     private Path file = Path.of("scenario.yaml");
 
-    @Option(names = "--from", paramLabel = "NAME", description = "copy this one of 'egoist sim list scenarios'")
+    @Option(
+            names = "--from",
+            paramLabel = "NAME",
+            description = "copy this shipped scenario; see 'egoist sim list scenarios'")
     private @Nullable String from;
 
     @Spec
@@ -69,7 +71,7 @@ final class InitCommand implements Callable<Integer> {
             String text = from == null ? ScenarioSchema.template(name(), relative) : shipped(from, relative);
             Files.writeString(file, text, StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
         } catch (FileAlreadyExistsException e) {
-            throw new UserError(file + " exists already; it was not touched", e);
+            throw new UserError(file + " already exists; it was not changed", e);
         } catch (IOException e) {
             throw new UserError("cannot write " + file + ": " + RunFolder.reason(e), e);
         }

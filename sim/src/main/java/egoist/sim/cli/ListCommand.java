@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim list}: the names a scenario may use. */
 @Command(
         name = "list",
-        description = "Lists policies, metrics, models, faults or scenarios, a line each.",
+        description = "Lists policies, metrics, models, faults or scenarios, one per line.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -62,8 +62,8 @@ final class ListCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "FILE",
-            description =
-                    "a name from the list, or a policy, metric or model of your own: what it is, its source and its parameters")
+            description = "a name from the list, or the file of your own policy, metric or model; prints its"
+                    + " description, source and parameters")
     private @Nullable Path file;
 
     @Mixin
@@ -143,7 +143,7 @@ final class ListCommand implements Callable<Integer> {
             case policies -> List.of(WiringPolicy.class);
             case metrics -> List.of(Metric.class);
             case models -> List.of(LatencyModel.class, ChurnModel.class);
-            default -> throw new UserError("only policies, metrics and models can be files of your own");
+            default -> throw new UserError("only policies, metrics and models can be loaded from a file");
         };
         InvalidProgramException fault = new InvalidProgramException("there is no model in " + program);
         for (Class<?> each : wanted) {

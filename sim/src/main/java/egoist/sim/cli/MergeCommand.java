@@ -52,9 +52,8 @@ import tools.jackson.databind.JsonNode;
 /** {@code egoist sim merge}: the parts that {@code run --shard} left become the results of the whole. */
 @Command(
         name = "merge",
-        description =
-                "Puts the parts of a divided sweep together: the files are those of an undivided run, byte for byte."
-                        + " Missing, doubled and foreign parts are refused.",
+        description = "Combines the parts of a sharded sweep. The result is byte for byte that of an unsharded run."
+                + " Missing parts, duplicates and parts of other sweeps are rejected.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -63,18 +62,21 @@ import tools.jackson.databind.JsonNode;
             "  egoist sim merge part-1 part-2 --out results/grid"
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:merged", "1:a bug in Egoist", "2:the parts do not make a whole, or cannot be read or written"
+        exitCodeList = {
+            "0:merged",
+            "1:a bug in Egoist",
+            "2:the parts are incomplete or do not match, or cannot be read or written"
         })
 final class MergeCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIR", arity = "1..*", description = "folders that 'egoist sim run --shard' wrote")
     private List<Path> parts = List.of();
 
-    @Option(names = "--out", paramLabel = "DIR", required = true, description = "folder of the results")
+    @Option(names = "--out", paramLabel = "DIR", required = true, description = "folder for the merged results")
     private Path out = Path.of("");
 
     @Option(
             names = {"-q", "--quiet"},
-            description = "no closing words; only results and errors")
+            description = "print only results and errors, no closing summary")
     private boolean quiet;
 
     @Mixin
@@ -122,16 +124,16 @@ final class MergeCommand implements Callable<Integer> {
         int count = 0;
         for (Path part : parts) {
             if (!Files.exists(part.resolve(Manifest.FILE))) {
-                throw new UserError(part + " is no folder that 'egoist sim run --shard' wrote");
+                throw new UserError(part + " is not a folder written by 'egoist sim run --shard'");
             }
             RunSpec spec = Manifest.spec(part);
             Shard shard = spec.shard();
             if (shard == null) {
-                throw new UserError(part + " is no part: it was run without --shard");
+                throw new UserError(part + " is not a part: it was run without --shard");
             }
             if (first != null
                     && (!identity(part, spec).equals(identity(parts.get(0), first)) || shard.count() != count)) {
-                throw new UserError(part + " is a part of another sweep than " + parts.get(0)
+                throw new UserError(part + " belongs to a different sweep than " + parts.get(0)
                         + ": scenario, --set, --only, data, programs, build of Egoist or the number of parts differ");
             }
             first = first == null ? spec : first;
@@ -206,7 +208,7 @@ final class MergeCommand implements Callable<Integer> {
             for (Cell cell : cells) {
                 Path part = byIndex.get(cell.index() % byIndex.size() + 1);
                 if (part == null) {
-                    throw new IllegalStateException("every part was looked for");
+                    throw new IllegalStateException("every part was checked");
                 }
                 String key = keys.key(cell);
                 Optional<CellRecord> record = CellStore.existing(part).read(key, cell);
@@ -217,7 +219,7 @@ final class MergeCommand implements Callable<Integer> {
                     record = finished.get(part).read(cell.index() / byIndex.size(), cell);
                 }
                 CellRecord found = record.orElseThrow(() -> new UserError(part + " lacks " + cell
-                        + ": it is of other data, or damaged; run the part again" + otherBuild));
+                        + ": it was run with other data, or is damaged; run the part again" + otherBuild));
                 folder.store().write(key, CellCodec.encode(found));
                 listener.result(found.figures());
             }

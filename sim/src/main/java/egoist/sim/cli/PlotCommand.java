@@ -25,10 +25,9 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim plot}: the figures of a run as picture files. */
 @Command(
         name = "plot",
-        description =
-                "Writes the figures of a run into picture files, one of each kind, and its summary as a table for LaTeX."
-                        + " With --all, or any of --at, --map, --panels and --epoch, every figure: those of each point of a"
-                        + " sweep, maps over two of what the run varies, and the links of each policy.",
+        description = "Writes the figures of a run as image files, one of each kind, and its summary as a LaTeX table."
+                + " With --all, --at, --map, --panels or --epoch, writes every figure: those of each point"
+                + " of a sweep, heat maps over two varied settings, and the links of each policy.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -42,63 +41,63 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:written",
             "1:a bug in Egoist",
-            "2:the folder holds no usable run, or pictures cannot be written"
+            "2:the folder contains no usable run, or the images cannot be written"
         })
 final class PlotCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", description = "folder of a run: what 'egoist sim run --out' wrote")
+    @Parameters(paramLabel = "DIR", description = "result folder of 'egoist sim run'")
     private Path directory = Path.of("");
 
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
             defaultValue = "png",
-            description =
-                    "of the pictures: ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}. graphml: instead of pictures the"
-                            + " links of each policy and seed, for NetworkX and Gephi")
+            description = "image format: ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}. graphml writes the links"
+                    + " of each policy and seed instead, for NetworkX and Gephi")
     private PlotFiles.Format format = PlotFiles.Format.PNG;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "folder of the pictures; default DIR/plots")
+    @Option(names = "--out", paramLabel = "DIR", description = "folder for the images; default DIR/plots")
     private @Nullable Path out;
 
     @Option(
             names = "--size",
             paramLabel = "SIZE",
             defaultValue = "screen",
-            description = "screen, or for a paper one column (3.5 inches) or the whole page (7.16 inches):"
-                    + " ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}")
+            description = "size for the screen, or for one column (3.5 inches) or the page width (7.16 inches) of a"
+                    + " paper: ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}")
     private Size size = Size.SCREEN;
 
-    @Option(names = "--all", description = "every figure, and a page that shows them")
+    @Option(names = "--all", description = "write every figure, and a page that shows them")
     private boolean all;
 
     @Option(
             names = "--at",
             paramLabel = "CONDITION",
             defaultValue = "",
-            description = "of a sweep only the points like loss=0.1 or 'loss < 0.1 and eps = 0'; names are its axes")
+            description = "draw only the points of a sweep that match, like loss=0.1 or 'loss < 0.1 and eps = 0'; names"
+                    + " are its axes")
     private String at = "";
 
     @Option(
             names = "--map",
             paramLabel = "X,Y",
             split = ",",
-            description = "columns and rows of the maps: two of the axes, n and k; default the first two that vary")
+            description = "columns and rows of the heat maps: two of the sweep's axes, n and k; default the first two"
+                    + " that vary")
     private List<String> map = List.of();
 
     @Option(
             names = "--panels",
             paramLabel = "NAME",
             defaultValue = "",
-            description =
-                    "small multiples: one picture with a panel per value of NAME, which is policy, n, k or an axis,"
-                            + " all on the same scales")
+            description = "draw one image with a panel per value of NAME (policy, n, k or an axis), all on the same"
+                    + " scales")
     private String panels = "";
 
     @Option(
             names = "--epoch",
             paramLabel = "E",
-            description = "draw the links as they were after this epoch, new ones strong; 0 for the first ones; default"
-                    + " those at the end")
+            description = "draw the links as they were after this epoch, with new ones highlighted; 0 for the initial"
+                    + " links; default the final links")
     private @Nullable Integer epoch;
 
     @Spec
@@ -132,7 +131,7 @@ final class PlotCommand implements Callable<Integer> {
 
     private PlotFiles.Choice choice(Condition condition) {
         if (epoch != null && epoch < 0) {
-            throw new IllegalArgumentException("--epoch: " + epoch + " is no epoch; they are counted from 0");
+            throw new IllegalArgumentException("--epoch: " + epoch + " is not an epoch; epochs are counted from 0");
         }
         if (!all && at.isEmpty() && map.isEmpty() && panels.isEmpty() && epoch == null) {
             return PlotFiles.Choice.few(size);

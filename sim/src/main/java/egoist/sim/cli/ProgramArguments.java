@@ -7,8 +7,8 @@ import picocli.CommandLine.Option;
 final class ProgramArguments {
     @Option(
             names = "--allow-programs",
-            description = "start the policies and models of their own that the scenario names, wherever they are; see"
-                    + " 'egoist sim allow'")
+            description = "start the policies and models that the scenario names even if their folder is not allowed;"
+                    + " see 'egoist sim allow'")
     private boolean all;
 
     /** Opens the programs of one command. */

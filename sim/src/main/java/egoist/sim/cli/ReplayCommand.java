@@ -33,27 +33,25 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim replay}: feeds a node's journal to a fresh peer and compares its actions and decisions. */
 @Command(
         name = "replay",
-        description =
-                "Feeds the journal of a live node to a fresh peer and compares what it does with what the node did.",
+        description = "Replays the journal of a live node on a new peer and compares the peer's outputs with the"
+                + " node's.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
         footer = "  egoist sim replay node.journal",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:identical", "1:a bug in Egoist", "2:the file is no journal", "3:the peer did something else"
-        })
+        exitCodeList = {"0:identical", "1:a bug in Egoist", "2:the file is not a journal", "3:the outputs differ"})
 final class ReplayCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "JOURNAL",
-            description = "a file written by a node that keeps a journal; its earlier pieces beside it are read too")
+            description = "a node's journal; earlier pieces in the same folder are read too")
     private @Nullable Path journal;
 
     @Option(
             names = "--policy",
             paramLabel = "FILE",
-            description =
-                    "the Java file or jar that chose the node's links, if it is not where the node had it; jars that it"
-                            + " needs are taken from beside it")
+            description = "the Java file or jar of the node's policy, if it is no longer at the recorded path; jars"
+                    + " that it needs are read from the same folder")
     private @Nullable Path policy;
 
     @Spec
@@ -92,7 +90,7 @@ final class ReplayCommand implements Callable<Integer> {
             files.subList(0, Math.min(1, files.size())).clear();
             files.add(0, given);
         } else if (files.isEmpty()) {
-            throw needed(own.name() + ", which its journal does not say where to find,");
+            throw needed(own.name() + ", whose path the journal does not record,");
         } else {
             for (int i = 0; i < files.size(); i++) {
                 check(files.get(i), own.hashes().get(i));
@@ -111,11 +109,11 @@ final class ReplayCommand implements Callable<Integer> {
 
     private static void check(Path part, String hash) {
         if (!Files.isRegularFile(part)) {
-            throw needed(part + ", which is not there,");
+            throw needed(part + ", which is missing,");
         }
         try {
             if (!Hash.of(part).equals(hash)) {
-                throw needed(part + " as it was then, and it has changed,");
+                throw needed(part + ", which has changed since then,");
             }
         } catch (IOException e) {
             throw needed(part + ", which cannot be read,");
@@ -123,16 +121,16 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     private static UserError needed(String file) {
-        return new UserError("the node chose its links by a policy of its own: " + file
-                + " is needed to choose them again; --policy FILE gives it");
+        return new UserError("the node chose its links with a custom policy: " + file
+                + " is needed for the replay; give it with --policy FILE");
     }
 
     private static List<Path> pieces(Path file) throws IOException {
         List<Path> pieces = JournalPieces.of(file);
         if (pieces.size() > 1 && !JournalPieces.isFirst(pieces.get(0))) {
             throw new UserError(pieces.get(0)
-                    + " is the oldest piece left of a life that began before it: a journal that has reached its"
-                    + " greatest size can be read, and not replayed");
+                    + " is the oldest piece left, but the node started before it: a journal that has"
+                    + " reached its size limit can be read but not replayed");
         }
         return pieces;
     }

@@ -17,14 +17,14 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim report}: the page of a run, from its files. */
 @Command(
         name = "report",
-        description = "Writes report.html again from the files of a run, without running anything.",
+        description = "Regenerates report.html from the files of a run, without running anything.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
         footer = "  egoist sim report results/quickstart",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:written", "1:a bug in Egoist", "2:the folder holds no usable run, or cannot be written to"})
+        exitCodeList = {"0:written", "1:a bug in Egoist", "2:the folder contains no usable run, or is not writable"})
 final class ReportCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", description = "folder of a run: what 'egoist sim run --out' wrote")
+    @Parameters(paramLabel = "DIR", description = "result folder of 'egoist sim run'")
     private Path directory = Path.of("");
 
     @Spec

@@ -39,9 +39,8 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim run}: a scenario in, a table and a folder of results out. */
 @Command(
         name = "run",
-        description =
-                "Runs a scenario: every policy in the same worlds, compared. Cells that an earlier run left finished"
-                        + " in the same folder are not run again.",
+        description = "Runs a scenario and compares its policies on the same networks. A cell is one policy, k, n,"
+                + " metric and seed; cells that an earlier run finished in the same folder are reused.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -59,9 +58,9 @@ import picocli.CommandLine.Spec;
             "0:done",
             "1:a bug in Egoist",
             "2:the scenario or its data cannot be used, or the results cannot be written",
-            "3:an assertion of the scenario does not hold",
+            "3:an assertion of the scenario failed",
             "4:some cells failed; the results of the others are written",
-            "130:interrupted; what was finished is written"
+            "130:interrupted; finished results are written"
         })
 final class RunCommand implements Callable<Integer> {
     @Mixin
@@ -82,10 +81,13 @@ final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "folder of the results, made if need be; default results/NAME, NAME being the scenario's")
+            description = "folder for the results, created if needed; default results/NAME, where NAME is the"
+                    + " scenario's name")
     private @Nullable Path out;
 
-    @Option(names = "--dry-run", description = "list the cells and the memory they need; run and write nothing")
+    @Option(
+            names = "--dry-run",
+            description = "list the cells and the memory they need, without running or writing anything")
     private boolean dryRun;
 
     @Option(names = "--force", description = "run finished cells again")
@@ -98,14 +100,13 @@ final class RunCommand implements Callable<Integer> {
             names = "--checkpoint-every",
             paramLabel = "TIME",
             defaultValue = "5m",
-            description =
-                    "how often, in real time, a simulation under way is saved, so that after a crash the same command"
-                            + " goes on from there; 0s for never; default ${DEFAULT-VALUE}")
+            description = "real time between checkpoints of a running simulation; after a crash, the same command"
+                    + " resumes from the last one; 0s for never; default ${DEFAULT-VALUE}")
     private String checkpointEvery = "5m";
 
     @Option(
             names = {"-q", "--quiet"},
-            description = "no progress and no closing words; only results and errors")
+            description = "print only results and errors, no progress or closing summary")
     private boolean quiet;
 
     @Mixin
@@ -148,7 +149,7 @@ final class RunCommand implements Callable<Integer> {
         } catch (IOException | UncheckedIOException e) {
             throw new UserError(
                     "cannot write results to " + directory + ": " + RunFolder.reason(e)
-                            + "; finished cells are kept, the same command goes on from them",
+                            + "; finished cells are kept, and the same command resumes the run",
                     e);
         }
     }
@@ -169,7 +170,7 @@ final class RunCommand implements Callable<Integer> {
         List<Cell> cells = asked.cells(grid, Map.of());
         if (cells.isEmpty()) {
             throw new UserError(ScenarioCodes.NOTHING_LEFT.id()
-                    + ": no cell is left to run by 'where', --only and --shard; see 'egoist sim explain "
+                    + ": 'where', --only and --shard leave no cell to run; see 'egoist sim explain "
                     + ScenarioCodes.NOTHING_LEFT.id() + "'");
         }
         return new Job(sweep, asked, grid, cells, CellKeys.of(sweep, grid), directory, own);

@@ -52,7 +52,7 @@ final class RunWords {
     void introduce(Sweep sweep, int cells, int known, boolean earlier, String place, Path directory) {
         Scenario scenario = sweep.base();
         if (known > 0) {
-            say(known + " of " + cells + " cells are finished already in " + directory + "; --force runs them again");
+            say(known + " of " + cells + " cells are already finished in " + directory + "; --force runs them again");
         } else if (earlier) {
             say("replacing the results of an earlier run in " + directory);
         }
@@ -100,11 +100,10 @@ final class RunWords {
         say(counts + " in " + Stopwatch.text(seconds) + (plain.isEmpty() ? "" : ", " + plain) + "; results in "
                 + folder.directory());
         if (failFast && failed > 0) {
-            say("stopped at the first failure (--fail-fast); the same command goes on from what is finished");
+            say("stopped at the first failure (--fail-fast); the same command resumes the run");
         }
         if (interrupted) {
-            err.println(
-                    "egoist sim: interrupted; the results hold what was finished, the same command goes on from it");
+            err.println("egoist sim: interrupted; finished results are written, and the same command resumes the run");
             err.flush();
         }
     }

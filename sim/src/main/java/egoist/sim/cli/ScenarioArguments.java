@@ -25,7 +25,7 @@ final class ScenarioArguments {
     @Parameters(
             index = "0",
             paramLabel = "FILE",
-            description = "the scenario: a YAML file, or a name of 'egoist sim list scenarios'")
+            description = "the scenario: a YAML file, or a name from 'egoist sim list scenarios'")
     private Path file = Path.of("");
 
     @Option(
@@ -34,7 +34,7 @@ final class ScenarioArguments {
             description = "override a key of the scenario, like k=2,4; may be given several times")
     private List<String> overrides = new ArrayList<>();
 
-    @Option(names = "--seed", paramLabel = "S", description = "the same as --set seed=S")
+    @Option(names = "--seed", paramLabel = "S", description = "short for --set seed=S")
     private @Nullable Integer seed;
 
     @Spec(Spec.Target.MIXEE)
@@ -96,7 +96,7 @@ final class ScenarioArguments {
             err.println(problem.text());
             err.println();
         }
-        String count = problems.size() == 1 ? "1 mistake" : problems.size() + " mistakes";
+        String count = problems.size() == 1 ? "1 error" : problems.size() + " errors";
         err.println(
                 count + "; see 'egoist sim explain " + problems.get(0).code().id() + "'");
         err.flush();

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 /** The command {@code egoist sim} and its way with errors. */
 @Command(
         name = "egoist sim",
-        description = "Compares wiring policies in a world of virtual peers.",
+        description = "Compares wiring policies in a simulated network.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
@@ -56,16 +56,16 @@ import picocli.CommandLine.Spec;
             "0:done",
             "1:a bug in Egoist",
             "2:the command line, the scenario or its data cannot be used",
-            "3:what was to be checked does not hold",
+            "3:a check failed",
             "4:some cells failed; the results of the others are written",
-            "130:interrupted; what was finished is written"
+            "130:interrupted; finished results are written"
         })
 public final class SimCli implements Runnable {
     private static final String INTRODUCTION = """
-        egoist sim compares wiring policies in a world of virtual peers: same worlds, paired figures.
+        egoist sim compares wiring policies on the same simulated networks, with paired statistics.
 
-          egoist sim run FILE        runs a scenario; a table here, a folder of results and a report
-          egoist sim list policies   what can be compared; also metrics, models, scenarios
+          egoist sim run FILE        runs a scenario; prints a table, writes results and a report
+          egoist sim list policies   lists the policies; also metrics, models, scenarios
           egoist sim init FILE       writes a commented scenario to start from
 
         Try:   egoist sim run scenarios/quickstart.yaml --set peers=30 --set k=2,4

@@ -13,21 +13,21 @@ final class SparkArguments {
             names = "--engine",
             paramLabel = "ENGINE",
             defaultValue = "threads",
-            description = "what runs the cells, threads of this process or Apache Spark: ${COMPLETION-CANDIDATES};"
+            description = "where cells run, on threads of this process or on Apache Spark: ${COMPLETION-CANDIDATES};"
                     + " default ${DEFAULT-VALUE}")
     private Kind kind = Kind.THREADS;
 
     @Option(
             names = "--master",
             paramLabel = "URL",
-            description =
-                    "with --engine spark: its master, like spark://host:7077, yarn, k8s://https://host or local[4]")
+            description = "with --engine spark: the Spark master, like spark://host:7077, yarn, k8s://https://host or"
+                    + " local[4]")
     private @Nullable String master;
 
     @Option(
             names = "--spark-conf",
             paramLabel = "KEY=VALUE",
-            description = "with --engine spark: a setting of Spark, like spark.executor.memory=4g; may be given several"
+            description = "with --engine spark: a Spark setting, like spark.executor.memory=4g; may be given several"
                     + " times")
     private List<String> settings = new ArrayList<>();
 
@@ -48,7 +48,7 @@ final class SparkArguments {
     SparkLaunch spark(boolean threadsGiven) {
         if (kind != Kind.SPARK) {
             if (master != null || !settings.isEmpty()) {
-                throw new UserError((master != null ? "--master" : "--spark-conf") + " goes with --engine spark");
+                throw new UserError((master != null ? "--master" : "--spark-conf") + " needs --engine spark");
             }
             return null;
         }
@@ -56,8 +56,8 @@ final class SparkArguments {
             throw new UserError("--engine spark needs --master, like spark://host:7077, yarn or local[4]");
         }
         if (threadsGiven) {
-            throw new UserError("-j goes with --engine threads; Spark has as many cores as its master gives,"
-                    + " see --spark-conf spark.cores.max=N");
+            throw new UserError(
+                    "-j needs --engine threads; to limit Spark's cores, use --spark-conf spark.cores.max=N");
         }
         for (String setting : settings) {
             if (!setting.matches("spark\\.[^=]+=.*")) {

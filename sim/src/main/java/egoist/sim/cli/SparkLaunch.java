@@ -76,7 +76,8 @@ record SparkLaunch(String master, List<String> settings) {
         Path jar = home.resolve("sim/spark/target/egoist-spark.jar");
         if (!Files.exists(jar)) {
             throw new UserError(jar
-                    + " is not there; './egoist sim run' builds it, or ./mvnw -DskipTests -pl sim/spark -am package");
+                    + " is missing; './egoist sim run' builds it, or ./mvnw -DskipTests -pl sim/spark -am"
+                    + " package");
         }
         List<String> options = new ArrayList<>(List.of("--master", master, "--class", MAIN));
         settings.forEach(setting -> options.addAll(List.of("--conf", setting)));
@@ -97,7 +98,7 @@ record SparkLaunch(String master, List<String> settings) {
         if (!Files.isDirectory(jars)) {
             throw new UserError(
                     given
-                            ? "SPARK_HOME=" + sparkHome + " holds neither bin/spark-submit nor jars"
+                            ? "SPARK_HOME=" + sparkHome + " contains neither bin/spark-submit nor jars"
                             : "no Spark found: set SPARK_HOME to an unpacked Apache Spark 4");
         }
         return launched(jars, options);
@@ -132,7 +133,7 @@ record SparkLaunch(String master, List<String> settings) {
             String told = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             int begin = told.indexOf(COMMAND_FOLLOWS);
             if (process.waitFor() != 0 || begin < 0 || !told.endsWith("\0")) {
-                throw new UserError("Spark's launcher does not say how to start it: " + told);
+                throw new UserError("Spark's launcher did not print a command to start it: " + told);
             }
             String command = told.substring(begin + COMMAND_FOLLOWS.length(), told.length() - 1);
             return Arrays.asList(command.split("\0", -1));

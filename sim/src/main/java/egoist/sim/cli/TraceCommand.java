@@ -31,12 +31,16 @@ import picocli.CommandLine.Spec;
             "  egoist sim trace results/quickstart --peer 17 --from 2m --k 3"
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:shown", "1:a bug in Egoist", "2:the folder holds no usable run, or none with that peer"})
+        exitCodeList = {
+            "0:shown",
+            "1:a bug in Egoist",
+            "2:the folder contains no usable run, or the run has no such peer"
+        })
 final class TraceCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DIR", description = "folder of a run: what 'egoist sim run --out' wrote")
+    @Parameters(paramLabel = "DIR", description = "result folder of 'egoist sim run'")
     private Path directory = Path.of("");
 
-    @Option(names = "--peer", paramLabel = "ID", required = true, description = "the peer, 0 to n-1")
+    @Option(names = "--peer", paramLabel = "ID", required = true, description = "id of the peer, 0 to n-1")
     private int peer;
 
     @Option(
@@ -49,16 +53,19 @@ final class TraceCommand implements Callable<Integer> {
     @Option(names = "--to", paramLabel = "TIME", description = "virtual time to end at; default the end of the run")
     private @Nullable String to;
 
-    @Option(names = "--policy", paramLabel = "LABEL", description = "default best-response, if the run has it")
+    @Option(
+            names = "--policy",
+            paramLabel = "LABEL",
+            description = "the policy to show; default best-response, if the run has it")
     private @Nullable String policy;
 
-    @Option(names = "--k", paramLabel = "K", description = "default the first of the run")
+    @Option(names = "--k", paramLabel = "K", description = "the number of links; default the first in the run")
     private @Nullable Integer degree;
 
-    @Option(names = "--n", paramLabel = "N", description = "default the first of the run")
+    @Option(names = "--n", paramLabel = "N", description = "the number of peers; default the first in the run")
     private @Nullable Integer peers;
 
-    @Option(names = "--metric", paramLabel = "METRIC", description = "default the first of the run")
+    @Option(names = "--metric", paramLabel = "METRIC", description = "the metric; default the first in the run")
     private @Nullable String metric;
 
     @Spec
@@ -103,7 +110,7 @@ final class TraceCommand implements Callable<Integer> {
                 .filter(treatment -> metric == null || treatment.metric().equals(metric))
                 .toList();
         if (fitting.isEmpty()) {
-            throw new UserError("the run has no rewirings of that choice; it has "
+            throw new UserError("the run has no rewirings for these options; it has "
                     + known.stream()
                             .map(treatment -> treatment.policy() + " (" + treatment.setting() + ")")
                             .collect(Collectors.joining(", ")));

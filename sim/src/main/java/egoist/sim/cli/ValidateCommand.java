@@ -27,7 +27,11 @@ import picocli.CommandLine.Spec;
         footerHeading = "%nExample:%n",
         footer = "  egoist sim validate scenarios/planetlab.yaml --set network.latency.file=rtt.csv.gz",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:the scenario can be run", "1:a bug in Egoist", "2:it cannot; every mistake is listed"})
+        exitCodeList = {
+            "0:the scenario can be run",
+            "1:a bug in Egoist",
+            "2:the scenario cannot be run; every error is listed"
+        })
 final class ValidateCommand implements Callable<Integer> {
     @Mixin
     private ScenarioArguments scenario = new ScenarioArguments();
@@ -52,9 +56,8 @@ final class ValidateCommand implements Callable<Integer> {
                 .filter(cell -> twins[cell.index()] == cell.index())
                 .toList();
         if (cells.isEmpty()) {
-            throw new UserError(
-                    ScenarioCodes.NOTHING_LEFT.id() + ": 'where' lets no cell through; see 'egoist sim explain "
-                            + ScenarioCodes.NOTHING_LEFT.id() + "'");
+            throw new UserError(ScenarioCodes.NOTHING_LEFT.id() + ": 'where' selects no cell; see 'egoist sim explain "
+                    + ScenarioCodes.NOTHING_LEFT.id() + "'");
         }
         Engine engine = new EngineArguments().engine();
         MemoryEstimate memory = MemoryEstimate.of(grid, run, engine.atOnce());

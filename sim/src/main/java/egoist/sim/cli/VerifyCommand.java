@@ -54,13 +54,13 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:everything is the same",
             "1:a bug in Egoist",
-            "2:the folder holds no finished run, or its scenario or data cannot be read",
-            "3:a difference, which is named"
+            "2:the folder contains no finished run, or its scenario or data cannot be read",
+            "3:there are differences, which are listed"
         })
 final class VerifyCommand implements Callable<Integer> {
     private static final int MAX_LISTED = 10;
 
-    @Parameters(paramLabel = "DIR", description = "folder of a run: what 'egoist sim run --out' wrote")
+    @Parameters(paramLabel = "DIR", description = "result folder of 'egoist sim run'")
     private Path directory = Path.of("");
 
     @Mixin
@@ -71,7 +71,7 @@ final class VerifyCommand implements Callable<Integer> {
 
     @Option(
             names = {"-q", "--quiet"},
-            description = "no progress; only the verdict")
+            description = "print only the verdict, no progress")
     private boolean quiet;
 
     @Spec
@@ -84,7 +84,7 @@ final class VerifyCommand implements Callable<Integer> {
             String status = before.manifest().path("status").asString("");
             if (!status.equals("complete")) {
                 throw new UserError(
-                        directory + " is not finished (" + status + "): the same 'egoist sim run' goes on with it");
+                        directory + " is not finished (" + status + "): the same 'egoist sim run' resumes it");
             }
             Path scratch = Files.createTempDirectory("egoist-verify");
             try {
@@ -163,7 +163,7 @@ final class VerifyCommand implements Callable<Integer> {
             }
             out.println(
                     recorded.isOfThisBuild()
-                            ? "the build is the one the results were made with"
+                            ? "the results were made with this build"
                             : recorded.otherBuild()
                                     + "; results can change between versions, so verify them with that one");
         }

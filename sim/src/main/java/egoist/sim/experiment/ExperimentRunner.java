@@ -129,7 +129,7 @@ public final class ExperimentRunner {
             } catch (InterruptedException e) {
                 stop();
             } catch (ExecutionException e) {
-                throw new IllegalStateException("a cell ended the hard way: " + e.getCause(), e.getCause());
+                throw new IllegalStateException("a cell failed unexpectedly: " + e.getCause(), e.getCause());
             }
         }
     }

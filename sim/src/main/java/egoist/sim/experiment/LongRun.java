@@ -57,7 +57,7 @@ final class LongRun {
     /** Why a checkpoint is not used, and where it stays. */
     private static IOException putAside(CheckpointFile file, IOException why) {
         try {
-            return new IOException(why.getMessage() + "; it stays as " + file.putAside(), why);
+            return new IOException(why.getMessage() + "; the file is kept as " + file.putAside(), why);
         } catch (IOException e) {
             return why;
         }

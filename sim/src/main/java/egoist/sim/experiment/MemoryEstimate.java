@@ -138,7 +138,7 @@ public record MemoryEstimate(long bytes, String biggest) {
                 int kept = size.getValue().size();
                 String biggest = (kept == 0
                                 ? ""
-                                : kept + " cost tables, one a seed and metric, each of " + mebibytes(each) + ", and ")
+                                : kept + " cost tables, one per seed and metric, each of " + mebibytes(each) + ", and ")
                         + atOnce + " games at once, each of up to " + mebibytes(playing) + " for n=" + peers;
                 most = new MemoryEstimate(bytes, biggest);
             }

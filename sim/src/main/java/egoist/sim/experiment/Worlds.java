@@ -55,7 +55,7 @@ final class Worlds {
         /** Delays as network coordinates foretell them. */
         synchronized CostTable coordinates(Metric metric) {
             if (!metric.name().equals("delay")) {
-                throw new IllegalArgumentException("coordinates foretell delays, not " + metric.name());
+                throw new IllegalArgumentException("coordinates predict delays, not " + metric.name());
             }
             return tables.computeIfAbsent(
                     "coordinates",

@@ -53,46 +53,51 @@ public record GameConfig(
                     40,
                     1,
                     1_000_000,
-                    "length of the game; one that comes to rest counts with its final state for the remaining epochs"),
+                    "number of epochs; a game that converges earlier keeps its final state for the remaining"
+                            + " epochs"),
             Parameter.duration(
-                    "epoch", "60s", "1ms", "1d", "virtual length T of an epoch, by which a changing world moves on"),
+                    "epoch",
+                    "60s",
+                    "1ms",
+                    "1d",
+                    "T, virtual length of an epoch; a changing network advances by this time per epoch"),
             Parameter.choice("order", "id", List.of("id", "random"), "order of turns in an epoch"),
             Parameter.choice(
                     "start",
                     RANDOM,
                     starts(),
-                    "random: everyone starts with k random links; joins: peers enter one by one, wiring as they come;"
-                            + " sampled: with the links of two epochs of sampled-best-response; a policy: with the links"
-                            + " its own game ends with"),
+                    "initial wiring; random: k random links; joins: peers join one by one and choose links on"
+                            + " arrival; sampled: the result of two epochs of sampled-best-response; a policy name:"
+                            + " the result of that policy's game"),
             Parameter.integer(
                     "measure-epochs",
                     1,
                     1,
                     1_000_000,
-                    "the cost is the mean over that many last epochs; 1: the final wiring"),
+                    "number of final epochs over which the cost is averaged; 1 for the final wiring only"),
             Parameter.integer(
                     "warmup-epochs",
                     HALF,
                     HALF,
                     1_000_000,
-                    "rewirings are counted after that many epochs; -1: half of the epochs"),
+                    "number of initial epochs whose rewirings are not counted; -1 for half of the epochs"),
             Parameter.choice(
                     "source",
                     "measured",
                     List.of("measured", "coordinates"),
-                    "what peers decide by: measured delays, or those that Vivaldi coordinates foretell"),
+                    "links are chosen by measured delays, or by delays that Vivaldi coordinates predict"),
             Parameter.integer(
                     "filter",
                     0,
                     0,
                     1_000_000,
-                    "candidates a peer looks at, half of them nearest by coordinates, half by lot; 0: everyone"),
+                    "number of candidates, half of them the nearest by coordinates, half random; 0 for all peers"),
             Parameter.integer(
                     "newcomers",
                     0,
                     0,
                     10_000,
-                    "peers that come to the final wiring, each alone, and try every policy; beside the n"));
+                    "number of extra peers that each join the final wiring separately, once with every policy"));
 
     private static List<String> starts() {
         return Stream.concat(Stream.of(RANDOM, JOINS, SAMPLED), WiringPolicies.registry().names().stream())
@@ -149,7 +154,8 @@ public record GameConfig(
             throw new IllegalArgumentException("'measure-epochs' is larger than 'epochs'");
         }
         if (config.warmupEpochs >= config.epochs && config.epochs > 1) {
-            throw new IllegalArgumentException("'warmup-epochs' leaves none of the 'epochs' to count rewirings in");
+            throw new IllegalArgumentException(
+                    "'warmup-epochs' must be less than 'epochs', or no rewirings are counted");
         }
         return config;
     }

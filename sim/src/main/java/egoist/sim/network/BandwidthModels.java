@@ -25,13 +25,13 @@ public final class BandwidthModels {
         return new Registry<BandwidthModel>("bandwidth model")
                 .add(
                         "synthetic",
-                        "the narrowest of uplink, path and downlink, less cross traffic",
+                        "the minimum of uplink, path and downlink capacity, less cross traffic",
                         SyntheticBandwidth.PARAMETERS,
                         SyntheticBandwidth::new)
-                .add("constant", "every path is equally wide for ever", CONSTANT, BandwidthModels::constant)
+                .add("constant", "every path has the same constant bandwidth", CONSTANT, BandwidthModels::constant)
                 .add(
                         "matrix",
-                        "measured bandwidths: a matrix file with the rows of the network",
+                        "measured bandwidths from a matrix file with the same nodes as the network",
                         files.withData(MatrixBandwidth.PARAMETERS),
                         parameters -> new MatrixBandwidth(parameters, files));
     }

@@ -28,7 +28,8 @@ final class CoordinatesLatency implements LatencyModel {
                     "choose",
                     "random",
                     List.of("random", "first"),
-                    "which rows peers sit on: random ones (another draw per seed) or the first ones in order"),
+                    "which rows peers are placed on: random ones (different for each seed) or the first ones in"
+                            + " order"),
             Parameter.duration(
                     "access",
                     "0us",
@@ -59,7 +60,7 @@ final class CoordinatesLatency implements LatencyModel {
                 throw table.wrong("holds only empty lines");
             }
             if (!header.isHeader()) {
-                throw header.wrong(0, "'" + header.text(0) + "' stands where the header (x_ms,y_ms) should be");
+                throw header.wrong(0, "'" + header.text(0) + "' was found where the header (x_ms,y_ms) should be");
             }
             if (header.size() > MAX_DIMENSIONS) {
                 throw header.wrong(MAX_DIMENSIONS, "more than " + MAX_DIMENSIONS + " coordinates");
@@ -82,7 +83,7 @@ final class CoordinatesLatency implements LatencyModel {
 
     private static double[] coordinates(Table.Row line, int dimensions, double factor) {
         if (line.size() != dimensions) {
-            throw line.wrong("has " + line.size() + " fields, the header " + dimensions);
+            throw line.wrong("has " + line.size() + " fields, but the header has " + dimensions);
         }
         double[] point = new double[dimensions];
         for (int i = 0; i < dimensions; i++) {

@@ -29,34 +29,34 @@ public final class DataSettings {
             "unit",
             AUTO,
             List.of(AUTO, "ns", "us", "ms", "s"),
-            "unit of the numbers that carry none in the file; auto: as the file says, else ms");
+            "unit of numbers that have none in the file; auto: as the file specifies, otherwise ms");
     static final Parameter BANDWIDTH_UNIT = Parameter.choice(
             "unit",
             AUTO,
             List.of(
                     AUTO, "bps", "kbps", "mbps", "gbps", "tbps", "Kibps", "Mibps", "Gibps", "Bps", "kBps", "MBps",
                     "GBps", "KiBps", "MiBps", "GiBps"),
-            "unit of the numbers that carry none in the file, b for bits and B for bytes; auto: as the file says, else"
-                    + " mbps");
+            "unit of numbers that have none in the file, b for bits and B for bytes; auto: as the file specifies,"
+                    + " otherwise mbps");
     static final Parameter KIND = Parameter.choice(
             "kind",
             AUTO,
             List.of(AUTO, "rtt", "one-way"),
-            "what the numbers are: round trips (halved) or one-way delays; auto: as the form of the file has it, else"
-                    + " rtt");
+            "whether the numbers are round trips (which are halved) or one-way delays; auto: as usual for the"
+                    + " file's format, otherwise rtt");
     static final Parameter MISSING = textOrNumber(
             "missing",
             0,
             MAX_PLACEHOLDER,
-            "a number that means not measured, such as 0 or 99999; none: every number is a measurement; auto: what"
-                    + " stands out");
+            "a number that means not measured, such as 0 or 99999; none: every number is a measurement; auto:"
+                    + " detect such a placeholder");
     static final Parameter NAMED = Parameter.choice(
             "names", AUTO, List.of(AUTO, "yes", "no"), "whether a first row and column of numbers are names of nodes");
     static final Parameter STATISTIC = Parameter.choice(
             "statistic",
             "median",
             List.of("median", "minimum", "mean"),
-            "which value stands for several measurements of a pair");
+            "how several measurements of one pair are combined");
 
     /** The settings that override the format, columns and rows that the reader would choose. */
     private static final List<Parameter> SELECTION = List.of(

@@ -36,9 +36,9 @@ final class GeographicLatency implements LatencyModel {
                     "mix",
                     "world",
                     List.of("world", "egoist-2008"),
-                    "which cities peers are drawn from: by where nodes are hosted today, or by the regions of the 50"
-                            + " nodes of the EGOIST paper (30 North America, 11 Europe, 7 Asia, 1 South America, 1"
-                            + " Oceania)"),
+                    "distribution of peers over cities: by where nodes are hosted today, or by the regions of the"
+                            + " 50 nodes of the EGOIST paper (30 North America, 11 Europe, 7 Asia, 1 South America,"
+                            + " 1 Oceania)"),
             Parameter.duration(
                     "access", "1200us", "0us", "250ms", "median one-way access delay of a peer (heavy-tailed)"),
             Parameter.number(
@@ -46,23 +46,28 @@ final class GeographicLatency implements LatencyModel {
                     0.8,
                     0,
                     2,
-                    "how far access delays spread: 90 % are below 9^this medians, 99 % below 99^this"),
+                    "spread s of access delays: 90 % are below 9^s times the median, 99 % below 99^s times"),
             Parameter.number(
                     "inflation",
                     1.0,
                     0,
                     5,
-                    "how much longer than straight lines routes are: 0 straight, 1 as measured"),
+                    "how much longer routes are than great circles: 0 for not at all, 1 as measured on the"
+                            + " Internet"),
             Parameter.number(
                     "inflation-spread",
                     0.09,
                     0,
                     1,
-                    "how much that differs between city pairs; makes triangle violations"),
+                    "variation of the inflation between city pairs; causes triangle inequality violations"),
             Parameter.number(
-                    "detours", 0.025, 0, 1, "share of peer pairs whose route, both ways, takes a further detour"),
+                    "detours", 0.025, 0, 1, "share of peer pairs whose route takes an extra detour in both directions"),
             Parameter.number(
-                    "asymmetry", 0.03, 0, 1, "share of ordered peer pairs whose route is longer this way only"));
+                    "asymmetry",
+                    0.03,
+                    0,
+                    1,
+                    "share of ordered peer pairs whose route is longer in that direction only"));
 
     /** One-way microseconds between two access links of the same city, and the floor of any route. */
     private static final double METRO_MICROS = 250;

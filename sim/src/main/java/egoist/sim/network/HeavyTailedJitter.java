@@ -25,16 +25,18 @@ import java.util.List;
  */
 final class HeavyTailedJitter implements JitterModel {
     static final List<Parameter> PARAMETERS = List.of(
-            Parameter.duration("hold", "1h", "1s", "365d", "how long a pair keeps its deviation from the base"),
-            Parameter.number("median", 0.0015, 0, 10, "median deviation relative to the base (0.01 = 1 %)"),
+            Parameter.duration("hold", "1h", "1s", "365d", "how long a pair keeps one deviation from its base delay"),
+            Parameter.number("median", 0.0015, 0, 10, "median deviation relative to the base delay (0.01 = 1 %)"),
             Parameter.number("p90", 0.045, 0, 10, "90th percentile of the deviation"),
             Parameter.number("p99", 0.45, 0, 10, "99th percentile of the deviation"),
             Parameter.number("shift-rate", 0.5, 0, 10_000, "route shifts of a pair per day"),
-            Parameter.number("shift-size", 0.3, 0, 10, "median added delay of a shift relative to the base"),
-            Parameter.duration("shift-duration", "20m", "1s", "365d", "how long a shift lasts"),
-            Parameter.number("message-median", 0.003, 0, 10, "median of what a message meets, relative to the link"),
-            Parameter.number("message-p90", 0.02, 0, 10, "90th percentile of that"),
-            Parameter.number("message-p99", 0.2, 0, 10, "99th percentile of that"));
+            Parameter.number(
+                    "shift-size", 0.3, 0, 10, "median delay added by a route shift, relative to the base delay"),
+            Parameter.duration("shift-duration", "20m", "1s", "365d", "how long a route shift lasts"),
+            Parameter.number(
+                    "message-median", 0.003, 0, 10, "median jitter of a single message, relative to the link's delay"),
+            Parameter.number("message-p90", 0.02, 0, 10, "90th percentile of the jitter of a single message"),
+            Parameter.number("message-p99", 0.2, 0, 10, "99th percentile of the jitter of a single message"));
 
     private static final double MICROS_PER_DAY = 86_400e6;
 
@@ -63,7 +65,7 @@ final class HeavyTailedJitter implements JitterModel {
         double probability = parameters.number("shift-rate") * shiftMicros / MICROS_PER_DAY;
         if (probability > 1) {
             throw new IllegalArgumentException("'shift-rate' times 'shift-duration' is " + probability
-                    + " days of shift a day; it must be at most 1");
+                    + " days of shifts per day; it must be at most 1");
         }
         this.shiftThreshold = Math.round(probability * 0x1.0p53);
         double size = parameters.number("shift-size");

@@ -13,7 +13,8 @@ public final class JitterModels {
                 .add("none", "delays never change", List.of(), parameters -> seeds -> new Constant())
                 .add(
                         "heavy-tailed",
-                        "delays that mostly stay and sometimes move far, route shifts, and queues met by messages",
+                        "mostly small but occasionally large changes of delay, route shifts, and queueing delay"
+                                + " per message",
                         HeavyTailedJitter.PARAMETERS,
                         HeavyTailedJitter::new);
     }

@@ -14,7 +14,7 @@ public final class LatencyModels {
     /** Refuses more peers than generated worlds are made for. */
     static void requireRoom(int peers) {
         if (peers > MAX_PEERS) {
-            throw new IllegalArgumentException("a world holds at most " + MAX_PEERS + " peers, not " + peers);
+            throw new IllegalArgumentException("a network has at most " + MAX_PEERS + " peers, not " + peers);
         }
     }
 
@@ -29,12 +29,13 @@ public final class LatencyModels {
         return new Registry<LatencyModel>("latency model")
                 .add(
                         "geographic",
-                        "peers in real cities; great-circle delay, routes as long and as odd as measured ones, access links",
+                        "peers in real cities; great-circle delay with realistic route inflation, detours and"
+                                + " access links",
                         GeographicLatency.PARAMETERS,
                         GeographicLatency::new)
                 .add(
                         "matrix",
-                        "measured delays: peers sit on the rows of a matrix file",
+                        "measured delays: peers are placed on the nodes of a matrix file",
                         files.withData(MatrixLatency.PARAMETERS),
                         parameters -> MatrixLatency.matrix(parameters, files))
                 .add(

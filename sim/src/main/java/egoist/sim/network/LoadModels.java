@@ -20,7 +20,7 @@ public final class LoadModels {
                         "heavy-tailed loads with bursts, smoothed like a load average",
                         SyntheticLoad.PARAMETERS,
                         SyntheticLoad::new)
-                .add("constant", "every peer has the same load for ever", CONSTANT, LoadModels::constant)
+                .add("constant", "every peer has the same constant load", CONSTANT, LoadModels::constant)
                 .add(
                         "file",
                         "the load of each row of the network, from a file of one number per line",

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 final class MatrixBandwidth implements BandwidthModel {
     static final List<Parameter> PARAMETERS = DataSettings.join(
             List.of(Parameter.file(
-                    "file", null, "square matrix of bandwidths, with the rows of the network; plain or gzip")),
+                    "file", null, "square matrix of bandwidths, with the same nodes as the network; plain or gzip")),
             DataSettings.BANDWIDTH,
             List.of());
 

@@ -42,7 +42,7 @@ final class MatrixFiles {
                         "data",
                         NONE,
                         Stream.concat(Stream.of(NONE), names).toList(),
-                        "a public data set in place of a file, downloaded on first use; see 'egoist sim data list'"));
+                        "a public data set instead of a file, downloaded on first use; see 'egoist sim data list'"));
         return all;
     }
 

@@ -26,14 +26,15 @@ final class MatrixLatency implements LatencyModel {
             0.9,
             0,
             1,
-            "peers are drawn among rows measured in both directions with at least this share of each other");
+            "peers are drawn only from rows that have measurements in both directions with at least this share of"
+                    + " the other such rows");
 
     private static final Parameter APART = Parameter.duration(
             "apart",
             "0s",
             "0s",
             "250ms",
-            "of measured hosts with less one-way delay than that between them only the first is used, unless choose:"
+            "minimum one-way delay between hosts; of closer hosts only the first is used, except with choose:"
                     + " first");
 
     /** Settings of the model {@code matrix}. */
@@ -41,15 +42,16 @@ final class MatrixLatency implements LatencyModel {
             List.of(Parameter.fileOrFolder(
                     "file",
                     null,
-                    "measured delays in any usual form; 'egoist sim data FILE' shows what is understood")),
+                    "measured delays in any supported format; 'egoist sim data FILE' shows how the file is read")),
             DataSettings.LATENCY,
             List.of(
                     Parameter.choice(
                             "choose",
                             "random",
                             List.of("random", "first", "virtual"),
-                            "which rows peers sit on: random ones (another draw per seed), the first ones in order,"
-                                    + " or several virtual peers per row, each with an access delay; the diagonal is the delay within a row"),
+                            "which rows peers are placed on: random ones (different for each seed), the first"
+                                    + " ones in order, or several virtual peers per row, each with an access delay;"
+                                    + " the diagonal is the delay within a row"),
                     COVERAGE,
                     APART,
                     Parameter.duration(
@@ -72,11 +74,11 @@ final class MatrixLatency implements LatencyModel {
                             0,
                             0,
                             9_999,
-                            "number of the last file of the series, missing ones being skipped and reported; 0: go on until"
-                                    + " one is missing")),
+                            "number of the last file of the series; missing files are skipped and reported; 0:"
+                                    + " stop at the first missing file")),
             DataSettings.LATENCY,
             List.of(
-                    Parameter.duration("period", "1h", "1s", "365d", "how long each snapshot is in force"),
+                    Parameter.duration("period", "1h", "1s", "365d", "how long each snapshot applies"),
                     Parameter.choice(
                             "after",
                             "repeat",
@@ -86,7 +88,8 @@ final class MatrixLatency implements LatencyModel {
                             "choose",
                             "random",
                             List.of("random", "first"),
-                            "which rows peers sit on: random ones (another draw per seed) or the first ones in order"),
+                            "which rows peers are placed on: random ones (different for each seed) or the first"
+                                    + " ones in order"),
                     COVERAGE,
                     APART));
 

@@ -39,7 +39,7 @@ final class MeasuredLoad {
     static final List<Parameter> TRACE_PARAMETERS = List.of(
             Parameter.file("file", null, "one machine per line: a name, then its loads at equal intervals"),
             PERCENT,
-            Parameter.duration("period", "5m", "1s", "1d", "time between two samples; after the last comes the first"));
+            Parameter.duration("period", "5m", "1s", "1d", "time between samples; the trace repeats after the last"));
 
     /** Loads in thousandths are kept with two more decimal digits while they are summed. */
     private static final int FINER = 100;

@@ -35,7 +35,7 @@ public record Network(
      */
     public World world(int peers, SeedStreams seeds) {
         if (peers < 1) {
-            throw new IllegalArgumentException("a world needs at least 1 peer, not " + peers);
+            throw new IllegalArgumentException("a network needs at least 1 peer, not " + peers);
         }
         return world(latency.place(peers, seeds), seeds);
     }

@@ -14,16 +14,21 @@ final class RouterTopologies {
     /** Settings of the model {@code barabasi-albert}. */
     static final List<Parameter> BARABASI_ALBERT = List.of(
             Parameter.integer("routers", 1000, 10, RouterGraph.MAX_ROUTERS, "number of routers"),
-            Parameter.integer("links", 2, 1, 9, "lines a new router lays to older ones"),
-            Parameter.duration("side", "50ms", "10us", "10s", "one-way delay along the side of the square they lie in"),
+            Parameter.integer("links", 2, 1, 9, "number of links from a new router to existing ones"),
+            Parameter.duration(
+                    "side",
+                    "50ms",
+                    "10us",
+                    "10s",
+                    "one-way delay along one side of the square that contains the routers"),
             ACCESS);
 
     /** Settings of the model {@code transit-stub}. */
     static final List<Parameter> TRANSIT_STUB = List.of(
             Parameter.integer("transit-domains", 4, 1, 20, "number of backbones"),
-            Parameter.integer("transit-routers", 4, 1, 20, "routers of a backbone"),
+            Parameter.integer("transit-routers", 4, 1, 20, "routers per backbone"),
             Parameter.integer("stubs", 3, 1, 10, "stub networks at each backbone router"),
-            Parameter.integer("stub-routers", 8, 1, 50, "routers of a stub network; peers sit on these"),
+            Parameter.integer("stub-routers", 8, 1, 50, "routers per stub network; peers attach to these"),
             Parameter.duration("between-domains", "50ms", "10us", "10s", "mean delay between two backbones"),
             Parameter.duration("within-domain", "20ms", "10us", "10s", "mean delay between routers of a backbone"),
             Parameter.duration("to-stub", "5ms", "10us", "10s", "mean delay from a stub network to its backbone"),

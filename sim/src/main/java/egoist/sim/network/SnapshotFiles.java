@@ -58,7 +58,7 @@ record SnapshotFiles(List<Path> files, List<String> notes) {
             } else if (last == 0) {
                 break;
             } else {
-                notes.add("snapshot " + file.getFileName() + " is missing; the one before follows on the one after");
+                notes.add("snapshot " + file.getFileName() + " is missing and is skipped");
             }
         }
         return new SnapshotFiles(List.copyOf(files), List.copyOf(notes));
@@ -92,7 +92,7 @@ record SnapshotFiles(List<Path> files, List<String> notes) {
                 if (!matrices.isEmpty() && matrix.size() != matrices.get(0).size()) {
                     throw new NetworkDataException(file + ": has " + matrix.size() + " rows, "
                             + matrices.get(0).file() + " has " + matrices.get(0).size()
-                            + "; snapshots must be of the same nodes");
+                            + "; all snapshots must have the same nodes");
                 }
                 if (cells > Matrix.MAX_CELLS) {
                     throw new NetworkDataException(file + ": more than " + Matrix.MAX_CELLS

@@ -19,12 +19,17 @@ final class SyntheticBandwidth implements BandwidthModel {
                     0.5,
                     0,
                     3,
-                    "how far links differ: 90 % are below 9^this medians, 99 % below 99^this"),
+                    "spread s of access capacities: 90 % are below 9^s times the median, 99 % below 99^s times"),
             Parameter.number(
                     "path-mbps", 40.0, 0.1, 1_000_000, "capacity of the median path between two peers in Mbit/s"),
-            Parameter.number("path-spread", 0.5, 0, 3, "how far paths differ, in the same way"),
-            Parameter.number("busy", 0.5, 0, 0.99, "cross traffic takes 0 to this share, uniformly"),
-            Parameter.duration("hold", "10m", "1s", "365d", "how long cross traffic stays as it is"));
+            Parameter.number("path-spread", 0.5, 0, 3, "spread of path capacities, defined like access-spread"),
+            Parameter.number(
+                    "busy",
+                    0.5,
+                    0,
+                    0.99,
+                    "maximum share of a capacity taken by cross traffic, which is uniformly distributed"),
+            Parameter.duration("hold", "10m", "1s", "365d", "time between changes of the cross traffic"));
 
     private final double accessKbps;
     private final double accessSpread;

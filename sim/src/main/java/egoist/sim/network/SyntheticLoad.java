@@ -16,8 +16,12 @@ final class SyntheticLoad implements LoadModel {
     static final List<Parameter> PARAMETERS = List.of(
             Parameter.number("median", 0.06, 0.001, 1000, "load of the median peer (1 = one busy processor)"),
             Parameter.number(
-                    "spread", 0.73, 0, 3, "how far peers differ: 90 % are below 9^this medians, 99 % below 99^this"),
-            Parameter.number("bursts", 0.3, 0, 3, "how far a peer's own load swings, in the same way"),
+                    "spread",
+                    0.73,
+                    0,
+                    3,
+                    "spread s of loads between peers: 90 % are below 9^s times the median, 99 % below" + " 99^s times"),
+            Parameter.number("bursts", 0.3, 0, 3, "spread of one peer's load over time, defined like spread"),
             Parameter.duration("step", "1m", "1s", "1d", "how long a burst lasts"));
 
     private static final int STEPS = 8;

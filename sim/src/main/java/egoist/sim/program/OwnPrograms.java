@@ -224,7 +224,7 @@ public final class OwnPrograms {
     /** Tables and reports know a metric by its name alone, and take less of one they do not know for better. */
     private static Object usable(Object made) {
         if (made instanceof Metric metric && metric.algebra() != PathAlgebra.ADDITIVE) {
-            throw new IllegalArgumentException("the costs of a metric of your own must add up along a path");
+            throw new IllegalArgumentException("the link costs of a custom metric must be additive along a path");
         }
         return made;
     }

@@ -115,13 +115,15 @@ final class ScriptProgram {
     private Program program(String entry) {
         if (!isPython() && !Files.isExecutable(path)) {
             throw new InvalidProgramException(
-                    file + " is not executable; 'chmod +x' makes it so, if it answers Egoist's questions itself");
+                    file + " is not executable; if it implements Egoist's program protocol itself, run 'chmod"
+                            + " +x' on it");
         }
         String hash = hash();
         JsonNode hello = hello();
         if (hello.path("egoist").asInt(0) != VERSION) {
-            throw new InvalidProgramException(file + " speaks version "
-                    + hello.path("egoist").asString("none") + " of the questions, and this Egoist version " + VERSION);
+            throw new InvalidProgramException(
+                    file + " uses version " + hello.path("egoist").asString("none")
+                            + " of the program protocol, but this Egoist uses version " + VERSION);
         }
         if (isPython()) {
             pool.startBy(command(hello.path("executable").asString(python)));

@@ -60,7 +60,7 @@ public record DryRun(
             throw new UserError(code + ": this run needs about " + MemoryEstimate.mebibytes(memory.bytes())
                     + " of memory (" + memory.biggest() + "), the heap has " + MemoryEstimate.mebibytes(heapBytes)
                     + "; set " + engine.heapOption(memory.heapMebibytes())
-                    + ", or take fewer peers or threads (-j); see 'egoist sim explain " + code + "'");
+                    + ", or use fewer peers or threads (-j); see 'egoist sim explain " + code + "'");
         }
     }
 
@@ -88,8 +88,8 @@ public record DryRun(
         String about = "about " + Stopwatch.text(time.seconds() / atOnce) + " on " + atOnce
                 + (atOnce == 1 ? " core" : " cores");
         return time.known() > 0
-                ? about + ", by the times of " + time.known() + " finished cells"
-                : about + " by a rough model, which may be wrong by a factor of five";
+                ? about + ", estimated from " + time.known() + " finished cells"
+                : about + " from a rough model, which may be wrong by a factor of five";
     }
 
     private String values(Function<Cell, Object> part) {

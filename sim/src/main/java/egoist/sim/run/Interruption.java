@@ -32,11 +32,10 @@ public final class Interruption {
     /** Ctrl-C. */
     private void pressed() {
         if (happened.getAndSet(true)) {
-            System.err.println(
-                    "egoist sim: ended at once; finished cells are kept, the same command goes on from them");
+            System.err.println("egoist sim: aborted; finished cells are kept, and the same command resumes the run");
             Runtime.getRuntime().halt(ExitCodes.INTERRUPTED);
         }
-        System.err.println("egoist sim: writing the results of what is finished; Ctrl-C again ends at once");
+        System.err.println("egoist sim: writing the finished results; press Ctrl-C again to abort");
         engine.stop();
     }
 

@@ -53,7 +53,8 @@ public final class PolicyTrial {
                 if (!again.equals(answers[i])) {
                     throw new InvalidProgramException("the policy gave " + Arrays.toString(answers[i].toArray())
                             + ", and in another order of the same problems " + Arrays.toString(again.toArray())
-                            + ": it must depend on the problem and its memory alone, not on earlier decisions");
+                            + ": it must depend only on the problem and its memory, not on earlier"
+                            + " decisions");
                 }
             }
         } finally {

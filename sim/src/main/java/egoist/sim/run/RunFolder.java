@@ -76,8 +76,8 @@ public final class RunFolder implements AutoCloseable {
         if (Files.isDirectory(directory) && !Files.exists(directory.resolve(Manifest.FILE))) {
             try (Stream<Path> content = Files.list(directory)) {
                 if (content.anyMatch(path -> !OURS.contains(String.valueOf(path.getFileName())))) {
-                    throw new UserError("--out " + directory + " holds other files; give a new or empty folder, or one"
-                            + " of an earlier run");
+                    throw new UserError("--out " + directory
+                            + " contains other files; give a new or empty folder, or that of an earlier run");
                 }
             }
         }
@@ -106,7 +106,8 @@ public final class RunFolder implements AutoCloseable {
                 : "another build of Egoist (commit " + manifest.path("commit").asString("unknown")
                         + ") keeps its work in " + cells + " (finished cells: " + finished + ", checkpoints: "
                         + begun.size() + some(begun)
-                        + "); this one runs every cell anew and leaves that, so that the other can still go on";
+                        + "); this build runs every cell again and keeps those files, so that the other can"
+                        + " still resume";
     }
 
     private static List<String> names(Path folder, String pattern) throws IOException {
@@ -136,10 +137,10 @@ public final class RunFolder implements AutoCloseable {
             return "permission denied";
         }
         if (cause instanceof FileAlreadyExistsException || cause instanceof NotDirectoryException) {
-            return "a file is in the way";
+            return "a file of that name exists";
         }
         if (cause instanceof NoSuchFileException) {
-            return "the folder it would be in cannot be made or does not exist";
+            return "the parent folder does not exist or cannot be created";
         }
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }
@@ -231,7 +232,7 @@ public final class RunFolder implements AutoCloseable {
 
     private void write(Cell cell, Set<World> placed) throws IOException {
         CellRecord record = store.read(keys.key(cell), cell)
-                .orElseThrow(() -> new IOException("a finished cell is gone from " + directory));
+                .orElseThrow(() -> new IOException("a finished cell is missing from " + directory));
         finished.add(record.figures());
         Point point = cell.point();
         if (placed.add(new World(point, cell.peers(), cell.seed()))) {

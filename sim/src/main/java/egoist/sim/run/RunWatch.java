@@ -104,23 +104,23 @@ public final class RunWatch implements CellWatch {
 
     @Override
     public void stopped(Cell cell, CheckpointFile file, long nowMicros) {
-        progress.say(cell + " is kept as it is at " + Durations.text(nowMicros) + " in " + file.path()
-                + "; the same command goes on from there");
+        progress.say(cell + " was saved at " + Durations.text(nowMicros) + " in " + file.path()
+                + "; the same command resumes from there");
     }
 
     @Override
     public void resumed(Cell cell, long nowMicros) {
-        progress.say(cell + " goes on from a checkpoint at " + Durations.text(nowMicros));
+        progress.say(cell + " resumes from a checkpoint at " + Durations.text(nowMicros));
     }
 
     @Override
     public void notWritten(Cell cell, IOException cause) {
-        warn("no checkpoint of " + cell + ": " + RunFolder.reason(cause) + "; the run goes on without");
+        warn("no checkpoint of " + cell + ": " + RunFolder.reason(cause) + "; the run continues without one");
     }
 
     @Override
     public void notUsed(Cell cell, IOException cause) {
-        warn(cause.getMessage() + "; " + cell + " begins anew");
+        warn(cause.getMessage() + "; " + cell + " starts from the beginning");
     }
 
     private void warn(String sentence) {

@@ -20,7 +20,7 @@ public record Shard(int index, int count) {
         int index = matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
         int count = matcher.matches() ? Integer.parseInt(matcher.group(2)) : 0;
         if (index < 1 || index > count) {
-            throw new UserError("'" + text + "' is no part like 3/16: the parts of 16 are 1/16 to 16/16");
+            throw new UserError("'" + text + "' is not a part like 3/16: the parts of 16 are 1/16 to 16/16");
         }
         return new Shard(index, count);
     }

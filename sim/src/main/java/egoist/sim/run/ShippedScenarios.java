@@ -33,7 +33,7 @@ public record ShippedScenarios(Path home) {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new UserError("there is no folder " + folder() + " of scenarios; start egoist by its launcher", e);
+            throw new UserError("there is no folder " + folder() + " of scenarios; start egoist with its launcher", e);
         }
     }
 

@@ -116,7 +116,7 @@ public final class SweepRun {
     private void noteWide(SeedsUntil until) {
         long wide = rows.stream().filter(row -> !until.narrow(row.cost())).count();
         if (wide > 0) {
-            folder.note(wide + " of " + rows.size() + " means have an interval wider than asked after "
+            folder.note(wide + " of " + rows.size() + " means have a wider interval than requested after "
                     + spec.mostSeeds() + " seeds (--max-seeds)");
         }
     }

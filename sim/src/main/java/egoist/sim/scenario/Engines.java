@@ -34,7 +34,7 @@ public final class Engines {
             parts.add("pings");
         }
         if (scenario.faults().stream().anyMatch(fault -> fault.fromMicros() < fault.untilMicros())) {
-            parts.add("times of faults");
+            parts.add("fault periods");
         }
         return parts.isEmpty() ? "" : "plain engine for " + String.join(" and ", parts);
     }
@@ -46,7 +46,7 @@ public final class Engines {
                 scenario.policies().stream().anyMatch(policy -> policy.name().equals("best-response"));
         return scenario.simulated() && !scenario.floods() && many && all
                 ? List.of(
-                        "best-response weighs every peer; 'sampled-best-response' with 'sample: 300' takes about half the"
+                        "best-response evaluates every peer; 'sampled-best-response' with 'sample: 300' takes about half the"
                                 + " time for 0 to 1 % more path cost, see three-thousand.yaml")
                 : List.of();
     }

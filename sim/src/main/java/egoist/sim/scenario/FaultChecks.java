@@ -35,8 +35,8 @@ final class FaultChecks {
             problems.add(scenario.problem(
                     ScenarioCodes.NEEDS_PROTOCOL_MODE,
                     "faults",
-                    "nothing can go wrong with messages and clocks in mode game, which has none",
-                    "set 'mode: protocol', or leave 'faults' out"));
+                    "faults affect messages and clocks, which mode game does not simulate",
+                    "set 'mode: protocol', or remove 'faults'"));
             return;
         }
         for (int i = 0; i < faults.size(); i++) {
@@ -54,7 +54,10 @@ final class FaultChecks {
         }
         long duration = scenario.parameters().micros("duration");
         if (Durations.micros(from.toString()) >= duration) {
-            add(position, "from", "a fault from " + from + " on never happens in a run of " + Durations.text(duration));
+            add(
+                    position,
+                    "from",
+                    "a fault that starts at " + from + " never happens in a run of " + Durations.text(duration));
         }
     }
 

@@ -31,14 +31,14 @@ final class FloodChecks {
                     ScenarioCodes.NEEDS_PROTOCOL_MODE,
                     "workload",
                     "there are no announcements to flood in mode game",
-                    "set 'mode: protocol', or leave 'workload' out"));
+                    "set 'mode: protocol', or remove 'workload'"));
         }
-        only("policies", "k-random", "links are drawn at random and stay");
-        only("metric", "delay", "links have a delay and nothing else");
-        only("applications", "none", "nothing is measured but messages");
-        only("faults", "none", "nothing goes wrong");
+        only("policies", "k-random", "links are random and fixed");
+        only("metric", "delay", "links have only a delay");
+        only("applications", "none", "only messages are measured");
+        only("faults", "none", "there are no faults");
         if (scenario.sound("churn") && !scenario.selection("churn").name().equals("none")) {
-            refuse("churn", "nobody comes or goes");
+            refuse("churn", "no peers join or leave");
         }
         if (List.of("warmup", "sample").stream().allMatch(scenario::sound)) {
             begins(scenario.parameters());
@@ -49,7 +49,7 @@ final class FloodChecks {
         if (scenario.sound(key)) {
             List<Selection> selections = scenario.selections(key);
             if (selections.size() != 1 || !selections.get(0).name().equals(name)) {
-                refuse(key, reason + ", so '" + name + "' is all there can be");
+                refuse(key, reason + ", so '" + name + "' is the only allowed value");
             }
         }
     }
@@ -64,7 +64,7 @@ final class FloodChecks {
             refuse(
                     "warmup",
                     "floods begin after the warm-up of " + Durations.text(warmup)
-                            + ", which must be a second or more and a multiple of the sample of "
+                            + ", which must be at least 1s and a multiple of the sample interval of "
                             + Durations.text(top.micros("sample")));
         }
     }

@@ -30,7 +30,7 @@ final class MeasuredPeers {
                 || !latency(scenario, registries).data().isEmpty()) {
             return List.of();
         }
-        String why = "only a measured network has a number of nodes of its own";
+        String why = "only a measured network has a fixed number of nodes";
         return List.of(
                 scenario.origin("peers").isDefault()
                         ? scenario.missing("peers", why)

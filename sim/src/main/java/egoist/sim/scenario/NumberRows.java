@@ -42,7 +42,7 @@ record NumberRows(Path file, List<double[]> rows, List<String> names) {
             for (Table.Row row = table.next(); row != null; row = table.next()) {
                 numbers += row.size();
                 if (numbers > MAX_NUMBERS) {
-                    throw table.wrong("holds more than " + MAX_NUMBERS + " numbers");
+                    throw table.wrong("contains more than " + MAX_NUMBERS + " numbers");
                 }
                 if (rows.isEmpty() && row.isHeader()) {
                     header = row.cells();

@@ -27,8 +27,9 @@ public final class OtherWorlds {
         boolean inOrder = IntStream.range(0, peers).allMatch(peer -> placement.row(peer) == peer);
         return inOrder || table.placed(peers, placement::row, placement::place) != null
                 ? List.of()
-                : List.of("the weights in " + table.file() + " belong to peer ids, and each seed places the peers anew;"
-                        + " to give them to nodes, name the nodes in the file, list all " + table.nodes()
+                : List.of("the weights in " + table.file()
+                        + " refer to peer ids, but each seed places the peers differently; to assign them to nodes,"
+                        + " name the nodes in the file, list all " + table.nodes()
                         + ", or set 'network.latency.choose: first'");
     }
 
@@ -42,8 +43,9 @@ public final class OtherWorlds {
                 .filter(policy -> policy.made() instanceof FixedWirings fixed && fixed.sameNumbersForAllSeeds())
                 .filter(policy -> scenario.seeds() > 1 && !delays(scenario, 0).equals(delays(scenario, 1)))
                 .map(policy -> policy.label()
-                        + " has the same links for all seeds, but each seed places the peers anew;"
-                        + " links made for one world need its seed alone, or 'choose: first' of a measured network")
+                        + " has the same links for all seeds, but each seed places the peers differently;"
+                        + " links made for one placement need that seed only, or 'choose: first' on"
+                        + " a measured network")
                 .toList();
     }
 

@@ -17,14 +17,14 @@ public final class Repeats {
         long delays = scenario.network().latency().lastsMicros();
         if (delays < micros) {
             notes.add("the snapshots last " + Durations.text(delays) + ", and a run takes " + Durations.text(micros)
-                    + ": they begin again; 'network.latency.after: hold' keeps the last, 'period' stretches them");
+                    + ": they repeat; 'network.latency.after: hold' keeps the last, 'period' stretches them");
         }
         long loads = scenario.network().load().lastsMicros();
         boolean used =
                 scenario.metrics().stream().anyMatch(metric -> metric.name().equals("load"));
         if (used && loads < micros) {
-            notes.add("the trace of loads lasts " + Durations.text(loads) + ", and a run takes "
-                    + Durations.text(micros) + ": it begins again; 'network.load.period' stretches it");
+            notes.add("the load trace lasts " + Durations.text(loads) + ", and a run takes " + Durations.text(micros)
+                    + ": it repeats; 'network.load.period' stretches it");
         }
         return notes;
     }

@@ -118,7 +118,7 @@ final class ScenarioChecks {
             if (first != null) {
                 String[] help = key.equals("metric")
                         ? new String[0]
-                        : new String[] {"give one of them a label of its own: {policy: ..., as: \"my label\"}"};
+                        : new String[] {"give one of them a different label: {policy: ..., as: \"my label\"}"};
                 problems.add(Problem.of(
                         ScenarioCodes.SAME_LABEL,
                         origin,
@@ -135,7 +135,8 @@ final class ScenarioChecks {
                         ScenarioCodes.BAD_LABEL,
                         scenario.origin(key, i, "as"),
                         path.child("as"),
-                        "a label is 1 to " + LONGEST_LABEL + " characters on one line, without blanks at its ends"));
+                        "a label must be 1 to " + LONGEST_LABEL
+                                + " characters on one line, without leading or trailing spaces"));
             }
         }
     }
@@ -173,8 +174,8 @@ final class ScenarioChecks {
             problems.add(scenario.problem(
                     ScenarioCodes.NEEDS_PROTOCOL_MODE,
                     "churn",
-                    "peers come and go only in mode protocol",
-                    "set 'mode: protocol', or leave 'churn' out"));
+                    "peers join and leave only in mode protocol",
+                    "set 'mode: protocol', or remove 'churn'"));
         }
     }
 
@@ -191,8 +192,8 @@ final class ScenarioChecks {
             problems.add(block.problem(
                     ScenarioCodes.NEEDS_PROTOCOL_MODE,
                     how.denied() > 0 ? "deny" : "displace",
-                    "far ends speak up, and coordinates are announced, only in mode protocol",
-                    "set 'mode: protocol', or leave it out"));
+                    "peers deny in-links and announce coordinates only in mode protocol",
+                    "set 'mode: protocol', or remove the key"));
         }
         boolean onlyDelay = scenario.sound("metric")
                 && scenario.selections("metric").stream()
@@ -201,8 +202,8 @@ final class ScenarioChecks {
             problems.add(block.problem(
                     ScenarioCodes.NO_FAR_END,
                     "audit",
-                    "what the far end of a link measures, and what coordinates foretell, is comparable only"
-                            + " under the metric delay"));
+                    "an audit compares announced costs with measured or predicted delays, so it needs the metric"
+                            + " delay"));
         }
     }
 
@@ -220,7 +221,9 @@ final class ScenarioChecks {
                 .anyMatch(metric -> !metric.name().equals("delay"));
         if (foretells && others) {
             problems.add(block.problem(
-                    ConfigCodes.NOT_TOGETHER, key, "coordinates foretell delays only, and there are other metrics"));
+                    ConfigCodes.NOT_TOGETHER,
+                    key,
+                    "coordinates predict only delays, but the scenario has other metrics"));
         }
     }
 
@@ -250,7 +253,7 @@ final class ScenarioChecks {
                     ScenarioCodes.TOO_MANY_PEERS,
                     "peers",
                     "the latency model has room for " + latency.maxPeers() + " peers, not for " + peers
-                            + (newcomers > 0 ? ", newcomers among them" : "")
+                            + (newcomers > 0 ? ", including newcomers" : "")
                             + (latency.leftOut().isEmpty() ? "" : "; left out: " + latency.leftOut()),
                     scenario.section("network").selection("latency").name().equals("matrix")
                             ? new String[] {"'choose: virtual' places several peers on each node"}

@@ -10,13 +10,13 @@ import java.util.Optional;
 /** The kinds of mistakes only a scenario can have, {@code E100} and up; and all kinds together, for {@code explain}. */
 public final class ScenarioCodes {
     static final Code TOO_MANY_LINKS = new Code("E101", "more links than there are peers to link to", """
-        A peer can link to every other peer once, so k is at most the number of peers less one. In a grid, the largest k must fit
-        the smallest number of peers. The policy full-mesh links to everyone whatever k is, so a scenario with no other policy
-        may have any k.\
+        A peer can link to every other peer once, so k is at most the number of peers minus one. In a grid, the
+        largest k must fit the smallest number of peers. The policy full-mesh ignores k, so a scenario with no other
+        policy may have any k.\
         """);
 
-    static final Code SAME_LABEL = new Code("E102", "two policies or metrics of one name", """
-        Tables and files tell policies apart by their label, which is the policy's name unless 'as' gives another. Two variants
+    static final Code SAME_LABEL = new Code("E102", "two policies or metrics with the same name", """
+        Tables and files identify policies by their label, which is the policy's name unless 'as' gives another. Two variants
         of one policy need labels:
             policies:
               - best-response
@@ -25,12 +25,12 @@ public final class ScenarioCodes {
         A metric can be listed once.\
         """);
 
-    static final Code BAD_LABEL = new Code("E103", "a label that cannot be printed", """
-        A label given by 'as' heads rows of tables and fills a column of CSV files: it is 1 to 60 characters on one line, and
-        neither begins nor ends with a blank.\
+    static final Code BAD_LABEL = new Code("E103", "invalid label", """
+        A label given with 'as' appears in tables and CSV files. It must be 1 to 60 characters on one line, without
+        leading or trailing spaces.\
         """);
 
-    static final Code NOTHING_MEASURED = new Code("E104", "no time left to measure in", """
+    static final Code NOTHING_MEASURED = new Code("E104", "no time left for measurements", """
         In mode protocol, observations are made every 'sample' after 'warmup' until 'duration'. The warm-up must end at least one
         sample before the end.\
         """);
@@ -40,63 +40,65 @@ public final class ScenarioCodes {
         measured. The limit is given with the error.\
         """);
 
-    static final Code NEEDS_PROTOCOL_MODE = new Code("E106", "a setting that only mode protocol has", """
-        In mode game peers choose in turn, without messages and without anybody leaving. Churn and faults need 'mode: protocol',
-        where every join, ping, announcement and departure is simulated.\
+    static final Code NEEDS_PROTOCOL_MODE = new Code("E106", "a setting that needs mode protocol", """
+        In mode game, peers choose their links in turn; there are no messages and no peer leaves. Churn and faults
+        need 'mode: protocol', which simulates every join, ping, announcement and departure.\
         """);
 
-    static final Code NO_ASSERTION = new Code("E107", "a line of 'assert' that says nothing that can be checked", """
-        Each line compares two sums or products of numbers and figures of the summary, means over the seeds:
+    static final Code NO_ASSERTION = new Code("E107", "invalid line in 'assert'", """
+        Each line compares two sums or products of numbers and summary figures, which are means over the seeds:
             assert: |
               cost.best-response < 0.8 * cost.k-random
               ratio.k-closest > 1.2 where k = 3 and metric = delay
-        Figures are cost, ratio, rewired, links, efficiency, unreachable and bits; after the dot stands a policy's label, in double
-        quotes if it holds more than letters, digits and dashes. A line must hold for every metric, n and k that 'where' lets
-        through; otherwise the run exits with 3.\
+        The figures are cost, ratio, rewired, links, efficiency, unreachable and bits. A policy's label follows the
+        dot, in double quotes if it contains anything but letters, digits and dashes. A line must be true for every
+        metric, n and k that 'where' selects; otherwise the run exits with code 3.\
         """);
 
-    static final Code IDLE_FAULT = new Code("E108", "a fault that can never strike", """
-        A fault names peers by their ids, which are 0 to one less than the number of peers, and begins 'from' some moment of virtual
-        time before the run ends:
+    static final Code IDLE_FAULT = new Code("E108", "a fault that can never happen", """
+        A fault names peers by id, from 0 to the number of peers minus one. Its start, 'from', is a virtual time
+        before the end of the run:
             faults:
               - {fault: partition, from: 20m, until: 25m, peers: "0-9"}
               - {fault: loss, probability: 0.05}
               - {fault: slow, peers: 10%, by: 200ms}
-        A share like 10% names so many of the peers, whatever their number.\
+        A percentage like 10% selects that share of the peers.\
         """);
 
-    static final Code OUT_OF_REACH = new Code("E120", "a policy that cannot be played at that size", """
-        The policy would look at more wirings than can be looked at in hours, let alone in every epoch of every peer. The message
-        says which numbers of peers and links are possible. Run it in a scenario of its own, with fewer peers or links, beside
-        the local search of best-response.\
+    static final Code OUT_OF_REACH = new Code("E120", "a policy that is too slow at this size", """
+        The policy would need hours to evaluate the wirings of a single decision. The error states which numbers of
+        peers and links are feasible. Run it in a separate scenario with fewer peers or links, and compare it there
+        with the local search of best-response.\
         """);
 
-    static final Code NO_FAR_END = new Code("E125", "an audit that has nothing to hold announcements against", """
-        The audit 'far-end' asks the other end of a link what it measured. Both ends measure about the same delay, but not the
-        same load or bandwidth; and network coordinates foretell delays alone. So an audit needs 'metric: delay' alone.\
+    static final Code NO_FAR_END = new Code("E125", "an audit with a metric that it cannot check", """
+        The audit 'far-end' asks the other end of a link for its measurement. Both ends measure about the same delay,
+        but not the same load or bandwidth, and network coordinates predict only delays. An audit therefore needs
+        'metric: delay' and no other metric.\
         """);
 
-    static final Code NO_SUCH_PLACE = new Code("E127", "a region or place where no peer sits", """
-        Peers sit where the latency model places them: in the cities of a generated world, or at the sites of a measured network.
-        The names allowed are given with the error. Regions stand for all their places:
+    static final Code NO_SUCH_PLACE = new Code("E127", "a region or place without peers", """
+        The latency model places peers in the cities of a generated network, or at the sites of a measured one. The
+        error lists the allowed names. A region includes all its places:
             applications:
               - {application: propagation, uplinks: "europe 20.7, asia 15.7, Tokyo 100"}\
         """);
 
     public static final Code TOO_LITTLE_MEMORY = new Code("E126", "more memory needed than the heap has", """
-        Before a run starts, the memory its cells need at once is estimated: a simulation (mode protocol) of n peers with k links
-        needs about 17.6 n^2 + n (6000 + 880 k) bytes at its peak (links beyond 20 a peer count 233 each), a game about a megabyte,
-        n (200 + 18 k), and 8 n an epoch, and as many run at once as there are threads; in mode game a table of 4 n^2 bytes a seed and metric is kept beside,
-        up to 4,096 peers. The data files that are read come on top. A run that cannot fit is refused. Give Java more,
+        Before a run starts, Egoist estimates its peak memory, with one cell running on each thread. A simulation
+        (mode protocol) of n peers with k links needs about 17.6 n^2 + n (6000 + 880 k) bytes; links beyond 20 per
+        peer need 233 bytes each. A game needs about a megabyte, plus n (200 + 18 k) bytes, plus 8 n per epoch. Up to
+        4,096 peers, mode game also keeps a table of 4 n^2 bytes per seed and metric. Data files add to this. A run
+        that cannot fit is rejected. Increase the heap,
             JDK_JAVA_OPTIONS=-Xmx8g egoist sim run FILE
-        or run fewer cells at once (-j 1), fewer peers, or parts of the seeds (--only 'seed < 5'). --dry-run tells the
+        or run fewer cells at once (-j 1), fewer peers, or only some seeds (--only 'seed < 5'). --dry-run prints the
         estimate.\
         """);
 
     static final Code FIXED_WORKLOAD = new Code("E130", "a setting that the flood workload fixes", """
-        'workload: flood' is a load of announcements with known counts, to set simulators side by side: fixed random links, drawn
-        from the seed (42 gives the published ones), fixed delays, nobody comes or goes and nothing goes wrong. What is left to
-        choose is peers, k, seeds, seed and for how long:
+        'workload: flood' is a benchmark for comparing simulators, with a known number of announcements. It has fixed
+        random links drawn from the seed (42 gives the published ones), fixed delays, no churn and no faults. You can
+        set peers, k, seeds, seed and the times:
             mode: protocol
             workload: flood
             peers: 1000
@@ -107,33 +109,35 @@ public final class ScenarioCodes {
             sample: 60s
             warmup: 60s
             duration: 180s
-        Floods begin when the warm-up ends, which is a second or more and a multiple of 'sample'.\
+        Floods begin when the warm-up ends. The warm-up must be at least 1s and a multiple of 'sample'.\
         """);
 
-    static final Code NO_SUCH_AXIS = new Code("E110", "an axis that cannot be swept", """
-        peers, k and metric take several values themselves: 'k: 2..8'. Seeds are counted by 'seeds', policies are listed under
-        'policies'. name, description, assert, sweep and where say nothing about what is simulated. The name of an axis becomes a
-        column of the result files, so it cannot be the name of another column; give such an axis a name of its own:
+    static final Code NO_SUCH_AXIS = new Code("E110", "a key that cannot be swept", """
+        peers, k and metric accept several values directly: 'k: 2..8'. Set the number of seeds with 'seeds', and list
+        policies under 'policies'. name, description, assert, sweep and where do not affect the simulation. The name
+        of an axis becomes a column of the result files, so it must differ from the other columns; rename such an
+        axis:
             sweep:
               share: {key: policies[1].fraction, values: [0.1, 0.2]}\
         """);
 
-    static final Code TOO_MANY_POINTS = new Code("E111", "a sweep of too many points", """
-        Every combination of the values of all axes is an experiment of its own, with all policies, k, n and seeds. More than
-        10,000 combinations are refused; leave some out, or begin with coarser steps.\
+    static final Code TOO_MANY_POINTS = new Code("E111", "a sweep with too many points", """
+        Every combination of axis values is a separate experiment, with all policies, k, n and seeds. The limit is
+        10,000 combinations. Remove some values, or begin with larger steps.\
         """);
 
-    static final Code NO_CONDITION = new Code("E112", "a condition that cannot be read", """
-        'where' and --only are comparisons joined by 'and' (or a comma) and 'or':
+    static final Code NO_CONDITION = new Code("E112", "invalid condition", """
+        'where' and --only take comparisons joined by 'and' (or a comma) and 'or':
             where: loss < 0.1 and k >= 3 or policy = best-response
-        Names are policy, k, n, metric, seed (--only alone) and the axes of the sweep. Operators are = != < <= > >=; after = and
-        != may stand alternatives, 2|4|8, and ranges, 3..5. Text with blanks or commas stands in quotes.\
+        Names are policy, k, n, metric, seed (only for --only) and the axes of the sweep. Operators are = != < <= >
+        >=. The operators = and != also accept alternatives, 2|4|8, and ranges, 3..5. Put text with spaces or commas
+        in quotes.\
         """);
 
     /** For runs: the selection leaves nothing to run. */
     public static final Code NOTHING_LEFT = new Code("E113", "no combination is left", """
-        The condition under 'where', together with --only, lets no combination of axes, n, k, metric and policy through, or
-        --shard asks for a part of a sweep that has fewer cells than parts.\
+        No combination of axes, n, k, metric and policy satisfies both 'where' and --only, or --shard selects an empty
+        part of a sweep that has fewer cells than parts.\
         """);
 
     /** What other configurations say of files, with the forms of measured networks. */

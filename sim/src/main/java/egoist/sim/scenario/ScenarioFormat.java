@@ -47,15 +47,16 @@ public final class ScenarioFormat {
         Shape.Selected policy = new Shape.Selected(
                 registries.policies(),
                 "policy",
-                List.of(Parameter.text("as", null, "what tables and files call it, if not by its name")),
+                List.of(Parameter.text("as", null, "label in tables and result files; the policy's name by default")),
                 programs.of(WiringPolicy.class));
         return List.of(
-                Key.of(Parameter.text("name", "", "what reports call the scenario; the file's name if left out")),
-                Key.of(Parameter.text("description", "", "what the scenario is to show, a sentence or two")),
+                Key.of(Parameter.text("name", "", "name of the scenario in reports; the file name by default")),
+                Key.of(Parameter.text("description", "", "what the scenario shows, in a sentence or two")),
                 Key.of(Parameter.text(
                         "assert",
                         "",
-                        "what must hold of the results, a line each, like cost.best-response < 0.8 * cost.k-random")),
+                        "conditions that the results must meet, one per line, like cost.best-response < 0.8 *"
+                                + " cost.k-random")),
                 Key.of(Parameter.choice(
                         "mode",
                         "game",
@@ -65,10 +66,10 @@ public final class ScenarioFormat {
                         "workload",
                         "overlay",
                         List.of("overlay", "flood"),
-                        "in mode protocol, overlay: peers wire themselves; flood: they announce fixed links, a load to"
-                                + " measure simulators by")),
+                        "in mode protocol, overlay: peers choose their links; flood: peers announce fixed links,"
+                                + " as a benchmark for simulators")),
                 peers(),
-                sweep("k", 1, MOST_PEERS - 1, "links each peer may have; several make a grid"),
+                sweep("k", 1, MOST_PEERS - 1, "number of links per peer; several values make a grid"),
                 new Key(
                         "metric",
                         new Shape.Several(
@@ -77,25 +78,31 @@ public final class ScenarioFormat {
                                 "metrics"),
                         registries.metrics().names().iterator().next(),
                         false,
-                        "what a link costs; several make a grid"),
+                        "how the cost of a link is measured; several values make a grid"),
                 Key.selected(
                         "preferences",
                         new Shape.Selected(registries.preferences(), "model", List.of()),
-                        "how much a peer cares for each target"),
+                        "the weight that a peer gives to each target"),
                 Key.of(Parameter.number(
                         "penalty",
                         0.0,
                         0,
                         1e12,
-                        "M, what an unreachable target costs, in ms or units of load; 0: n times the costliest link")),
+                        "M, the cost of an unreachable target, in ms or units of load; 0 for n times the most"
+                                + " expensive link")),
                 Key.of(Parameter.integer(
-                        "seeds", 10, 1, 10_000, "replications: worlds in which every policy, k and metric is tried")),
+                        "seeds",
+                        10,
+                        1,
+                        10_000,
+                        "number of replications; each tests every policy, k and metric on the same random"
+                                + " network")),
                 Key.of(Parameter.integer(
                         "seed",
                         1,
                         0,
                         Integer.MAX_VALUE,
-                        "from which all chance follows; the same seed, the same results")),
+                        "seed of all random numbers; the same seed gives the same results")),
                 new Key(
                         "policies",
                         new Shape.Several(policy, "policies"),
@@ -107,27 +114,28 @@ public final class ScenarioFormat {
                         new Shape.Sweeps(),
                         null,
                         false,
-                        "other settings that take several values, each combination an experiment of its own"),
+                        "other settings to vary; each combination of their values is a separate experiment"),
                 Key.of(Parameter.text(
                         "where",
                         "",
-                        "which combinations are run, by axis, policy, metric, n and k, like loss < 0.1 or k = 2")));
+                        "condition on axes, policy, metric, n and k that selects the combinations to run, like"
+                                + " loss < 0.1 or k = 2")));
     }
 
     /** The world it is compared in, and for how long. */
     private static List<Key> circumstances(ScenarioRegistries registries, OwnPrograms programs) {
         return List.of(
-                Key.block("network", network(registries, programs), "the network under the overlay"),
+                Key.block("network", network(registries, programs), "the underlying network"),
                 Key.selected(
                         "churn",
                         new Shape.Selected(registries.churns(), "model", List.of(), programs.of(ChurnModel.class)),
-                        "how peers come and go"),
+                        "how peers join and leave"),
                 new Key(
                         "faults",
                         new Shape.Several(new Shape.Selected(registries.faults(), "fault", List.of()), "faults"),
                         registries.faults().names().iterator().next(),
                         false,
-                        "what goes wrong, for whom and when, stacked, in mode protocol"),
+                        "faults to inject, each with its peers and period, in mode protocol"),
                 new Key(
                         "applications",
                         new Shape.Several(
@@ -135,27 +143,28 @@ public final class ScenarioFormat {
                                 "applications"),
                         registries.applications().names().iterator().next(),
                         false,
-                        "what the final wirings are tried for, in measures.csv"),
+                        "applications to evaluate on the final wirings; results go to measures.csv"),
                 Key.block(
                         "misbehaviour",
                         Shape.Block.of(Misbehaviour.parameters()),
-                        "who lies about links or relays nothing, and what others make of it"),
-                Key.block("game", Shape.Block.of(GameConfig.parameters()), "how the game is played, in mode game"),
+                        "peers that lie about their links or refuse to forward, and how others audit them"),
+                Key.block("game", Shape.Block.of(GameConfig.parameters()), "rules of the game, in mode game"),
                 Key.block(
                         "protocol",
                         Shape.Block.of(PeerConfig.parameters()),
-                        "timers and habits of every peer, in mode protocol; a node's file takes the same block"),
-                duration("duration", "1h", "1s", "virtual time that is simulated, in mode protocol"),
-                duration("warmup", "10m", "0s", "how much of it, from the start, is not measured, in mode protocol"),
-                duration("sample", "60s", "1ms", "from one observation to the next, in mode protocol"),
-                duration("join-over", "1s", "0s", "over which time the first peers join, in mode protocol"),
-                duration("decision", "100ms", "0s", "how long a peer takes to choose a wiring, in mode protocol"),
+                        "timers and options of every peer, in mode protocol; a node's configuration takes the"
+                                + " same block"),
+                duration("duration", "1h", "1s", "virtual time to simulate, in mode protocol"),
+                duration("warmup", "10m", "0s", "initial part of the duration that is not measured, in mode protocol"),
+                duration("sample", "60s", "1ms", "time between observations, in mode protocol"),
+                duration("join-over", "1s", "0s", "period during which the initial peers join, in mode protocol"),
+                duration("decision", "100ms", "0s", "time that a peer takes to choose a wiring, in mode protocol"),
                 Key.of(Parameter.choice(
                         "engine",
                         "quick",
                         List.of("quick", "plain"),
-                        "in mode protocol, quick: events that change nothing are spared; plain: none is; the results are"
-                                + " the same")));
+                        "in mode protocol, quick: skips events that change nothing; plain: simulates every event;"
+                                + " the results are the same")));
     }
 
     private static Shape.Block network(ScenarioRegistries registries, OwnPrograms programs) {
@@ -163,11 +172,11 @@ public final class ScenarioFormat {
                 Key.selected(
                         "latency",
                         new Shape.Selected(registries.latencies(), "model", List.of(), programs.of(LatencyModel.class)),
-                        "how long messages travel"),
+                        "the delays between peers"),
                 model("jitter", registries.jitters(), "how latency changes with time"),
-                model("load", registries.loads(), "how busy peers are"),
-                model("bandwidth", registries.bandwidths(), "how much bandwidth is available between peers"),
-                Key.of(Parameter.number("loss", 0.0, 0, 1, "probability that a message is lost on its way"))));
+                model("load", registries.loads(), "the processor load of peers"),
+                model("bandwidth", registries.bandwidths(), "the available bandwidth between peers"),
+                Key.of(Parameter.number("loss", 0.0, 0, 1, "probability that a message is lost"))));
     }
 
     private static Key model(String name, Registry<?> registry, String description) {
@@ -176,8 +185,8 @@ public final class ScenarioFormat {
 
     private static Key peers() {
         String description =
-                "number of peers n; several make a grid; all: every node of a measured network; at most 50: so many of"
-                        + " them";
+                "number of peers n; several values make a grid; all: every node of a measured network; at most"
+                        + " 50: every node, up to 50";
         Parameter number = Parameter.integer("peers", null, 2, MOST_PEERS, description);
         return new Key(
                 "peers", new Shape.Sweep(number, MeasuredPeers.WORDS, "all"), MeasuredPeers.ALL, false, description);

@@ -78,17 +78,17 @@ final class SweepChecks {
         if (NOT_SWEPT.contains(axis.key())) {
             boolean grid = List.of("peers", "k", "metric").contains(axis.key());
             String help = grid
-                    ? "write '" + axis.key() + ": [...]' at the top"
+                    ? "write '" + axis.key() + ": [...]' at the top level"
                     : "'egoist sim explain E110' gives the reason";
             problems.add(Problem.of(
-                    ScenarioCodes.NO_SUCH_AXIS, axis.origin(), path, "'" + axis.key() + "' is no axis", help));
+                    ScenarioCodes.NO_SUCH_AXIS, axis.origin(), path, "'" + axis.key() + "' cannot be an axis", help));
         } else if (COLUMNS.contains(axis.name()) || axis.name().chars().anyMatch(Character::isISOControl)) {
             problems.add(Problem.of(
                     ScenarioCodes.NO_SUCH_AXIS,
                     axis.origin(),
                     path,
-                    "'" + axis.name() + "' is a column of the result files already",
-                    "give the axis a name of its own: {my-name: {key: " + axis.key() + ", values: ...}}"));
+                    "'" + axis.name() + "' is already a column of the result files",
+                    "give the axis another name: {my-name: {key: " + axis.key() + ", values: ...}}"));
         }
     }
 
@@ -100,7 +100,7 @@ final class SweepChecks {
                     Condition.parse(scenario.parameters().text("where")).names()) {
                 if (!known.contains(name)) {
                     throw new IllegalArgumentException(
-                            "there is no '" + name + "' to choose by; there are " + String.join(", ", known));
+                            "there is no '" + name + "' to select by; there are " + String.join(", ", known));
                 }
             }
         } catch (IllegalArgumentException e) {

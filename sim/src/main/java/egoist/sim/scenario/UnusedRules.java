@@ -161,7 +161,7 @@ final class UnusedRules {
         } else if (!name.equals("none")) {
             partly(subject, "network.loss|faults", "it measures the final links, without loss or faults");
             if (!name.equals("updates")) {
-                partly(subject, "preferences", "all pairs count alike");
+                partly(subject, "preferences", "all pairs have the same weight");
             }
         }
     }

@@ -116,14 +116,14 @@ final class WorldChecks {
                 List<String> help = new ArrayList<>();
                 Nearest.of(name, known).ifPresent(near -> help.add("did you mean '" + near + "'?"));
                 if (name.contains(",")) {
-                    help.add("each needs Mbit/s of its own: europe 20.7, asia 15.7");
+                    help.add("give each name a rate in Mbit/s: europe 20.7, asia 15.7");
                 }
-                help.add(known.isEmpty() ? "nobody knows where peers of this network sit" : "allowed: " + allowed);
+                help.add(known.isEmpty() ? "this network has no locations for its peers" : "allowed: " + allowed);
                 problems.add(Problem.of(
                         ScenarioCodes.NO_SUCH_PLACE,
                         section.origin("applications", application, Propagation.UPLINKS),
                         KeyPath.ROOT.child("applications").child(application).child(Propagation.UPLINKS),
-                        "no peer sits in '" + name + "'",
+                        "no peer is located in '" + name + "'",
                         help.toArray(String[]::new)));
             }
         }

@@ -34,7 +34,7 @@ public final class Build {
                 try {
                     collect(Path.of(source.getLocation().toURI()), checksums);
                 } catch (URISyntaxException e) {
-                    throw new IOException("the program is at no readable place: " + source.getLocation(), e);
+                    throw new IOException("cannot read the location of Egoist's classes: " + source.getLocation(), e);
                 }
             }
         }

@@ -88,7 +88,7 @@ public final class CellCodec {
             in.reset();
             return read(in, cell, figures);
         } catch (CsvParseException | UncheckedIOException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw new IOException("a damaged cell", e);
+            throw new IOException("damaged cell file", e);
         }
     }
 
@@ -102,10 +102,10 @@ public final class CellCodec {
         }
         List<String> head = lines.get(0);
         if (!head.get(0).equals(HEAD) || !head.get(1).equals(VERSION)) {
-            throw new IOException("a cell of another format");
+            throw new IOException("cell file in an unknown format");
         }
         if (!lines.get(lines.size() - 1).get(0).equals(END)) {
-            throw new IOException("a cell without its end");
+            throw new IOException("truncated cell file");
         }
         Map<String, Double> values = new LinkedHashMap<>();
         List<Measured> measures = new ArrayList<>();

@@ -63,7 +63,7 @@ final class FirstCellFormat {
             measures.add(new Measured(text(in), text(in), in.readDouble()));
         }
         if (in.read() >= 0) {
-            throw new IOException("bytes behind the end of a cell");
+            throw new IOException("extra bytes at the end of a cell file");
         }
         return new CellRecord(new Replication(cell, figures, traceHash, measures), new CellRows(rows), places, notes);
     }
@@ -89,7 +89,7 @@ final class FirstCellFormat {
     private static int count(DataInputStream in) throws IOException {
         int count = in.readInt();
         if (count < 0 || count > MOST_BYTES) {
-            throw new IOException("a damaged cell");
+            throw new IOException("damaged cell file");
         }
         return count;
     }

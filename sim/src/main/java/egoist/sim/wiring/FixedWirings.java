@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class FixedWirings implements WiringPolicy {
     private static final List<Parameter> PARAMETERS = List.of(
             Parameter.file("file", null, "the links: wirings.csv of a run, any table with columns from,to, or GraphML"),
-            Parameter.text("of", "", "whose links, where the file has those of several policies"));
+            Parameter.text("of", "", "the policy whose links to use, if the file has several"));
 
     private final LinkFile links;
     private final String of;
@@ -47,7 +47,7 @@ public final class FixedWirings implements WiringPolicy {
         Registry<WiringPolicy> all = new Registry<>(policies.kind());
         policies.entries()
                 .forEach(entry -> all.add(entry.name(), entry.description(), entry.parameters(), entry.factory()));
-        return all.add("wirings", "links from a file, which all peers keep", PARAMETERS, FixedWirings::read);
+        return all.add("wirings", "fixed links from a file", PARAMETERS, FixedWirings::read);
     }
 
     private static FixedWirings read(Parameters parameters) {
@@ -93,8 +93,9 @@ public final class FixedWirings implements WiringPolicy {
             }
             if (targets.get(from).size() > degree(wanted.degree, known.length, from)) {
                 throw new DataException(link.place() + ": peer " + link.from() + " has more than k = " + wanted.degree
-                        + " links" + (bothWays ? ", each of which counts twice because it leads both ways" : "")
-                        + (links.columns().contains("k") ? "" : "; give k at least as many"));
+                        + " links"
+                        + (bothWays ? ", each of which counts twice because it is used in both directions" : "")
+                        + (links.columns().contains("k") ? "" : "; increase k"));
             }
         }
         Wiring[] all = new Wiring[known.length];
@@ -137,7 +138,7 @@ public final class FixedWirings implements WiringPolicy {
         } else if (left.size() > 1) {
             throw DataException.in(
                     links.file(),
-                    "has links of several policies: say by 'of' which, of " + String.join(", ", values(left, 0)));
+                    "has links of several policies: select one with 'of' from " + String.join(", ", values(left, 0)));
         }
         return left.values().iterator().next();
     }
@@ -150,7 +151,7 @@ public final class FixedWirings implements WiringPolicy {
         if (found.isEmpty()) {
             throw DataException.in(
                     links.file(),
-                    "has no links of " + what + value + ", but of " + String.join(", ", values(all, column)));
+                    "has no links of " + what + value + ", only of " + String.join(", ", values(all, column)));
         }
         return found;
     }
@@ -188,7 +189,7 @@ public final class FixedWirings implements WiringPolicy {
     public Wiring choose(WiringProblem problem) {
         Wiring[] all = wirings;
         if (all == null) {
-            throw new IllegalStateException("links of a file are those of a world, and none was given");
+            throw new IllegalStateException("links from a file need a world, but none was given");
         }
         if (problem.self() >= all.length) {
             return Wiring.EMPTY;

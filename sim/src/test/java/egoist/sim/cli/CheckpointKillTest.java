@@ -93,7 +93,7 @@ class CheckpointKillTest {
             }
         }
         String log = Files.readString(log());
-        assertTrue(log.contains("goes on from a checkpoint at "), log);
+        assertTrue(log.contains("resumes from a checkpoint at "), log);
         Map<String, String> expected = tables(calm);
         assertTrue(expected.size() >= 7, expected.keySet().toString());
         assertEquals(expected.keySet(), tables(killed).keySet());

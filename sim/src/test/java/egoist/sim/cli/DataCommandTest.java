@@ -56,7 +56,7 @@ class DataCommandTest {
                 "index,name,lat,lon\n0,Lima,,\n1,Oslo,,\n2,Rome,,\n",
                 Files.readString(folder.resolve("plain.nodes.csv")));
         Run again = Run.egoist("data", pairs, "--out", plain.toString()).expect(ExitCodes.USAGE);
-        assertTrue(again.err().contains("exists already; it was not touched"), again.err());
+        assertTrue(again.err().contains("already exists; it was not changed"), again.err());
         String read = Run.egoist("data", plain.toString()).expect(ExitCodes.OK).out();
         assertTrue(read.startsWith("plain.csv: matrix, 3 nodes, names from the file plain.nodes.csv"), read);
     }

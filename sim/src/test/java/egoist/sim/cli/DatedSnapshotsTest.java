@@ -43,12 +43,10 @@ class DatedSnapshotsTest {
         Run run =
                 Run.egoist("run", scenario.toString(), "--out", out.toString()).expect(ExitCodes.OK);
         assertTrue(run.err().contains("the first of 4 snapshots, the last being net-2024-02-03.csv"), run.err());
-        assertFalse(run.err().contains("begin again"), run.err());
+        assertFalse(run.err().contains("they repeat"), run.err());
         assertEquals(25, ResultFolder.open(out).summary().get(0).cost().mean(), 1e-9);
         Run longer = Run.egoist("validate", scenario.toString(), "--set", "game.epochs=9")
                 .expect(ExitCodes.OK);
-        assertTrue(
-                longer.out().contains("note: the snapshots last 8h, and a run takes 9h: they begin again"),
-                longer.out());
+        assertTrue(longer.out().contains("note: the snapshots last 8h, and a run takes 9h: they repeat"), longer.out());
     }
 }

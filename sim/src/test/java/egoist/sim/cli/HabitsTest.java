@@ -109,10 +109,10 @@ class HabitsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         rnu                                       | there is no command 'rnu'                            | run
-        list policy                               | 'policy' is none of policies, metrics, models | policies
-        run x.yaml --format xml                   | --format: 'xml' is none of table, csv, json, markdown |
-        run x.yaml --format jsno                  | --format: 'jsno' is none of table, csv, json, markdown | json
-        plot results --format pgn                 | --format: 'pgn' is none of                           | png
+        list policy                               | 'policy' is not one of policies, metrics, models | policies
+        run x.yaml --format xml                   | --format: 'xml' is not one of table, csv, json, markdown |
+        run x.yaml --format jsno                  | --format: 'jsno' is not one of table, csv, json, markdown | json
+        plot results --format pgn                 | --format: 'pgn' is not one of                           | png
         run x.yaml --outt=there                   | there is no option '--outt=there'                    | --out
         run x.yaml --sed 5                        | there is no option '--sed'                           | --set
         run x.yaml --onli=k=2                     | there is no option '--onli=k=2'                      | --only

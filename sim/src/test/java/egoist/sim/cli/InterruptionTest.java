@@ -79,7 +79,7 @@ class InterruptionTest {
             assertTrue(process.waitFor(60, TimeUnit.SECONDS), "still running a minute after Ctrl-C");
             String log = Files.readString(folder.resolve("log"));
             assertEquals(130, process.exitValue(), log);
-            assertTrue(log.contains("interrupted; the results hold what was finished"), log);
+            assertTrue(log.contains("interrupted; finished results are written"), log);
             List<String> runs = Files.readAllLines(out.resolve("runs.csv"));
             assertTrue(runs.size() > 20 && runs.size() < 14_001, "rows: " + runs.size());
             int columns = runs.get(0).split(",", -1).length;
@@ -99,15 +99,14 @@ class InterruptionTest {
         try {
             awaitRows(out.resolve("runs.csv"), process);
             interrupt(process);
-            while (process.isAlive()
-                    && !Files.readString(folder.resolve("log")).contains("Ctrl-C again ends at once")) {
+            while (process.isAlive() && !Files.readString(folder.resolve("log")).contains("Ctrl-C again to abort")) {
                 Thread.sleep(5);
             }
             interrupt(process);
             assertTrue(process.waitFor(60, TimeUnit.SECONDS), "still running a minute after Ctrl-C");
             String log = Files.readString(folder.resolve("log"));
             assertEquals(130, process.exitValue(), log);
-            assertTrue(log.contains("ended at once; finished cells are kept"), log);
+            assertTrue(log.contains("aborted; finished cells are kept"), log);
             assertTrue(Files.readString(out.resolve("manifest.json")).contains("\"status\" : \"running\""));
         } finally {
             process.destroyForcibly();
@@ -119,13 +118,12 @@ class InterruptionTest {
     void aLongSimulationIsKeptAndGoesOnFromThere() throws IOException, InterruptedException {
         Path out = folder.resolve("out");
         String first = interruptedSimulation(out);
-        Matcher kept = Pattern.compile(
-                        "is kept as it is at (.+) in (.+\\.checkpoint); the same command goes on from there")
+        Matcher kept = Pattern.compile("was saved at (.+) in (.+\\.checkpoint); the same command resumes from there")
                 .matcher(first);
         assertTrue(kept.find(), first);
         assertTrue(Files.exists(Path.of(kept.group(2))), first);
         String second = interruptedSimulation(out);
-        assertTrue(second.contains("goes on from a checkpoint at " + kept.group(1)), first + second);
+        assertTrue(second.contains("resumes from a checkpoint at " + kept.group(1)), first + second);
         Matcher later = kept.pattern().matcher(second);
         assertTrue(later.find(), second);
         assertTrue(Durations.micros(later.group(1)) > Durations.micros(kept.group(1)), first + second);

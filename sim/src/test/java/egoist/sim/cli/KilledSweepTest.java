@@ -115,7 +115,7 @@ class KilledSweepTest {
         Map<Path, FileTime> before = stored(name);
         finish(name);
         assertTrue(
-                Files.readString(folder.resolve("log")).contains("cells are finished already"), "nothing was resumed");
+                Files.readString(folder.resolve("log")).contains("cells are already finished"), "nothing was resumed");
         Map<Path, FileTime> after = stored(name);
         before.forEach((path, time) -> assertEquals(time, after.get(path), "run again: " + path));
         runUndisturbed("undisturbed-" + seed);
@@ -165,7 +165,7 @@ class KilledSweepTest {
         assertTrue(process.waitFor(2, TimeUnit.MINUTES), "still running");
         String log = Files.readString(folder.resolve("log"));
         assertEquals(ExitCodes.USAGE, process.exitValue(), log);
-        assertTrue(log.contains("cannot write results to") && log.contains("the same command goes on"), log);
+        assertTrue(log.contains("cannot write results to") && log.contains("the same command resumes"), log);
         kept = stored(name);
         assertTrue(!kept.isEmpty(), "the disk was full before the first cell");
     }

@@ -52,8 +52,8 @@ class OtherBuildsTest {
                 .err();
         assertTrue(
                 told.contains("another build of Egoist (commit 915b12169b98) keeps its work in " + cells
-                        + " (finished cells: 1, checkpoints: 1, bb.checkpoint); this one runs every cell anew and leaves"
-                        + " that"),
+                        + " (finished cells: 1, checkpoints: 1, bb.checkpoint); this build runs every cell again and keeps"
+                        + " those files"),
                 told);
         egoist("run", scenario, "--out", out.toString(), "--force").expect(ExitCodes.OK);
         assertTrue(Files.exists(cells.resolve("aa.gz")));

@@ -123,10 +123,10 @@ class OwnProgramsTest {
     void anEditRunsTheCellsOfThatPolicyAlone() throws IOException {
         own.allowed();
         run().expect(0);
-        assertTrue(run().expect(0).err().contains("4 of 4 cells are finished already"));
+        assertTrue(run().expect(0).err().contains("4 of 4 cells are already finished"));
         own.write("Closest.java", OwnFiles.CLOSEST.replace("problem.degree()", "1"));
         Run edited = run().expect(0);
-        assertTrue(edited.err().contains("2 of 4 cells are finished already"), edited.err());
+        assertTrue(edited.err().contains("2 of 4 cells are already finished"), edited.err());
         Path runs = results().resolve("runs.csv");
         assertFalse(OwnFiles.lines(runs, "k-closest").equals(OwnFiles.lines(runs, "Closest.java")));
     }
@@ -197,14 +197,14 @@ class OwnProgramsTest {
         own.allowed();
         run("--set", set("lots: 2, share: 1, way: far")).expect(0);
         mistake("lots: x", "E012 policies[0].lots: must be a whole number");
-        mistake("way: fa", "'fa' is none of the allowed values\n", "did you mean 'far'?");
-        mistake("lot: 2", "'lot' is no parameter of policy", "did you mean 'lots'?");
+        mistake("way: fa", "'fa' is not an allowed value\n", "did you mean 'far'?");
+        mistake("lot: 2", "'lot' is not a parameter of policy", "did you mean 'lots'?");
         mistake("lots: 65", "E021 policies[0]: ", "'lots' is at most 64");
         assertTrue(run("--set", set("lots: 7"))
                 .expect(2)
                 .err()
                 .contains("Drawn.java line 20: java.lang.IllegalStateException: seven (peer "));
-        assertTrue(run("--set", set("lots: 8")).expect(2).err().contains("is no peer it may link to (peer "));
+        assertTrue(run("--set", set("lots: 8")).expect(2).err().contains("is not a peer that it may link to (peer "));
     }
 
     private String set(String parameters) {
@@ -281,11 +281,11 @@ class OwnProgramsTest {
         run().expect(0);
         List<String> metrics = Files.readAllLines(results().resolve("summary.csv"));
         assertTrue(metrics.stream().anyMatch(line -> line.contains("Far.java")), metrics.toString());
-        assertTrue(run().expect(0).err().contains("8 of 8 cells are finished already"));
+        assertTrue(run().expect(0).err().contains("8 of 8 cells are already finished"));
         own.write("Far.java", Files.readString(own.folder.resolve("Far.java")) + "// edited\n");
-        assertTrue(run().expect(0).err().contains("4 of 8 cells are finished already"));
+        assertTrue(run().expect(0).err().contains("4 of 8 cells are already finished"));
         own.write("Line.java", Files.readString(own.folder.resolve("Line.java")) + "// edited\n");
         Run world = run().expect(0);
-        assertFalse(world.err().contains("finished already"), world.err());
+        assertFalse(world.err().contains("already finished"), world.err());
     }
 }

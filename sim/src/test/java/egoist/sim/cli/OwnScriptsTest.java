@@ -129,7 +129,7 @@ class OwnScriptsTest {
         assertEquals(lines("k-closest"), lines("data.py"));
         own.write("skip.txt", "3");
         String said = run("k-closest, data.py").expect(0).err();
-        assertTrue(said.contains("2 of 4 cells are finished already") && !said.contains("a change of"), said);
+        assertTrue(said.contains("2 of 4 cells are already finished") && !said.contains("a change of"), said);
         assertNotEquals(lines("k-closest"), lines("data.py"));
     }
 
@@ -153,7 +153,11 @@ class OwnScriptsTest {
     void eachMisbehaviourEndsTheCellWithASentence() throws IOException {
         Map<String, String> expected = new LinkedHashMap<>();
         python(expected, "zero", "1 / 0", "zero.py line 2: ZeroDivisionError: division by zero (peer ");
-        python(expected, "self", "return [problem.self]", ", the peer itself, is no peer it may link to (peer ");
+        python(
+                expected,
+                "self",
+                "return [problem.self]",
+                ", the peer itself, is not a peer that it may link to (peer ");
         python(expected, "nothing", "pass", "nothing.py: TypeError: choose returned nothing");
         python(
                 expected,
@@ -239,8 +243,10 @@ class OwnScriptsTest {
         assertTrue(
                 later.err()
                                 .contains(
-                                        "E024 policies: later speaks version 2 of the questions, and this Egoist version 1")
-                        || later.err().contains("later speaks version 2 of the questions, and this Egoist version 1"),
+                                        "E024 policies: later uses version 2 of the program protocol, but this Egoist uses version 1")
+                        || later.err()
+                                .contains(
+                                        "later uses version 2 of the program protocol, but this Egoist uses version 1"),
                 later.err());
         own.write("plain", "no program");
         assertTrue(run("./plain").expect(2).err().contains("plain is not executable"));
@@ -254,7 +260,7 @@ class OwnScriptsTest {
         assertEquals(lines("k-closest"), lines("closest.py"));
         own.write("order.py", "def first(problem):\n    return problem.nearest()[-problem.k:]\n");
         Run edited = run("k-closest, closest.py").expect(0);
-        assertTrue(edited.err().contains("2 of 4 cells are finished already"), edited.err());
+        assertTrue(edited.err().contains("2 of 4 cells are already finished"), edited.err());
         assertNotEquals(lines("k-closest"), lines("closest.py"));
         own.write("order.py", "");
         assertTrue(Run.egoist("verify", results().toString()).expect(0).out().contains("its copy"));
@@ -266,7 +272,7 @@ class OwnScriptsTest {
         own = new OwnFiles(temporary.resolve("new"));
         String file = own.folder.resolve("my-policy.py").toString();
         Run.egoist("init", file).expect(0);
-        assertTrue(Run.egoist("init", file).expect(2).err().contains("exists already"));
+        assertTrue(Run.egoist("init", file).expect(2).err().contains("already exists"));
         assertTrue(Run.egoist("list", "policies", file)
                 .expect(0)
                 .out()

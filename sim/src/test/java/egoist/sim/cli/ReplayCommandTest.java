@@ -193,9 +193,9 @@ class ReplayCommandTest {
             own.allowed();
             assertReplay(0, "identical", file);
             own.write("Closest.java", OwnFiles.CLOSEST + "// edited");
-            assertReplay(2, policy + " as it was then, and it has changed, is needed", file);
+            assertReplay(2, policy + ", which has changed since then, is needed", file);
             Files.delete(policy);
-            assertReplay(2, policy + ", which is not there, is needed", file);
+            assertReplay(2, policy + ", which is missing, is needed", file);
         }
     }
 

@@ -119,7 +119,7 @@ class RunCommandTest {
         Outcome wrong = run(folder.resolve("b"), "--set", "peers=ten", "--set", "polices=k-random");
         assertEquals(ExitCodes.USAGE, wrong.code());
         assertTrue(wrong.err().contains("did you mean 'policies'?"), wrong.err());
-        assertTrue(wrong.err().contains("2 mistakes"), wrong.err());
+        assertTrue(wrong.err().contains("2 errors"), wrong.err());
         assertFalse(Files.exists(folder.resolve("b")), "nothing is written for a scenario that cannot run");
     }
 
@@ -138,7 +138,7 @@ class RunCommandTest {
         Files.writeString(out.resolve("thesis.tex"), "do not lose me");
         Outcome outcome = run(out);
         assertEquals(ExitCodes.USAGE, outcome.code());
-        assertTrue(outcome.err().contains("holds other files"), outcome.err());
+        assertTrue(outcome.err().contains("contains other files"), outcome.err());
         assertEquals("do not lose me", Files.readString(out.resolve("thesis.tex")));
         assertFalse(Files.exists(out.resolve("manifest.json")));
         Outcome file = run(out.resolve("thesis.tex"));
@@ -176,7 +176,7 @@ class RunCommandTest {
         Outcome outcome = egoist("validate", scenario(SMALL).toString());
         assertEquals(ExitCodes.OK, outcome.code(), outcome.err());
         assertTrue(
-                outcome.out().matches("ok: small, 30 cells, about [0-9.]+ s on [0-9]+ cores? by a rough model.*\n"),
+                outcome.out().matches("ok: small, 30 cells, about [0-9.]+ s on [0-9]+ cores? from a rough model.*\n"),
                 outcome.out());
     }
 
@@ -260,7 +260,7 @@ class RunCommandTest {
                 Outcome outcome = egoist(arguments.toArray(new String[0]));
                 String which = file + ": " + outcome.err();
                 assertEquals(ExitCodes.USAGE, outcome.code(), which);
-                assertTrue(outcome.err().contains("mistake"), which);
+                assertTrue(outcome.err().matches("(?s).*\\d errors?; see .*"), which);
                 assertFalse(outcome.err().contains("\tat "), which);
                 assertEquals("", outcome.out(), which);
                 arguments.set(0, "validate");

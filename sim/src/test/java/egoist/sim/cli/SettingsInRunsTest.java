@@ -139,7 +139,7 @@ class SettingsInRunsTest {
                 attempt(scenario, "preferences.file=@typo.csv").expect(2).err(),
                 "typo.csv has no weight for the node 'north'; its nearest name is 'nort'");
         own.write("three.csv", "9,1,1\n");
-        assertContains(run(scenario, "peers=3", "preferences.file=@three.csv").err(), "belong to peer ids");
+        assertContains(run(scenario, "peers=3", "preferences.file=@three.csv").err(), "refer to peer ids");
     }
 
     @Test

@@ -97,7 +97,7 @@ class SweepTest {
         assertEquals(8, before.size());
         Run more = run("some");
         assertTrue(
-                more.expect(ExitCodes.OK).err().contains("8 of " + CELLS + " cells are finished already"), more.err());
+                more.expect(ExitCodes.OK).err().contains("8 of " + CELLS + " cells are already finished"), more.err());
         List<FileTime> after = storedTimes("some");
         assertTrue(after.containsAll(before), "a finished cell was written again");
         run("whole").expect(ExitCodes.OK);
@@ -105,7 +105,7 @@ class SweepTest {
         Run seed = run("some", "--seed", "7");
         assertTrue(seed.err().contains("replacing the results"), seed.err());
         Run forced = run("whole", "--force");
-        assertTrue(!forced.err().contains("finished already"), forced.err());
+        assertTrue(!forced.err().contains("already finished"), forced.err());
         assertSameCsv(folder.resolve("whole"), folder.resolve("whole"));
     }
 
@@ -146,7 +146,7 @@ class SweepTest {
         assertTrue(merge("no", "part-1", "part-2", "foreign")
                 .expect(ExitCodes.USAGE)
                 .err()
-                .contains("another sweep"));
+                .contains("a different sweep"));
         assertTrue(merge("no", "whole").expect(ExitCodes.USAGE).err().contains("without --shard"));
         assertTrue(!Files.exists(folder.resolve("no")), "nothing is written for parts that make no whole");
     }
@@ -187,7 +187,8 @@ class SweepTest {
                 .expect(ExitCodes.OK);
         assertSameCsv(folder.resolve("until"), folder.resolve("again"));
         Run given = run("few", "--only", "k=2,eps=0,game.epochs=3", "--until-ci", "0.1%", "--max-seeds", "3");
-        assertTrue(given.expect(ExitCodes.OK).err().contains("wider than asked after 3 seeds"), given.err());
+        assertTrue(
+                given.expect(ExitCodes.OK).err().contains("wider interval than requested after 3 seeds"), given.err());
         run("no", "--until-ci", "2%", "--shard", "1/2").expect(ExitCodes.USAGE);
     }
 

@@ -181,7 +181,7 @@ class CheckpointedRunTest {
         byte[] unused = Files.readAllBytes(file);
         assertSame(expected, run(watch("another"), Integer.MAX_VALUE));
         assertTrue(told.get(0).contains("another scenario"), told.toString());
-        assertTrue(told.get(0).endsWith("; it stays as " + file + ".unused-1"), told.toString());
+        assertTrue(told.get(0).endsWith("; the file is kept as " + file + ".unused-1"), told.toString());
         assertArrayEquals(unused, Files.readAllBytes(Path.of(file + ".unused-1")));
         Files.write(file, new byte[] {1, 2, 3});
         assertSame(expected, run(watch("me"), Integer.MAX_VALUE));

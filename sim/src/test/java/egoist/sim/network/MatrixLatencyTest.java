@@ -166,9 +166,7 @@ class MatrixLatencyTest {
         Map<String, Object> all = Map.of("file", first, "last", 12, "period", "10s", "choose", "first");
         World world = Worlds.world("snapshots", all, 2, 1);
         assertEquals(
-                List.of(
-                        "snapshot s-10.csv is missing; the one before follows on the one after",
-                        "snapshot s-12.csv is missing; the one before follows on the one after"),
+                List.of("snapshot s-10.csv is missing and is skipped", "snapshot s-12.csv is missing and is skipped"),
                 world.notes());
         assertEquals(2000, world.delayMicros(0, 1, 20_000_000));
         World untilGap = Worlds.world("snapshots", Map.of("file", first, "period", "10s", "choose", "first"), 2, 1);
@@ -194,7 +192,8 @@ class MatrixLatencyTest {
         String said = assertThrows(NetworkDataException.class, () -> entry.create(Map.of("file", first)))
                 .getMessage();
         assertTrue(
-                said.endsWith("s-2.csv: has 3 rows, " + first + " has 2; snapshots must be of the same nodes"), said);
+                said.endsWith("s-2.csv: has 3 rows, " + first + " has 2; all snapshots must have the same nodes"),
+                said);
         assertThrows(NetworkDataException.class, () -> entry.create(Map.of("file", write("s-3.csv", "x"), "last", 1)));
         String plain = write("plain.csv", "0,1\n1,0\n");
         String none = assertThrows(NetworkDataException.class, () -> entry.create(Map.of("file", plain, "last", 4)))

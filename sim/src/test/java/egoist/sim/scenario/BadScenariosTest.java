@@ -138,8 +138,9 @@ class BadScenariosTest {
         assumeFalse(Files.isReadable(file), "this user may read every file");
         PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
         assertEquals(
-                file + ": E001: the file may not be read by you (permissions ---------, owner " + attributes.owner()
-                        + ", group " + attributes.group() + "; you are " + System.getProperty("user.name") + ")",
+                file + ": E001: you are not allowed to read the file (permissions ---------, owner "
+                        + attributes.owner() + ", group " + attributes.group() + "; you are "
+                        + System.getProperty("user.name") + ")",
                 only(file));
     }
 

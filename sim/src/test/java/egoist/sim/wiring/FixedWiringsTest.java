@@ -81,9 +81,9 @@ class FixedWiringsTest {
         assertEquals("[1][2][0]", links(read(text, "a", 1, 0)));
         assertEquals("[2][0][1]", links(read(text, "a", 1, 1)));
         assertEquals("[1][0][1]", links(read(text, "b", 1, 0)));
-        assertFails("has links of several policies: say by 'of' which, of a, b", text, "", 1, 0);
-        assertFails("has no links of policy c, but of a, b", text, "c", 1, 0);
-        assertFails("has no links of k = 2, but of 1", text, "a", 2, 0);
+        assertFails("has links of several policies: select one with 'of' from a, b", text, "", 1, 0);
+        assertFails("has no links of policy c, only of a, b", text, "c", 1, 0);
+        assertFails("has no links of k = 2, only of 1", text, "a", 2, 0);
     }
 
     @ParameterizedTest
@@ -92,7 +92,7 @@ class FixedWiringsTest {
             value = {
                 "0,1;1,2;2,7 |:4: there is no peer '7'; peers have numbers from 0 to 2 and names like 'Berlin'",
                 "0,1;1,2;Rom,0 |:4: there is no peer 'Rom'; peers have numbers from 0 to 2; did you mean 'Rome'?",
-                "0,1;0,2;1,0 |:3: peer 0 has more than k = 1 links; give k at least as many",
+                "0,1;0,2;1,0 |:3: peer 0 has more than k = 1 links; increase k",
                 "0,1;1,0 |: has no link of peer 2 (Rome), of 3 peers",
                 "0,1;1,1;2,0 |:3: peer 1 has a link to itself",
                 "0,1;1,;2,0 |:3: a link needs two ends; one is empty",

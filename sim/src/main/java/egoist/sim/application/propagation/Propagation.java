@@ -31,13 +31,15 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
 
     /** Settings of a scenario. */
     public static final List<Parameter> PARAMETERS = List.of(
-            Parameter.duration("validation", "50ms", "0s", "1h", "time before a peer passes the message on"),
-            Parameter.number("message-kbytes", 0.0, 0, 100_000, "size of the message; 0: it takes no time to send"),
-            Parameter.number("uplink-mbps", 50.0, Uplinks.LEAST_MBPS, Uplinks.MOST_MBPS, "what each peer can send"),
+            Parameter.duration("validation", "50ms", "0s", "1h", "time before a peer forwards the message"),
+            Parameter.number(
+                    "message-kbytes", 0.0, 0, 100_000, "size of the message in kilobytes; 0 for no transmission time"),
+            Parameter.number(
+                    "uplink-mbps", 50.0, Uplinks.LEAST_MBPS, Uplinks.MOST_MBPS, "uplink rate of each peer in Mbit/s"),
             Parameter.text(
                     UPLINKS,
                     "",
-                    "what peers of some regions or places can send instead, in Mbit/s, like europe 20.7, asia 15.7"),
+                    "uplink rates in Mbit/s for particular regions or places, like europe 20.7, asia 15.7"),
             Parameter.choice(
                     "sending",
                     "serial",
@@ -47,13 +49,20 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
                     "relay",
                     "push",
                     List.of("push", "announce"),
-                    "push: the message itself; announce: word of it first, then the message to those who ask"),
+                    "push: send the message; announce: send a notice first, then the message to the peers that"
+                            + " request it"),
             Parameter.choice(
                     "power",
                     "uniform",
                     List.of("uniform", "exponential"),
-                    "weights of peers: how often each starts a message, and what share it counts for"),
-            Parameter.integer("sources", 100, 1, 1_000, "messages; if there are no more peers, one from each"));
+                    "distribution of peer weights, which set how often a peer is a source and how much it counts"
+                            + " as a receiver"),
+            Parameter.integer(
+                    "sources",
+                    100,
+                    1,
+                    1_000,
+                    "number of messages; one from each peer if there are no more peers than this"));
 
     /** The measure with the mean time until each of many shares is reached; its {@code at} is the share in per cent. */
     public static final String CURVE = "propagation-time-ms";
