@@ -72,6 +72,12 @@ class ShippedScenariosTest {
                 "run", SCENARIOS.resolve(scenario).toString(), "--out", out.toString(), "--quiet", "-j", "" + threads));
         arguments.addAll(List.of("--set", "peers=12", "--set", "k=2", "--set", "seeds=1"));
         String text = Files.readString(SCENARIOS.resolve(scenario));
+        if (!Effort.THOROUGH && text.contains("\ngame: {epochs:")) {
+            arguments.addAll(List.of(
+                    "--set", "game.epochs=6", "--set", "game.warmup-epochs=3", "--set", "game.measure-epochs=3"));
+        } else if (!Effort.THOROUGH && text.contains("\nwarmup:") && !text.matches("(?s).*\n(faults|sample):.*")) {
+            arguments.addAll(List.of("--set", "duration=8m", "--set", "warmup=3m"));
+        }
         if (text.contains("  bandwidth: {model: matrix")) {
             arguments.addAll(List.of("--set", "network={}"));
         } else if (text.contains("  latency: {model: matrix")) {

@@ -7,6 +7,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.JGraphTDijkstra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.ShortestPaths;
+import egoist.sim.Effort;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -50,7 +51,7 @@ class OverlayCostsTest {
     @ParameterizedTest
     @EnumSource(PathAlgebra.class)
     void theFastPathForCompleteGraphsAgreesWithJGraphT(PathAlgebra algebra) {
-        for (long seed = 1; seed <= 20; seed++) {
+        for (long seed = 1; seed <= Effort.cases(3, 20); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             int n = 3 + random.nextInt(25);
             Overlay overlay = new Overlay(n, n - 1);
