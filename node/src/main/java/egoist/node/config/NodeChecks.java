@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Checks the settings of a node beyond the range of each: addresses must be valid, and the files of secrets must be complete.
+ * Validates what the type and range of a single setting cannot express: the syntax of addresses and rules, and
+ * combinations of settings, such as a key store without its password file.
  */
 final class NodeChecks {
     private static final String OVERLAY_NAME = "[A-Za-z0-9._-]{1,64}";
@@ -38,7 +39,7 @@ final class NodeChecks {
         return checks.problems;
     }
 
-    /** The addresses in a text, separated by commas or line breaks. */
+    /** Parses a list of addresses separated by commas or line breaks. */
     static List<Endpoint> endpoints(String text) {
         return Arrays.stream(text.split(",|\\R", -1))
                 .map(String::strip)

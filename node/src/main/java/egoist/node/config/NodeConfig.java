@@ -14,24 +14,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checked configuration of a node.
+ * The validated configuration of a node.
  *
- * @param name its name for people
- * @param overlay name of the overlay
- * @param listen address where it listens
- * @param advertise address where others reach it; null for {@code listen} or automatic discovery
- * @param further more such addresses
- * @param bootstraps members to join through
- * @param dataDirectory absolute path of its data
- * @param journal file for the inputs of its peer, or null
- * @param recipe configuration of its peer
- * @param links the operator's rules for links
- * @param streams what it carries for applications
- * @param limits bounds on resources
- * @param security files of its secrets
- * @param api the pages for operators
- * @param log its log
- * @param settings every effective setting and its origin; it contains names of secret files but no secrets
+ * @param name the node's human-readable name
+ * @param overlay the name of the overlay
+ * @param listen the address that the node listens on
+ * @param advertise the first address advertised to other nodes; null to use {@code listen} or detect the addresses
+ * @param further the remaining advertised addresses
+ * @param bootstraps the members to contact when joining
+ * @param dataDirectory the absolute path of the data directory
+ * @param journal the file that records the peer's inputs for replay, or null
+ * @param recipe the configuration of the protocol peer
+ * @param links the operator's exclusions and biases for links
+ * @param streams the rules for application streams: exposed services, forwarded ports and relaying
+ * @param limits the resource limits
+ * @param security the files that hold the node's secrets
+ * @param api the settings of the HTTP API
+ * @param log the log settings
+ * @param settings every effective setting with its origin; includes the paths of secret files but no secrets
  */
 public record NodeConfig(
         String name,
@@ -51,7 +51,7 @@ public record NodeConfig(
         Log log,
         List<Setting> settings) {
 
-    /** The same with at most one advertised address and no streams. */
+    /** Creates a configuration with at most one advertised address and no stream rules. */
     public NodeConfig(
             String name,
             String overlay,
@@ -86,7 +86,10 @@ public record NodeConfig(
                 settings);
     }
 
-    /** Configured addresses where others reach it, the best for unknown nodes first; empty for automatic discovery. */
+    /**
+     * Returns the configured advertised addresses in order of preference, or an empty list if the node detects its
+     * addresses itself.
+     */
     public List<Endpoint> advertised() {
         return advertise == null
                 ? List.of()
@@ -94,12 +97,14 @@ public record NodeConfig(
     }
 
     /**
-     * @param keyStore PKCS#12 file of its key, or null
-     * @param passwordFile file with that key store's password, or null
-     * @param authority certificate of the overlay's authority, or null
-     * @param overlayKeys file of the shared secret, or null
-     * @param denyList file of denied ids, or null
-     * @param insecure whether all nodes are admitted
+     * The security settings.
+     *
+     * @param keyStore the PKCS#12 file with the node's key, or null
+     * @param passwordFile the file with the key store's password, or null
+     * @param authority the certificate of the overlay's certificate authority, or null
+     * @param overlayKeys the file with the shared overlay key, or null
+     * @param denyList the file with the ids of denied nodes, or null
+     * @param insecure whether any node is admitted without authentication
      */
     public record Security(
             @Nullable Path keyStore,
@@ -110,34 +115,38 @@ public record NodeConfig(
             boolean insecure) {}
 
     /**
-     * @param listen address of the pages, or null for none
-     * @param tokenFile file with the secret for requests that change something
-     * @param names accepted host names of the pages, besides addresses and the machine's own name
+     * The settings of the HTTP API.
+     *
+     * @param listen the address that the API listens on, or null to disable it
+     * @param tokenFile the file with the token that authorises state-changing requests
+     * @param names host names accepted in the Host header, in addition to IP addresses and the machine's own name
      */
     public record Api(@Nullable Endpoint listen, Path tokenFile, List<String> names) {
-        /** The same without further names. */
+        /** Creates API settings that accept no additional host names. */
         public Api(@Nullable Endpoint listen, Path tokenFile) {
             this(listen, tokenFile, List.of());
         }
     }
 
     /**
+     * The log settings.
+     *
      * @param level {@code error}, {@code warn}, {@code info} or {@code debug}
-     * @param json whether lines are JSON
-     * @param repeatMicros period in which a repeated message about one peer appears only once
+     * @param json whether each line is a JSON object
+     * @param repeatMicros the period within which a repeated message about the same peer is logged only once
      * @param access whether each stream to a service of this node is logged
      */
     public record Log(String level, boolean json, long repeatMicros, boolean access) {
-        /** The same with the access log. */
+        /** Creates log settings with the access log enabled. */
         public Log(String level, boolean json, long repeatMicros) {
             this(level, json, repeatMicros, true);
         }
     }
 
     /**
-     * The settings to start a node with. It reads the files of secrets.
+     * Reads the secret files and returns the settings needed to start a node.
      *
-     * @throws IOException if a file cannot be used; the message names it
+     * @throws IOException if a file cannot be used; the message names the file
      */
     public NodeSettings nodeSettings(NodeSettings.Role role) throws IOException {
         return NodeSettings.of(overlay, listen, dataDirectory, Secrets.credentials(this), recipe)

@@ -33,16 +33,21 @@ public final class NodeConfigReader {
     private final ConfigReader reader =
             new ConfigReader(NodeFormat.format(), NodeChecks::problems).withShorthands(NodeFormat.LISTS);
 
-    /** @param environment variables of the process; only those of {@link NodeFormat.Setting#variable()} count */
+    /**
+     * Creates a reader.
+     *
+     * @param environment the process's environment; only the variables named by {@link NodeFormat.Setting#variable()}
+     *     are read
+     */
     public NodeConfigReader(Map<String, String> environment) {
         this.environment = Map.copyOf(environment);
     }
 
     /**
-     * The effective configuration, or all its mistakes.
+     * Returns the effective configuration, or all errors found in it.
      *
      * @param file the YAML file, or null for none
-     * @param flags settings of the command line; the last one for a key counts
+     * @param flags settings from the command line; the last value of a key wins
      */
     public Checked<NodeConfig> read(@Nullable Path file, List<GivenSetting> flags) {
         List<GivenSetting> over = new ArrayList<>();
@@ -57,7 +62,7 @@ public final class NodeConfigReader {
         return section.value() == null ? Checked.failed(section.problems()) : bind(section.value());
     }
 
-    /** Variables with the prefix of settings but an unknown name, to report mistyped ones. */
+    /** Returns the {@code EGOIST_} environment variables that match no setting, so that typos can be reported. */
     public List<String> strayVariables() {
         List<String> known = new ArrayList<>(List.of("EGOIST_API", "EGOIST_API_TOKEN_FILE", "EGOIST_CONFIG"));
         known.add("EGOIST_DATA_MIRROR"); // read by the simulator, which may run in the same shell

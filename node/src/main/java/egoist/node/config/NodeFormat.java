@@ -21,12 +21,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Describes every key of a node's file once, for the checks, the flags, the environment variables and the documentation. The
- * keys {@code k}, {@code policy}, {@code metric} and the block {@code protocol} are the same as in a scenario.
+ * Defines every key of a node's configuration file. Validation, command-line flags, environment variables and the
+ * documentation are all derived from this definition. The keys {@code k}, {@code policy} and {@code metric} and the
+ * block {@code protocol} are the same as in a scenario.
  */
 public final class NodeFormat {
     /**
-     * Protocol settings whose defaults differ from a scenario's, because a node can lose partners and must not trust others.
+     * Protocol settings whose defaults differ from those of a scenario, because a real node can lose neighbours and
+     * cannot trust other nodes.
      */
     public static final Map<String, String> OWN_DEFAULTS = Map.of(
             "repair",
@@ -47,7 +49,7 @@ public final class NodeFormat {
     static final Registry<WiringPolicy> POLICIES = WiringPolicies.registry();
     static final Registry<Metric> METRICS = Metrics.registry();
 
-    /** The port of the operator's pages. */
+    /** The default port of the HTTP API. */
     public static final int API_PORT = 61224;
 
     private static final String PREFIX = "EGOIST_";
@@ -68,7 +70,7 @@ public final class NodeFormat {
             "limits.relay-rate",
             "limits.route-wait");
 
-    /** The settings with several values, each with the text that an empty YAML list stands for. */
+    /** The settings that accept a YAML list, each mapped to the value that an empty list means. */
     static final Map<String, String> LISTS = Map.of(
             "advertise", "",
             "overlay.bootstrap", "",
@@ -84,12 +86,12 @@ public final class NodeFormat {
 
     private NodeFormat() {}
 
-    /** Whether a running node reloads that setting on SIGHUP. */
+    /** Returns whether a running node reloads the setting on SIGHUP. */
     public static boolean isReloaded(String path) {
         return RELOADED.contains(path);
     }
 
-    /** The format of a node's file. */
+    /** Returns the format of a node's configuration file. */
     public static Format format() {
         return new Format(
                 "node configuration", "Egoist node", root(), "a node needs no file: every setting has a default");
@@ -144,8 +146,9 @@ public final class NodeFormat {
     }
 
     /**
-     * The protocol settings of a scenario with other defaults. A node replaces a lost partner at once, where the paper waits
-     * for the epoch. It tests paths, where the paper trusts all peers. When it leaves, it waits until others can do without it.
+     * Returns the protocol settings of a scenario with a node's defaults. Unlike the peers in the paper, a node
+     * replaces a lost neighbour immediately instead of at the next epoch, probes paths instead of trusting all peers,
+     * and lets its traffic drain before it leaves.
      */
     private static List<Parameter> protocol() {
         return PeerConfig.parameters().stream()
@@ -233,24 +236,27 @@ public final class NodeFormat {
     }
 
     /**
-     * A single setting.
+     * Describes one setting.
      *
-     * @param path such as {@code protocol.ping}
-     * @param expects completes the sentence "it must be ..."
+     * @param path the dotted key, such as {@code protocol.ping}
+     * @param expects the allowed values, worded to complete the sentence "it must be ..."
      */
     public record Setting(String path, String expects, String defaultValue, String description) {
-        /** {@code --protocol.ping}. */
+        /** Returns the command-line flag, such as {@code --protocol.ping}. */
         public String flag() {
             return "--" + path;
         }
 
-        /** {@code EGOIST_PROTOCOL_PING}. */
+        /** Returns the name of the environment variable, such as {@code EGOIST_PROTOCOL_PING}. */
         public String variable() {
             return PREFIX + path.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
         }
     }
 
-    /** Every setting, in the order of the documentation. A choice from a registry counts as one setting. */
+    /**
+     * Returns all settings in the order of the documentation. A policy or metric with its parameters counts as one
+     * setting.
+     */
     public static List<Setting> settings() {
         List<Setting> settings = new ArrayList<>();
         collect(root(), "", settings);

@@ -14,9 +14,9 @@ import java.security.GeneralSecurityException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads files of secrets. No message ever contains their contents. */
+/** Reads the files that hold a node's secrets. Error messages never include the contents of these files. */
 public final class Secrets {
-    /** A node's own key in its data directory, used without a key store. */
+    /** The file in the data directory that holds the node's private key when no key store is configured. */
     public static final String KEY_FILE = "node.key";
 
     private Secrets() {}
@@ -36,9 +36,10 @@ public final class Secrets {
     }
 
     /**
-     * The node's identity: from its key store, otherwise its own key in the data directory, which it creates if necessary.
+     * Loads the node's identity from the key store, if one is configured. Otherwise uses the key in the data
+     * directory, creating it if necessary.
      *
-     * @throws IOException if a file cannot be used; the message names it
+     * @throws IOException if a file cannot be used; the message names the file
      */
     public static Identity identity(NodeConfig config) throws IOException {
         Path keyStore = config.security().keyStore();
@@ -53,9 +54,9 @@ public final class Secrets {
     }
 
     /**
-     * Reads the files of secrets like a start, but creates none.
+     * Checks that the secret files can be read as they would be at startup, without creating any.
      *
-     * @throws IOException if a file prevents a start; the message names it
+     * @throws IOException if a file would prevent startup; the message names the file
      */
     public static void check(NodeConfig config) throws IOException {
         NodeConfig.Security security = config.security();
@@ -76,15 +77,18 @@ public final class Secrets {
     }
 
     /**
-     * The first line of a file.
+     * Reads a password from the first line of a file.
      *
-     * @throws IOException if the file cannot be read, is empty or is not a password file; the message names it
+     * @throws IOException if the file cannot be read, is empty or is not a password file; the message names the file
      */
     public static char[] password(Path file) throws IOException {
         return CertificateFiles.password(file);
     }
 
-    /** The problem with the permissions of a secret file; null if there is none or it cannot be determined. */
+    /**
+     * Returns a warning if all users can read or write a secret file. Returns null otherwise, or if the permissions
+     * are unknown.
+     */
     public static @Nullable String exposure(Path file) {
         try {
             Set<PosixFilePermission> open = Files.getPosixFilePermissions(file);
