@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  */
 final class NodeChecks {
     private static final String OVERLAY_NAME = "[A-Za-z0-9._-]{1,64}";
-    private static final int MOST_NAME = 64;
+    private static final int MAX_NAME_LENGTH = 64;
 
     private final List<Problem> problems = new ArrayList<>();
 
@@ -51,8 +51,8 @@ final class NodeChecks {
     private void names(Section root) {
         if (root.sound("name")) {
             String name = root.parameters().text("name");
-            if (name.length() > MOST_NAME || name.chars().anyMatch(Character::isISOControl)) {
-                add(root, "name", "a name has at most " + MOST_NAME + " characters, on one line");
+            if (name.length() > MAX_NAME_LENGTH || name.chars().anyMatch(Character::isISOControl)) {
+                add(root, "name", "a name has at most " + MAX_NAME_LENGTH + " characters, on one line");
             }
         }
         if (root.sound("overlay")
@@ -86,8 +86,8 @@ final class NodeChecks {
                             root,
                             "advertise",
                             "'" + one.host()
-                                    + "' stands for every address of a machine, so others would call themselves:"
-                                    + " write the address by which they reach this one, or leave 'advertise' out"));
+                                    + "' is a wildcard address, so other nodes would connect to themselves: specify an address"
+                                    + " at which they can reach this node, or omit 'advertise'"));
             if (all.size() > OwnEndpoints.MOST) {
                 add(root, "advertise", "at most " + OwnEndpoints.MOST + " addresses");
             }
@@ -116,7 +116,11 @@ final class NodeChecks {
         if (rules.addDelays()
                 && root.sound("metric")
                 && !root.selection("metric").name().equals("delay")) {
-            add(links, "bias", "a length of time can be added to delays only; with another metric write x1.5");
+            add(
+                    links,
+                    "bias",
+                    "a duration can be added only to the metric delay; with another metric use a factor such"
+                            + " as x1.5");
         }
     }
 
@@ -151,7 +155,7 @@ final class NodeChecks {
                         ConfigCodes.NOT_TOGETHER,
                         "listen",
                         "'" + listen.host() + "' is not this machine's loopback",
-                        "everyone who reaches it sees the overlay; if that is meant, set api.remote: true"));
+                        "anyone who can reach this address can see the overlay; to allow that, set api.remote: true"));
             }
         }
     }
@@ -193,7 +197,7 @@ final class NodeChecks {
 
     private void missing(Section block, String key, String message) {
         problems.add(block.problem(
-                ConfigCodes.NOT_TOGETHER, key, message, "'egoist node ca create' and 'ca issue' make all three"));
+                ConfigCodes.NOT_TOGETHER, key, message, "'egoist node ca create' and 'ca issue' create all three"));
     }
 
     private void add(Section section, String key, String message) {

@@ -120,12 +120,12 @@ public final class NodeConfigReader {
             }
         }
         Selection policy = root.selection("policy");
-        Map<String, String> told = new TreeMap<>();
-        policy.values().forEach((key, value) -> told.put(key, value.toString()));
+        Map<String, String> policyParameters = new TreeMap<>();
+        policy.values().forEach((key, value) -> policyParameters.put(key, value.toString()));
         return new PeerRecipe(
                 root.parameters().integer("k"),
                 policy.name(),
-                told,
+                policyParameters,
                 root.selection("metric").name(),
                 protocol,
                 policy.program() == null ? null : policy.create(NodeFormat.POLICIES));
@@ -145,22 +145,22 @@ public final class NodeConfigReader {
     }
 
     private static NodeLimits limits(Parameters given) {
-        NodeLimits usual = NodeLimits.DEFAULT;
+        NodeLimits defaults = NodeLimits.DEFAULT;
         return new NodeLimits(
                 given.integer("members"),
                 given.integer("connections"),
                 given.integer("handshakes"),
                 given.integer("per-address"),
-                usual.outboxBytes(),
-                usual.handshakeTime(),
-                usual.frameTime(),
-                usual.silence(),
-                usual.writeTime(),
+                defaults.outboxBytes(),
+                defaults.handshakeTime(),
+                defaults.frameTime(),
+                defaults.silence(),
+                defaults.writeTime(),
                 given.integer("control-rate") * 1000,
-                usual.controlBurstBytes(),
-                usual.verificationsPerSecond(),
+                defaults.controlBurstBytes(),
+                defaults.verificationsPerSecond(),
                 given.integer("joins"),
-                usual.clockSkew());
+                defaults.clockSkew());
     }
 
     private static NodeConfig.Security security(Parameters given) {

@@ -99,50 +99,59 @@ public final class NodeFormat {
 
     private static Shape.Block root() {
         return new Shape.Block(List.of(
-                Key.of(Parameter.text("name", "", "what people call this node; the machine's name if left out")),
+                Key.of(Parameter.text("name", "", "name of this node; the machine's host name if empty")),
                 Key.of(Parameter.text(
-                        "listen", "0.0.0.0:" + Endpoint.DEFAULT_PORT, "where it listens, TCP and UDP, as host:port")),
+                        "listen",
+                        "0.0.0.0:" + Endpoint.DEFAULT_PORT,
+                        "address to listen on for TCP and UDP, as host:port")),
                 Key.of(Parameter.text(
                         "advertise",
                         "",
-                        "where others reach it, host:port, several comma separated; empty to find that out")),
-                Key.of(Parameter.text("data-dir", "egoist-data", "directory of what it keeps, made if missing")),
+                        "addresses at which other nodes reach this one, as host:port, comma separated; detected"
+                                + " if empty")),
+                Key.of(Parameter.text(
+                        "data-dir", "egoist-data", "directory for the node's key and saved state; created if missing")),
                 Key.of(Parameter.text(
                         "journal",
                         "",
-                        "file that every input of its peer is written to, for 'egoist sim replay'; empty for none")),
-                Key.block("overlay", overlay(), "the overlay it belongs to"),
-                Key.of(Parameter.integer("k", 5, 1, 64, "links this node may have")),
+                        "file that records every protocol input, for 'egoist sim replay'; empty for none")),
+                Key.block("overlay", overlay(), "the overlay to join"),
+                Key.of(Parameter.integer("k", 5, 1, 64, "maximum number of neighbours that this node chooses")),
                 new Key(
                         "policy",
                         new Shape.Selected(POLICIES, "policy", List.of(), new JavaPolicies()),
                         "best-response",
                         false,
-                        "how it chooses its links"),
-                Key.selected("metric", selected(METRICS, "metric"), "what a link costs"),
-                Key.block("links", links(), "what you hold of single nodes, whatever was measured"),
+                        "policy that chooses the neighbours"),
+                Key.selected("metric", selected(METRICS, "metric"), "metric that defines the cost of a link"),
+                Key.block("links", links(), "manual overrides for links to particular nodes"),
                 Key.of(Parameter.text(
                         "expose",
                         "",
-                        "services members may reach here, like 5432 to n1 n2, 80=8080 proxy-protocol to all")),
+                        "local services that members may connect to, such as 5432 to n1 n2, 80=8080"
+                                + " proxy-protocol to all")),
                 Key.of(Parameter.text(
                         "forward",
                         "",
-                        "ports here that lead to members' services, like 5432 -> db1:5432, 2222 -> n1:22 direct")),
+                        "local ports forwarded to members' services, such as 5432 -> db1:5432, 2222 -> n1:22 direct")),
                 Key.of(Parameter.textOrPort(
                         "socks",
                         "",
-                        "port here for applications that reach members by name (SOCKS 5), like 127.0.0.1:1080; empty"
-                                + " for none")),
+                        "address of a local SOCKS 5 proxy that reaches members by name, such as 127.0.0.1:1080;"
+                                + " empty for none")),
                 Key.of(Parameter.text(
                         "relay",
                         "",
-                        "for whom it relays: all, nobody or names; empty for all where it has a forward or socks")),
-                Key.block("protocol", Shape.Block.of(protocol()), "timers and habits; a scenario takes the same block"),
-                Key.block("security", security(), "who is let in, and how this node proves who it is"),
-                Key.block("limits", limits(), "how much it takes from others"),
-                Key.block("api", api(), "the pages for operators: status, metrics, live map"),
-                Key.block("log", log(), "what it writes to standard error")));
+                        "members for which this node relays streams: all, nobody or a list of names; if empty,"
+                                + " all when forward or socks is set, otherwise nobody")),
+                Key.block(
+                        "protocol",
+                        Shape.Block.of(protocol()),
+                        "protocol timers and options; a scenario accepts the same block"),
+                Key.block("security", security(), "how this node authenticates itself and which nodes it admits"),
+                Key.block("limits", limits(), "limits on connections, streams and bandwidth"),
+                Key.block("api", api(), "the HTTP API for operators: status, metrics and live map"),
+                Key.block("log", log(), "logging to standard error")));
     }
 
     /**
@@ -164,10 +173,13 @@ public final class NodeFormat {
     }
 
     private static Shape.Block overlay() {
-        return Shape.Block.of(List.of(
-                Parameter.text("name", "egoist", "a node joins only an overlay of the same name"),
-                Parameter.text(
-                        "bootstrap", "", "addresses of bootstrap nodes or any members, host:port, comma separated")));
+        return Shape.Block.of(
+                List.of(
+                        Parameter.text("name", "egoist", "name of the overlay; only nodes with the same name can join"),
+                        Parameter.text(
+                                "bootstrap",
+                                "",
+                                "addresses of bootstrap nodes or other members to join through, as host:port, comma separated")));
     }
 
     private static Shape.Block links() {
@@ -175,64 +187,118 @@ public final class NodeFormat {
                 Parameter.text(
                         "exclude",
                         "",
-                        "nodes it never links to nor sends over, by name or digits of the id, comma separated"),
-                Parameter.text("bias", "", "what links to nodes count for beside their cost, like n3=+20ms, n5=x1.5")));
+                        "nodes never used as neighbours or relays, by name or id prefix, comma separated"),
+                Parameter.text(
+                        "bias",
+                        "",
+                        "adjustments to the measured cost of links to particular nodes, such as n3=+20ms, n5=x1.5")));
     }
 
     private static Shape.Block security() {
         return Shape.Block.of(List.of(
-                Parameter.file("keystore", null, "PKCS#12 file with this node's key, from 'ca issue'"),
+                Parameter.file("keystore", null, "PKCS#12 file with this node's key and certificate, from 'ca issue'"),
                 Parameter.file("password-file", null, "file that holds the key store's password"),
-                Parameter.file("truststore", null, "certificate of the overlay's authority, from 'ca create'"),
                 Parameter.file(
-                        "overlay-key-file", null, "quick start instead of certificates: a shared secret, or two"),
-                Parameter.file("deny-list", null, "ids of nodes that are refused, one a line"),
-                Parameter.flag("insecure", false, "no secret at all: anyone may join and read; for trials only")));
+                        "truststore", null, "certificate of the overlay's certificate authority, from 'ca create'"),
+                Parameter.file(
+                        "overlay-key-file",
+                        null,
+                        "file with a shared overlay key (two during key rotation); an alternative to certificates"),
+                Parameter.file("deny-list", null, "file with the ids of nodes to refuse, one per line"),
+                Parameter.flag(
+                        "insecure",
+                        false,
+                        "disable admission control, so that anyone can join and read; for trials only")));
     }
 
     private static Shape.Block limits() {
-        NodeLimits usual = NodeLimits.DEFAULT;
+        NodeLimits defaults = NodeLimits.DEFAULT;
         return Shape.Block.of(List.of(
-                Parameter.integer("members", usual.members(), 2, 1_000_000, "nodes it keeps records of"),
-                Parameter.integer("connections", usual.connections(), 4, 65_536, "links open at a time"),
-                Parameter.integer("handshakes", usual.handshakes(), 1, 10_000, "links not yet through their handshake"),
-                Parameter.integer("per-address", usual.perAddress(), 1, 65_536, "links from one address"),
-                Parameter.integer("joins", usual.joinsPerSecond(), 1, 10_000, "newcomers served in a second"),
                 Parameter.integer(
-                        "control-rate", usual.controlBitsPerSecond() / 1000, 16, 1_000_000, "kbit/s it sends at most"),
+                        "members",
+                        defaults.members(),
+                        2,
+                        1_000_000,
+                        "maximum number of members whose records this node stores"),
                 Parameter.integer(
-                        "streams", StreamRules.Limits.USUAL.streams(), 1, 65_536, "streams that begin or end here"),
+                        "connections",
+                        defaults.connections(),
+                        4,
+                        65_536,
+                        "maximum number of open connections to other nodes"),
                 Parameter.integer(
-                        "relayed", StreamRules.Limits.USUAL.relayed(), 1, 65_536, "circuits it relays at a time"),
+                        "handshakes",
+                        defaults.handshakes(),
+                        1,
+                        10_000,
+                        "maximum number of incoming handshakes in progress"),
+                Parameter.integer(
+                        "per-address",
+                        defaults.perAddress(),
+                        1,
+                        65_536,
+                        "maximum number of connections from one IP address"),
+                Parameter.integer(
+                        "joins",
+                        defaults.joinsPerSecond(),
+                        1,
+                        10_000,
+                        "maximum number of join requests served per second"),
+                Parameter.integer(
+                        "control-rate",
+                        defaults.controlBitsPerSecond() / 1000,
+                        16,
+                        1_000_000,
+                        "maximum rate of outgoing control traffic, in kbit/s"),
+                Parameter.integer(
+                        "streams",
+                        StreamRules.Limits.USUAL.streams(),
+                        1,
+                        65_536,
+                        "maximum number of streams that start or end at this node"),
+                Parameter.integer(
+                        "relayed",
+                        StreamRules.Limits.USUAL.relayed(),
+                        1,
+                        65_536,
+                        "maximum number of circuits that this node relays at a time"),
                 Parameter.integer(
                         "relay-rate",
                         StreamRules.Limits.USUAL.relayKbits(),
                         64,
                         2_000_000_000,
-                        "kbit/s it relays at most"),
+                        "maximum rate of relayed traffic, in kbit/s"),
                 Parameter.duration(
                         "route-wait", "15m", "0s", "7d", "how long a stream waits for a route before it is reset")));
     }
 
     private static Shape.Block api() {
         return Shape.Block.of(List.of(
-                Parameter.text("listen", "127.0.0.1:" + API_PORT, "where the pages are, host:port; empty for nowhere"),
                 Parameter.text(
-                        "token-file", "", "secret for requests that change something; api.token in data-dir if empty"),
+                        "listen",
+                        "127.0.0.1:" + API_PORT,
+                        "address of the HTTP API, as host:port; empty to disable it"),
                 Parameter.text(
-                        "names",
+                        "token-file",
                         "",
-                        "names of this machine the pages may be asked for by, besides its own, comma separated"),
-                Parameter.flag("remote", false, "let 'listen' be other than this machine's own loopback")));
+                        "file with the token that authorises state-changing requests; api.token in data-dir if empty"),
+                Parameter.text(
+                        "names", "", "additional host names under which the API may be requested, comma separated"),
+                Parameter.flag("remote", false, "allow api.listen to be an address other than loopback")));
     }
 
     private static Shape.Block log() {
         return Shape.Block.of(List.of(
                 Parameter.choice("level", "info", LOG_LEVELS, "the lowest level that is logged"),
-                Parameter.flag("access", true, "log a line for each stream to a service of this node, at any level"),
-                Parameter.choice("format", "text", List.of("text", "json"), "lines for people or for machines"),
+                Parameter.flag("access", true, "log each stream to a service of this node, regardless of log.level"),
+                Parameter.choice(
+                        "format", "text", List.of("text", "json"), "format of log lines: plain text or JSON objects"),
                 Parameter.duration(
-                        "repeat", "60s", "0s", "1d", "the same about the same peer is logged once in this time")));
+                        "repeat",
+                        "60s",
+                        "0s",
+                        "1d",
+                        "period within which a repeated message about the same peer is logged only once")));
     }
 
     /**

@@ -49,7 +49,7 @@ public final class Secrets {
         try {
             return Identity.keptIn(config.dataDirectory().resolve(KEY_FILE), config.name(), config.overlay());
         } catch (GeneralSecurityException e) {
-            throw new IOException("this Java cannot make an Ed25519 key: " + e.getMessage(), e);
+            throw new IOException("this Java runtime cannot generate an Ed25519 key: " + e.getMessage(), e);
         }
     }
 

@@ -26,7 +26,7 @@ class AddressNotesTest {
     void everyAddressIsNone(String advertise) {
         CommandRun run = check("--advertise", advertise);
         assertEquals(ExitCodes.USAGE, run.code());
-        assertTrue(run.err().contains("others would call themselves"), run.err());
+        assertTrue(run.err().contains("other nodes would connect to themselves"), run.err());
     }
 
     @ParameterizedTest
