@@ -41,6 +41,9 @@ final class RouteSelector implements CircuitPool.Listener {
 
     private final Overlay overlay;
     private final RelayPauses pauses = new RelayPauses();
+    /** When each relayed route last failed, for as long as its relay is paused. */
+    private final Map<Way, Long> failedNanos = new HashMap<>();
+
     private final Map<GlobalId, Exit> exits = new TreeMap<>();
 
     /** An exit in use. */
@@ -78,7 +81,7 @@ final class RouteSelector implements CircuitPool.Listener {
 
     /**
      * Returns the routes to try, the best first. The direct route is always among them. Relays that failed recently come last, and
-     * are tried only because a stream would otherwise fail.
+     * are tried only because a stream would otherwise fail. They take turns, so that a live one is found among many dead ones.
      */
     List<RouteAttempts.Try> routes(GlobalId id) {
         long now = overlay.nanos();
@@ -100,6 +103,7 @@ final class RouteSelector implements CircuitPool.Listener {
                 .forEach(order::add);
         others.stream()
                 .filter(route -> isPaused(route, now) && isAllowed(id, route))
+                .sorted(Comparator.comparingLong(route -> failedNanos.getOrDefault(route, now) - now))
                 .limit(FALLBACK_RELAYS)
                 .forEach(order::add);
         return order.stream().map(route -> attempt(id, route)).toList();
@@ -191,6 +195,7 @@ final class RouteSelector implements CircuitPool.Listener {
     }
 
     private void demote(GlobalId id, Way route) {
+        failedNanos.put(route, overlay.nanos());
         Exit exit = exits.get(id);
         if (exit != null) {
             report(id, exit, exit.choice.failed(route, overlay.nanos()));
@@ -221,6 +226,7 @@ final class RouteSelector implements CircuitPool.Listener {
 
     /** Forgets unused exits, and measures the routes to the others. */
     void maintain(CircuitPool pool, long now) {
+        failedNanos.keySet().removeIf(route -> !isPaused(route, now));
         new TreeMap<>(exits).forEach((id, exit) -> {
             if (now - exit.usedNanos > IN_USE_NANOS) {
                 exits.remove(id);

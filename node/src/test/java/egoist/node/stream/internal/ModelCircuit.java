@@ -75,6 +75,9 @@ final class ModelCircuit implements CircuitEnd.Io {
                 if (frame == null) {
                     return;
                 }
+                if (frame.equals(ModelTcp.Packet.END)) { // of the connection, not of a stream
+                    throw new ModelTcp.Reset();
+                }
                 Input input = end.receive(frame.type(), frame.bytes(), frame.bytes().length);
                 blocked = input.blocked();
                 delivery = input.deliverTo() == null ? null : input;

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -40,6 +41,7 @@ final class ModelNetwork {
     final Node exit;
     final EntryStreams entries;
     final ExitStreams exits;
+    final List<Way> relays = new ArrayList<>(List.of(NEAR, FAR));
     /** Routes on which packets are dropped. */
     final Set<Way> down = new HashSet<>();
     /** Relays that do not run. */
@@ -48,6 +50,9 @@ final class ModelNetwork {
     final Set<Way> leaving = new HashSet<>();
     /** Bytes per second of routes that are limited. */
     final Map<Way, Integer> rates = new HashMap<>();
+
+    /** If set, it makes readers and pumps miss steps, as threads on a busy machine do. */
+    Random scheduler;
 
     boolean resumable = true;
     boolean outage;
@@ -99,6 +104,10 @@ final class ModelNetwork {
         exits = new ExitStreams(exit, exit.memory, (from, service) -> service(pairs.get(service)), () -> maxStreams);
     }
 
+    private static int delaySteps(Way route) {
+        return DELAYS.getOrDefault(route, DELAYS.get(FAR));
+    }
+
     // Applications.
 
     private Pair pair(ModelApp.Plan client, ModelApp.Plan service) {
@@ -117,7 +126,7 @@ final class ModelNetwork {
     /** Connects two applications without any node between them. */
     Pair plain(ModelApp.Plan client, ModelApp.Plan service) {
         Pair pair = pair(client, service);
-        ModelTcp tcp = connection(DELAYS.get(Way.DIRECT), APP_BUFFER, () -> !outage);
+        ModelTcp tcp = connection(delaySteps(Way.DIRECT), APP_BUFFER, () -> !outage);
         pair.client.connect(tcp.left, now);
         pair.service.connect(tcp.right, now);
         return pair;
@@ -206,6 +215,10 @@ final class ModelNetwork {
         assertTrue(condition.getAsBoolean(), what + " within " + seconds + " s");
     }
 
+    private boolean isScheduled() {
+        return scheduler == null || scheduler.nextInt(3) > 0;
+    }
+
     private void step() {
         now += STEP_NANOS;
         while (!events.isEmpty() && events.peek().dueNanos <= now) {
@@ -213,11 +226,15 @@ final class ModelNetwork {
         }
         apps.forEach(app -> app.step(now));
         connections.forEach(tcp -> tcp.step(now));
-        circuitEnds.forEach(ModelCircuit::read);
+        for (ModelCircuit circuit : circuitEnds) {
+            if (isScheduled()) {
+                circuit.read();
+            }
+        }
         for (boolean progress = true; progress; ) {
             progress = false;
             for (ModelSocket socket : sockets) {
-                progress |= socket.pump();
+                progress |= isScheduled() && socket.pump();
             }
             for (ModelCircuit circuit : circuitEnds) {
                 progress |= circuit.write();
@@ -244,7 +261,7 @@ final class ModelNetwork {
 
     /** Adds the exit's end of a circuit, and returns the connection. */
     ModelTcp connect(GlobalId from, Way route) {
-        ModelTcp tcp = connection(DELAYS.get(route), CIRCUIT_BUFFER, () -> isUp(route));
+        ModelTcp tcp = connection(delaySteps(route), CIRCUIT_BUFFER, () -> isUp(route));
         if (rates.containsKey(route)) {
             tcp.limitRate(rates.get(route) / STEPS_PER_SECOND);
         }
@@ -298,7 +315,7 @@ final class ModelNetwork {
 
         @Override
         public List<GlobalId> relays() {
-            return List.of(NEAR.relay(), FAR.relay());
+            return relays.stream().map(Way::relay).toList();
         }
 
         @Override
@@ -324,7 +341,7 @@ final class ModelNetwork {
 
         @Override
         public long roundTripMicros(GlobalId member) {
-            long oneWay = DELAYS.get(member.equals(EXIT) ? Way.DIRECT : new Way(member)) * STEP_NANOS / 1000;
+            long oneWay = delaySteps(member.equals(EXIT) ? Way.DIRECT : new Way(member)) * STEP_NANOS / 1000;
             return member.equals(EXIT) ? 2 * oneWay : oneWay;
         }
 
@@ -341,7 +358,7 @@ final class ModelNetwork {
         @Override
         public void dial(GlobalId to, Way route, Dial callback) {
             maxDials = Math.max(maxDials, ++dials);
-            after(4.0 * DELAYS.get(route) / STEPS_PER_SECOND, () -> finishDial(route, callback));
+            after(4.0 * delaySteps(route) / STEPS_PER_SECOND, () -> finishDial(route, callback));
         }
 
         @Override

@@ -83,10 +83,12 @@ final class ModelTcp {
             return packet;
         }
 
-        /** Sends the remaining data, unless input is unread. */
+        /** Sends the remaining data and an end, unless input is unread. */
         void close() {
             if (unreadBytes > 0) {
                 abort();
+            } else if (!closed) {
+                unsent.add(new InFlight(Packet.END, now + delayNanos));
             }
             closed = true;
         }

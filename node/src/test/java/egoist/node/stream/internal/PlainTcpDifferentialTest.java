@@ -71,6 +71,7 @@ class PlainTcpDifferentialTest {
         boolean buffers = conditions == Conditions.ALL_FAULTS || conditions == Conditions.VERSION_1;
         ModelNetwork network = new ModelNetwork(buffers ? ModelNetwork.AMPLE_HEAP : ModelNetwork.NO_HEAP);
         network.resumable = conditions != Conditions.VERSION_1;
+        network.scheduler = new Random(random.nextLong());
         network.connectSeconds = random.nextInt(4) == 0 ? random.nextInt(4) : 0;
         List<Trial> trials = new ArrayList<>();
         double at = 0;

@@ -156,6 +156,21 @@ class StreamScenariosTest {
     }
 
     @Test
+    void theOneLiveRelayIsFoundAmongManyThatHaveFailed() {
+        for (int i = 5; i < 10; i++) {
+            network.relays.add(new Way(new GlobalId(i, i)));
+        }
+        network.down.add(Way.DIRECT);
+        Pair pair = idle();
+        network.relays.forEach(network::kill);
+        network.run(100);
+        Way last = network.relays.get(6);
+        network.dead.remove(last);
+        network.await("the live relay", 45, () -> pair.route().equals(last));
+        assertNull(pair.atEntry.outcome);
+    }
+
+    @Test
     void aPlannedMoveNeedsNoBuffer() {
         network = new ModelNetwork(ModelNetwork.NO_HEAP);
         awaitRelay();
