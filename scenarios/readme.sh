@@ -1,30 +1,51 @@
 #!/bin/sh
-# Runs the commands that the manual shows and puts what they print, and the figures they draw, back into it:  scenarios/readme.sh
+# Runs the commands that the manual shows and puts what they print, and the figures they draw, back into it:  scenarios/readme.sh [PAGE...]
 # A block begins with a line <!-- $ COMMAND --> and ends with <!-- end of output -->.
+# A guide in scenarios/docs runs in an empty folder, where a line <!-- file: NAME --> saves the code block that follows it.
 set -eu
 cd "$(dirname "$0")/.."
 ./egoist sim --version >/dev/null # builds first, so that no block shows it
-new=$(mktemp)
-trap 'rm -f "$new"' EXIT
+PATH=$PWD:$PATH
+scratch=$(cd "$(mktemp -d)" && pwd -P)
+new=$scratch/page
+trap 'rm -rf "$scratch"' EXIT
+export XDG_CONFIG_HOME="$scratch/config" # so that a guide does not change the user's allowed folders
 
-for page in README.md sim/README.md; do
+# figure RESULTS PLOT NAME
+figure() {
+  ./egoist sim plot "$1" --format png --out "$scratch/figures" >/dev/null
+  cp "$scratch/figures/$2.png" "scenarios/figures/$3.png"
+}
+
+[ $# -gt 0 ] || set -- README.md sim/README.md scenarios/docs/*.md
+for page in "$@"; do
+  case $page in
+    scenarios/docs/*) folder=$(mktemp -d "$scratch/guide.XXXXXX") ;;
+    *) folder=. ;;
+  esac
   while IFS= read -r line; do
     case $line in
       '<!-- $ '*' -->')
         command=${line#<!-- \$ }
         command=${command% -->}
         printf '%s\n```\n$ %s\n' "$line" "$command"
-        sh -c "$command" 2>&1 </dev/null || true # a command that is to show a mistake fails
+        # The pipe ignores the exit code: a command that is to show an error fails.
+        (cd "$folder" && sh -c "$command" 2>&1 </dev/null) | sed "s|$scratch/guide\.[A-Za-z0-9]*|/home/you/my-study|g"
         printf '```\n'
         shown=yes
+        ;;
+      '<!-- file: '*' -->')
+        file=${line#<!-- file: }
+        awk -v mark="$line" '$0 == mark { on = 1; getline; next } /^```/ { on = 0 } on' "$page" >"$folder/${file% -->}"
+        printf '%s\n' "$line"
         ;;
       '<!-- end of output -->') shown=; printf '%s\n' "$line" ;;
       *) [ -n "${shown:-}" ] || printf '%s\n' "$line" ;;
     esac
   done <"$page" >"$new"
   cp "$new" "$page"
+  case $page in
+    README.md) figure results/quickstart cost-k.delay.n50 quickstart-cost-k ;;
+    */first-study.md) figure "$folder/results/study" cost-k.delay.n30 first-study-cost-k ;;
+  esac
 done
-
-./egoist sim plot results/quickstart --format png --out target/figures >/dev/null
-mkdir -p scenarios/figures
-cp target/figures/cost-k.delay.n50.png scenarios/figures/quickstart-cost-k.png

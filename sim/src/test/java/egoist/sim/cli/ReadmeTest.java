@@ -17,32 +17,24 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the manual shows is what the commands print today; {@code scenarios/readme.sh} writes it anew. */
 class ReadmeTest {
-    private static final Path ROOT = Path.of("..");
-    private static final Pattern BLOCK = Pattern.compile(
-            "<!-- \\$ (\\S[^\n]*) -->\n```\n\\$ ([^\n]*)\n(.*?)```\n<!-- end of output -->", Pattern.DOTALL);
+    private static final List<String> OVERVIEWS = List.of("README.md", "sim/README.md");
     private static final Pattern FIGURE = Pattern.compile("!\\[[^]]+]\\(([^)]+)\\)");
 
     @TempDir
     private Path folder;
 
-    /** The pages that show output, as {@code scenarios/readme.sh} lists them. */
-    private static String readme() throws IOException {
-        return Files.readString(ROOT.resolve("README.md")) + Files.readString(ROOT.resolve("sim/README.md"));
-    }
-
     @Test
     void commandsPrintWhatIsShown() throws IOException {
         int shown = 0;
-        Matcher block = BLOCK.matcher(readme());
-        while (block.find()) {
-            shown++;
-            assertEquals(block.group(1), block.group(2), "the command is shown above its output");
-            String command = block.group(1);
-            if (command.startsWith("./egoist sim ") && !command.contains("|")) {
-                assertEquals(block.group(3), output(command), command + ": run scenarios/readme.sh");
+        for (String page : OVERVIEWS) {
+            for (ManualPage.Block block : ManualPage.read(page).blocks()) {
+                shown++;
+                String command = block.command();
+                if (command.startsWith("./egoist sim ") && !command.contains("|")) {
+                    assertEquals(block.output(), output(command), command + ": run scenarios/readme.sh");
+                }
             }
         }
-        assertEquals(readme().split("<!-- \\$ ", -1).length - 1, shown, "each block has its output and its end");
         assertTrue(shown >= 3, shown + " blocks");
     }
 
@@ -64,14 +56,17 @@ class ReadmeTest {
 
     @Test
     void figuresAreThereAndSmall() throws IOException {
-        Matcher figure = FIGURE.matcher(readme());
         int figures = 0;
-        while (figure.find()) {
-            Path file = ROOT.resolve(figure.group(1));
-            assertTrue(Files.isRegularFile(file), file + " is missing: run scenarios/readme.sh");
-            assertTrue(Files.size(file) < 200_000, file + " is too large for a repository");
-            figures++;
+        for (String name : List.of("README.md", "scenarios/docs/first-study.md")) {
+            ManualPage page = ManualPage.read(name);
+            Matcher figure = FIGURE.matcher(page.text());
+            while (figure.find()) {
+                Path file = page.path().resolveSibling(figure.group(1));
+                assertTrue(Files.isRegularFile(file), file + " is missing: run scenarios/readme.sh");
+                assertTrue(Files.size(file) < 200_000, file + " is too large for a repository");
+                figures++;
+            }
         }
-        assertTrue(figures >= 1, figures + " figures");
+        assertTrue(figures >= 2, figures + " figures");
     }
 }

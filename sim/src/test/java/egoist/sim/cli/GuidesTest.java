@@ -1,0 +1,137 @@
+package egoist.sim.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.sim.GeneratedDelays;
+import egoist.sim.Programs;
+import egoist.sim.PublicData;
+import egoist.sim.SimProcess;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows the guides in an empty folder, as their readers do. {@code scenarios/readme.sh} regenerates the output that they show. */
+class GuidesTest {
+    private static final String HEAD = " \\| head -n ";
+    private static final String PLANETLAB =
+            "public-data/uofa-rzhu3/NetLatency-Data/a5845579654bf3b7f191d2697c0de24ec485b8e9/PlanetLab/PlanetLabData_1.gz";
+
+    @TempDir
+    private Path home;
+
+    private OwnFiles study;
+
+    @BeforeEach
+    void createFolder() throws IOException {
+        study = new OwnFiles(home);
+    }
+
+    @AfterEach
+    void close() {
+        study.close();
+    }
+
+    @Test
+    void ownPolicyPrintsWhatIsShown() throws IOException {
+        Programs.assumeInstalled("python3");
+        for (ManualPage.Block block : prepare("own-policy.md").blocks()) {
+            boolean beaten = block.command().contains("--fail-on better");
+            assertShown(block, run(block, beaten ? 3 : 0));
+        }
+    }
+
+    /** Without the public data set, only the commands that do not print its figures have the output that is shown. */
+    @Test
+    void firstStudyRunsOnAGeneratedMatrix() throws IOException {
+        ManualPage guide = prepare("first-study.md");
+        new GeneratedDelays(30).write(study.folder.resolve("generated.csv"));
+        study.write("study.yaml", guide.files().get("study.yaml").replace("data: planetlab", "file: generated.csv"));
+        for (ManualPage.Block block : guide.blocks()) {
+            String output = run(block, 0);
+            if (block.command().contains("rtt.csv") || block.command().contains(" plot ")) {
+                assertShown(block, output);
+            } else {
+                assertTrue(output.contains("| k-closest "), output);
+            }
+        }
+        assertTrue(Files.size(study.folder.resolve("figures/cost-k.delay.n30.pdf")) > 1000);
+    }
+
+    /** Uses processes, because only the environment can name the cache of data sets. */
+    @Test
+    @Tag("public-data")
+    void firstStudyPrintsWhatIsShown() throws IOException, InterruptedException {
+        Path cached = Files.createDirectories(home.resolve("egoist/planetlab"));
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(PublicData.path(PLANETLAB)))) {
+            Files.copy(in, cached.resolve("PlanetLabData_1"));
+        }
+        for (ManualPage.Block block : prepare("first-study.md").blocks()) {
+            ProcessBuilder builder = new ProcessBuilder(
+                            SimProcess.command(arguments(block).toArray(String[]::new)))
+                    .directory(study.folder.toFile())
+                    .redirectErrorStream(true);
+            builder.environment().putAll(Map.of("XDG_CACHE_HOME", home.toString(), "EGOIST_DATA_MIRROR", "off"));
+            Process process = builder.start();
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+            assertEquals(0, process.waitFor(), output);
+            assertShown(block, output);
+        }
+    }
+
+    /** Reads a guide and saves its files. */
+    private ManualPage prepare(String name) throws IOException {
+        ManualPage guide = ManualPage.read("scenarios/docs/" + name);
+        for (Map.Entry<String, String> file : guide.files().entrySet()) {
+            study.write(file.getKey(), file.getValue());
+        }
+        assertTrue(guide.blocks().size() >= 4, name);
+        return guide;
+    }
+
+    private static Stream<String> arguments(ManualPage.Block block) {
+        List<String> words = List.of(block.command().split(HEAD, -1)[0].split(" ", -1));
+        assertEquals(List.of("egoist", "sim"), words.subList(0, 2));
+        return words.stream().skip(2);
+    }
+
+    /** Runs a command in this process. Its working directory cannot change, so the guide's paths are made absolute. */
+    private String run(ManualPage.Block block, int exitCode) {
+        String prefix = study.folder + "/";
+        String[] arguments = arguments(block)
+                .map(word -> word.replaceFirst(
+                        "(?<=^|=)(?=\\.$|figures$|results/|\\w+\\.(yaml|csv|py)$)", Matcher.quoteReplacement(prefix)))
+                .toArray(String[]::new);
+        StringWriter both = new StringWriter();
+        int actual = SimCli.commandLine()
+                .setOut(new PrintWriter(both))
+                .setErr(new PrintWriter(both))
+                .execute(arguments);
+        assertEquals(exitCode, actual, block.command() + "\n" + both);
+        return both.toString().replace(prefix, "").replace(study.folder.toString(), "/home/you/my-study");
+    }
+
+    private static void assertShown(ManualPage.Block block, String output) {
+        String[] pipe = block.command().split(HEAD, -1);
+        String visible = output.lines()
+                .limit(pipe.length > 1 ? Integer.parseInt(pipe[1]) : Integer.MAX_VALUE)
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
+        assertEquals(block.output(), visible, block.command() + ": run scenarios/readme.sh");
+    }
+}
