@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A figure of a replication is one declaration, which every output reads. */
 class ResultColumnTest {
-    private static final Path MANUAL = Path.of("README.md");
+    private static final Path MANUAL = Path.of("docs/result-files.md");
     private static final String HEAD = """
         | figure | `runs.csv` | `summary.csv` | unit | meaning |
         | --- | --- | --- | --- | --- |

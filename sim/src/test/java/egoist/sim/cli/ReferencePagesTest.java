@@ -1,0 +1,145 @@
+package egoist.sim.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.config.Key;
+import egoist.protocol.parameter.Parameter;
+import egoist.protocol.parameter.Registry;
+import egoist.sim.report.internal.PolicyProfile;
+import egoist.sim.scenario.ScenarioRegistries;
+import egoist.sim.scenario.ScenarioSchema;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Keeps the reference pages in {@code sim/docs} complete. {@code -Degoist.golden=write} regenerates their generated parts. */
+class ReferencePagesTest {
+    private static final String MARK =
+            "<!-- Generated from the declarations by ReferencePagesTest. Do not edit below this line. -->\n";
+    private static final Pattern NAMED_MEASURE = Pattern.compile("new Measured\\(\\s*\"([a-z0-9-]+)\",");
+
+    @Test
+    void scenarioKeysAreCurrent() throws IOException {
+        assertGenerated("scenario-keys.md", ScenarioSchema.keys());
+    }
+
+    @Test
+    void policiesAreCurrent() throws IOException {
+        List<String> index = new ArrayList<>(List.of("| policy | a peer knows |", "| --- | --- |"));
+        List<String> sections = new ArrayList<>();
+        for (Registry.Entry<?> policy : ScenarioRegistries.standard().policies().entries()) {
+            PolicyProfile profile = PolicyProfile.of(policy.name()).orElseThrow();
+            index.add(row(
+                    "[`" + policy.name() + "`](#" + policy.name() + ")",
+                    profile.knows().toString()));
+            sections.addAll(List.of(
+                    "",
+                    "## " + policy.name(),
+                    "",
+                    "- **Rule:** " + policy.description(),
+                    "- **Source:** " + profile.source(),
+                    "- **A peer knows:** " + profile.knows(),
+                    "- **Differences from the source:** " + profile.differences()));
+            if (!policy.parameters().isEmpty()) {
+                sections.addAll(List.of("", "| parameter | value | default | meaning |", "| --- | --- | --- | --- |"));
+                policy.parameters().forEach(parameter -> sections.add(row(parameter)));
+            }
+        }
+        assertGenerated("policies.md", String.join("\n", index) + "\n" + String.join("\n", sections) + "\n");
+    }
+
+    private static String row(Parameter parameter) {
+        Object value = parameter.defaultValue();
+        return row(
+                "`" + parameter.name() + "`",
+                Key.of(parameter).shape().expects(),
+                value == null ? "required" : value.equals("") ? "" : "`" + value + "`",
+                parameter.description());
+    }
+
+    private static String row(String... cells) {
+        return "| "
+                + String.join(
+                        " | ",
+                        Stream.of(cells).map(cell -> cell.replace("|", "\\|")).toList()) + " |";
+    }
+
+    private static void assertGenerated(String name, String generated) throws IOException {
+        Path page = Path.of("docs", name);
+        String text = Files.readString(page);
+        assertTrue(text.contains(MARK), name);
+        String expected = text.substring(0, text.indexOf(MARK)) + MARK + "\n" + generated;
+        if ("write".equals(System.getProperty("egoist.golden"))) {
+            Files.writeString(page, expected);
+        }
+        assertTrue(
+                expected.equals(Files.readString(page)),
+                page + " is out of date; run ReferencePagesTest with -Degoist.golden=write");
+    }
+
+    @Test
+    void everyResultFileColumnAndMeasureIsDescribed(@TempDir Path folder) throws IOException {
+        Path scenario = Files.writeString(folder.resolve("all.yaml"), """
+            peers: 8
+            k: 2
+            seeds: 1
+            policies: [best-response]
+            applications: [propagation, updates, disjoint-paths, multipath, broadcast]
+            game: {epochs: 2, newcomers: 2, source: coordinates}
+            """);
+        Path results = folder.resolve("results");
+        Run.egoist("run", scenario.toString(), "--out", results.toString()).expect(0);
+        String page = Files.readString(Path.of("docs/result-files.md"));
+        Set<String> missing = new TreeSet<>();
+        try (Stream<Path> files = Files.list(results)) {
+            for (Path file : files.toList()) {
+                String name = file.getFileName().toString();
+                missing.addAll(absent(page, Stream.of(Files.isDirectory(file) ? name + "/" : name)));
+                if (name.endsWith(".csv")) {
+                    String text = section(page, "Format and common columns")
+                            + section(page, name)
+                            + (name.equals("summary.csv") ? section(page, "runs.csv") : "");
+                    absent(text, Stream.of(Files.readAllLines(file).get(0).split(",", -1)))
+                            .forEach(column -> missing.add(name + ": " + column));
+                }
+            }
+        }
+        missing.addAll(absent(section(page, "measures.csv"), measures(results).stream()));
+        assertEquals(Set.of(), missing);
+    }
+
+    /** Returns the measures of a run, which has those with computed names, and those that the source code names literally. */
+    private static Set<String> measures(Path results) throws IOException {
+        Set<String> measures = new TreeSet<>();
+        Files.readAllLines(results.resolve("measures.csv")).stream()
+                .skip(1)
+                .forEach(line -> measures.add(line.split(",", -1)[5]));
+        try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
+            for (Path source : sources.filter(Files::isRegularFile).toList()) {
+                NAMED_MEASURE.matcher(Files.readString(source)).results().forEach(name -> measures.add(name.group(1)));
+            }
+        }
+        assertTrue(measures.containsAll(Set.of("propagation-p90-ms", "churn-per-s")), measures.toString());
+        return measures;
+    }
+
+    private static List<String> absent(String text, Stream<String> names) {
+        return names.filter(name -> !text.contains("`" + name + "`")).toList();
+    }
+
+    private static String section(String page, String heading) {
+        int from = page.indexOf("\n## " + heading + "\n");
+        assertTrue(from >= 0, "no section " + heading);
+        int to = page.indexOf("\n## ", from + 1);
+        return page.substring(from, to < 0 ? page.length() : to);
+    }
+}
