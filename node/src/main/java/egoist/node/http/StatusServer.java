@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class StatusServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StatusServer.class);
     private static final int THREADS = 4;
+    private static final int FINISH_SECONDS = 5;
     private static final int WAITING = 64;
     private static final int FEED = 2000;
     private static final long LOOK_MILLIS = 1000;
@@ -149,8 +150,21 @@ public final class StatusServer implements AutoCloseable {
         noting.cancel(false);
         watcher.shutdownNow();
         streams.close();
+        finishRequests();
         server.stop(0);
         workers.shutdownNow();
         metrics.close();
+    }
+
+    /** Lets the requests in progress send their replies. One of them may be the request to leave that is closing this server. */
+    private void finishRequests() {
+        workers.shutdown();
+        try {
+            if (!workers.awaitTermination(FINISH_SECONDS, TimeUnit.SECONDS)) {
+                LOG.debug("closing the connections of slow clients");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

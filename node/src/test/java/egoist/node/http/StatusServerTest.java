@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import egoist.config.Setting;
+import egoist.node.Await;
 import egoist.node.Endpoint;
 import egoist.node.LinkRules;
 import egoist.node.view.FakeNode;
@@ -27,11 +29,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +49,7 @@ import tools.jackson.databind.json.JsonMapper;
 class StatusServerTest {
     private final FakeNode node = FakeNode.ring(6);
     private final HttpClient client =
-            HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
+            HttpClient.newBuilder().connectTimeout(Await.DEADLINE).build();
 
     @TempDir
     private Path directory;
@@ -68,7 +71,7 @@ class StatusServerTest {
 
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path))
-                .timeout(Duration.ofSeconds(10));
+                .timeout(Await.DEADLINE);
     }
 
     private HttpResponse<String> get(String path) throws Exception {
@@ -248,6 +251,29 @@ class StatusServerTest {
             assertEquals(Integer.parseInt(parts[1]), answer.statusCode(), asked);
             assertTrue(answer.statusCode() == 400 || node.comesBack() != asked.contains("false"), asked);
         }
+    }
+
+    /** A node without links stops as soon as it is asked to leave, which may be before it has replied. */
+    @Test
+    void aRequestInProgressIsAnsweredWhenTheServerCloses() throws Exception {
+        Thread closing = new Thread(() -> server.close());
+        Supplier<List<Setting>> settings = () -> {
+            closing.start();
+            while (closing.isAlive() && !waitsForRequests(closing)) {
+                Thread.onSpinWait();
+            }
+            return List.of();
+        };
+        server.close();
+        About about = new About("1.2.3", settings, PeerRecipe.bestResponse(2).config());
+        server = StatusServer.start(new Endpoint("127.0.0.1", 0), node, about, token);
+        assertEquals(200, get("/v1/config").statusCode());
+        closing.join();
+    }
+
+    private static boolean waitsForRequests(Thread thread) {
+        return Arrays.stream(thread.getStackTrace())
+                .anyMatch(frame -> frame.getMethodName().equals("awaitTermination"));
     }
 
     @Test
