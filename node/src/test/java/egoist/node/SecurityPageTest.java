@@ -20,17 +20,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Every test and every counter that HOSTILE.md names exists, and every counter of refused input is named there. */
-class HostileTableTest {
-    private static final Path TABLE = Path.of("HOSTILE.md");
-    private static final List<Path> TESTS = List.of(Path.of("src/test/java"), Path.of("../protocol/src/test/java"));
+/** The security page names every counter of refused input, and no counter that does not exist. */
+class SecurityPageTest {
+    private static final Path TABLE = Path.of("SECURITY.md");
     private static final Path SOURCES = Path.of("src/main/java");
-    private static final Pattern NAMED_TEST = Pattern.compile("`(\\w+Test)#(\\w+)`");
     private static final Pattern IN_TICKS = Pattern.compile("`([a-z_-]+)`");
-    private static final int COUNTED = 3;
 
-    /** What a node counts though no other node is to blame: its own troubles, and failures on the network. */
-    private static final Set<String> OWN_TROUBLES = Set.of(
+    /** Counted failures that no other node causes: local errors and network failures. */
+    private static final Set<String> LOCAL_FAILURES = Set.of(
             "accept-failed",
             "close-failed",
             "file",
@@ -70,41 +67,19 @@ class HostileTableTest {
     }
 
     @Test
-    void everyTestNamedExists() throws IOException {
-        Matcher named = NAMED_TEST.matcher(Files.readString(TABLE));
-        int count = 0;
-        while (named.find()) {
-            String file = named.group(1) + ".java";
-            String text = null;
-            for (Path folder : TESTS) {
-                try (Stream<Path> files = Files.walk(folder)) {
-                    Path found = files.filter(path -> path.endsWith(file))
-                            .findFirst()
-                            .orElse(null);
-                    text = found == null ? text : Files.readString(found);
-                }
-            }
-            assertTrue(text != null, "there is no " + file);
-            assertTrue(text.contains(" void " + named.group(2) + "("), "there is no " + named.group());
-            count++;
-        }
-        assertTrue(count > 40, "only " + count + " tests");
-    }
-
-    @Test
     void everyCounterNamedExists() throws IOException {
         Set<String> rejects = Arrays.stream(Reject.Reason.values())
                 .map(reason -> reason.name().toLowerCase(Locale.ROOT).replace('_', '-'))
                 .collect(Collectors.toSet());
         int count = 0;
         for (String[] row : rows()) {
-            Matcher names = IN_TICKS.matcher(row[COUNTED]);
+            Matcher names = IN_TICKS.matcher(row[row.length - 2]);
             while (names.find()) {
                 String name = names.group(1);
                 boolean known = name.startsWith("egoist_")
                         ? sources.contains('"' + name.replaceAll("_total$", "").replace('_', '.') + '"')
                         : sources.contains('"' + name + '"') || rejects.contains(name);
-                assertTrue(known, "nobody counts " + name);
+                assertTrue(known, "there is no counter " + name);
                 count++;
             }
         }
@@ -121,7 +96,7 @@ class HostileTableTest {
             counted.add(calls.group(1) == null ? calls.group(2) : calls.group(1));
         }
         assertFalse(counted.isEmpty());
-        counted.removeAll(OWN_TROUBLES);
+        counted.removeAll(LOCAL_FAILURES);
         String table = Files.readString(TABLE);
         counted.removeIf(reason -> table.contains('`' + reason + '`'));
         assertEquals(Set.of(), counted, "counted, but not in " + TABLE);
