@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim allow}: from which folders scenarios may start programs. */
+/** {@code egoist sim allow}: manages the folders from which scenarios may start programs. */
 @Command(
         name = "allow",
         description = "Allows scenarios to start your own policies and models from a folder, including later edits of"

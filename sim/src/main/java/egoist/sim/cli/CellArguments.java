@@ -12,7 +12,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Which cells of a scenario are run, and with how many seeds. */
+/** Options that select which cells of a scenario run, and with how many seeds. */
 final class CellArguments {
     private static final int MOST_SEEDS = 10_000;
 
@@ -46,7 +46,7 @@ final class CellArguments {
             description = "maximum number of seeds for --until-ci; default ${DEFAULT-VALUE}")
     private int mostSeeds = 200;
 
-    /** Reads {@code 2%} and {@code 0.02}. */
+    /** Parses a share written as {@code 2%} or {@code 0.02}. */
     static final class ShareConverter implements ITypeConverter<Double> {
         private static final Pattern TEXT = Pattern.compile("([0-9]{1,3}(?:\\.[0-9]{1,6})?)(%?)");
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim check}: tries a policy of the user's own before a scenario does. */
+/** {@code egoist sim check}: tests a user's policy on random problems and measures its speed. */
 @Command(
         name = "check",
         description = "Tests your own policy on random problems: checks that its answers are legal and independent of"

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code egoist sim compare}: did it get better or worse? */
+/** {@code egoist sim compare}: tests whether results differ significantly between two runs or two policies. */
 @Command(
         name = "compare",
         description = "Compares run B with run A, or the policies of one run with one of them. Reports better, worse or"
@@ -139,7 +139,7 @@ final class CompareCommand implements Callable<Integer> {
         }
     }
 
-    /** Says what the compared figure includes that its name does not show. */
+    /** Prints a note if the compared figure includes something that its name does not show, such as the penalty. */
     private void printNotes() {
         PrintWriter err = spec.commandLine().getErr();
         if (quantity.equals(ResultColumn.COST) && (hasPenalty(before) || (after != null && hasPenalty(after)))) {
@@ -187,19 +187,19 @@ final class CompareCommand implements Callable<Integer> {
         return measure == null ? run : MeasuredFigure.open(run, quantity);
     }
 
-    /** What can end in a failure. */
+    /** The outcome of a comparison that makes the command exit with a failure. */
     enum Outcome {
         WORSE,
         BETTER;
 
-        /** As on the command line. */
+        /** Returns the name as written on the command line. */
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** What runs can be compared by. */
+    /** Lists and parses the values of {@code --figure}. */
     static final class Figures implements Iterable<String>, ITypeConverter<ResultColumn> {
         private final List<ResultColumn> all =
                 ResultColumn.ALL.stream().filter(ResultColumn::isCompared).toList();

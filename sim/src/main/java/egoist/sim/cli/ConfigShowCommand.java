@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim config show}: every effective value, and its origin. */
+/** {@code egoist sim config show}: prints the effective value and the origin of every setting. */
 @Command(
         name = "show",
         description = "Prints every setting that a run would use, from the file, --set and the defaults.",
@@ -70,7 +70,7 @@ final class ConfigShowCommand implements Callable<Integer> {
                         .toList());
     }
 
-    /** On one line, whatever the text; an empty one can be seen. */
+    /** Returns a setting's value on one line, or two quotes if the value is empty. */
     private static String value(Setting setting) {
         String value = setting.value().strip().replaceAll("\\s+", " ");
         return value.isEmpty() ? "\"\"" : value;

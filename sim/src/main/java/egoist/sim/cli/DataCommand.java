@@ -31,7 +31,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim data}: how scenarios read a file of measurements. */
+/** {@code egoist sim data}: shows how a file of measurements is read, and optionally converts it. */
 @Command(
         name = "data",
         description = "Shows how a file of measured delays, bandwidths or sessions is read, and warns about suspicious"

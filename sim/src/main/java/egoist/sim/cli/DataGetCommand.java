@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim data get}: fills the cache ahead of a run. */
+/** {@code egoist sim data get}: downloads public data sets into the cache. */
 @Command(
         name = "get",
         description = {

@@ -6,12 +6,12 @@ import egoist.sim.run.ThreadPoolEngine;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How many threads run the cells. */
+/** The option that sets how many threads run the cells. */
 final class EngineArguments {
     @Option(names = "-j", paramLabel = "N", description = "number of threads; default one per processor")
     private @Nullable Integer threads;
 
-    /** Whether a number of threads was asked for. */
+    /** Returns whether the user gave {@code -j}. */
     boolean given() {
         return threads != null;
     }

@@ -3,7 +3,7 @@ package egoist.sim.cli;
 import egoist.sim.report.ResultTable;
 import picocli.CommandLine.Option;
 
-/** How a table of results is printed. */
+/** The option that selects the output format of a result table. */
 final class FormatArgument {
     @Option(
             names = "--format",

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim init}: a commented scenario to start from. */
+/** {@code egoist sim init}: writes a commented scenario or a policy template. */
 @Command(
         name = "init",
         description = "Writes a commented scenario to start from, with all settings or as a copy of a shipped scenario."
@@ -79,7 +79,7 @@ final class InitCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    /** A policy, whose author need not be asked whether it may be started. */
+    /** Writes a policy template and allows its folder, since the user is the policy's author. */
     private int policy(Path folder) throws IOException {
         if (from != null) {
             throw new UserError("--from is for scenarios; " + file + " is a policy");
@@ -96,7 +96,7 @@ final class InitCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    /** The text of a shipped scenario, its line for editors pointing to the schema from where the copy will be. */
+    /** Returns the text of a shipped scenario, with its {@code $schema} line pointing to {@code schema}. */
     private static String shipped(String scenario, String schema) throws IOException {
         ShippedScenarios shipped = ShippedScenarios.here();
         List<String> names = shipped.names();

@@ -31,7 +31,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim list}: the names a scenario may use. */
+/** {@code egoist sim list}: prints the policies, metrics, models, faults or scenarios that are available. */
 @Command(
         name = "list",
         description = "Lists policies, metrics, models, faults or scenarios, one per line.",
@@ -89,7 +89,7 @@ final class ListCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    /** A line each; under a heading for each kind where there are several. */
+    /** Formats one entry per line, with a heading for each kind if there are several kinds. */
     private static String table(List<Line> lines) {
         StringBuilder text = new StringBuilder();
         int width = lines.stream().mapToInt(line -> line.name.length()).max().orElse(0);
@@ -187,7 +187,7 @@ final class ListCommand implements Callable<Integer> {
         return lines;
     }
 
-    /** The scenarios of the folder {@code scenarios} here or where the launcher stands. */
+    /** Returns a line for each shipped scenario. */
     private static List<Line> scenarios() {
         List<Line> lines = new ArrayList<>();
         for (Path file : ShippedScenarios.here().files()) {

@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Rows of words, in the format asked for.
+ * A table of strings that can be printed in every output format.
  *
- * @param title names the list in JSON, for example {@code policies}
- * @param columns names of the columns
+ * @param title the key of the list in JSON, for example {@code policies}
+ * @param columns the column names
  */
 record Listing(String title, List<String> columns, List<List<String>> rows) {
     Listing {
@@ -27,7 +27,9 @@ record Listing(String title, List<String> columns, List<List<String>> rows) {
         rows = List.copyOf(rows);
     }
 
-    /** The rows as text ending in a newline; {@code table} is the form for people. */
+    /**
+     * Formats the rows as text that ends in a newline. For the format {@code TABLE}, returns {@code table} unchanged.
+     */
     String as(ResultTable.Format format, String table) {
         return switch (format) {
             case TABLE -> table;
@@ -37,7 +39,7 @@ record Listing(String title, List<String> columns, List<List<String>> rows) {
         };
     }
 
-    /** A line a row, the columns one under the other, without a heading. */
+    /** Formats the rows in aligned columns, without a header. */
     String aligned() {
         Columns text = new Columns(columns.toArray(String[]::new));
         rows.forEach(row -> text.row(row.toArray(String[]::new)));

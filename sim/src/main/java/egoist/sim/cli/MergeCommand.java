@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** {@code egoist sim merge}: the parts that {@code run --shard} left become the results of the whole. */
+/** {@code egoist sim merge}: combines the result folders of {@code run --shard} into that of the whole sweep. */
 @Command(
         name = "merge",
         description = "Combines the parts of a sharded sweep. The result is byte for byte that of an unsharded run."
@@ -118,7 +118,7 @@ final class MergeCommand implements Callable<Integer> {
         return merge(whole, sweep, byIndex, programs, recorded);
     }
 
-    /** The whole run; refuses parts that are missing or belong to different runs. */
+    /** Returns the specification of the whole run. Rejects parts that are missing or belong to different runs. */
     private RunSpec wholeOf(Map<Integer, Path> byIndex) {
         RunSpec first = null;
         int count = 0;
@@ -159,7 +159,7 @@ final class MergeCommand implements Callable<Integer> {
         return whole(first);
     }
 
-    /** What parts of one whole have in common; where their files were does not count. */
+    /** Returns the values that all parts of one run must share. File locations are not among them. */
     private static List<Object> identity(Path part, RunSpec spec) {
         JsonNode manifest = new ResultFolder(part).manifest();
         List<String> data = new ArrayList<>();

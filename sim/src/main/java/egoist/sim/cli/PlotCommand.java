@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim plot}: the figures of a run as picture files. */
+/** {@code egoist sim plot}: writes the figures of a run as image files. */
 @Command(
         name = "plot",
         description = "Writes the figures of a run as image files, one of each kind, and its summary as a LaTeX table."

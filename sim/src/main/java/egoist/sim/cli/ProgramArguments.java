@@ -3,7 +3,7 @@ package egoist.sim.cli;
 import egoist.sim.program.OwnPrograms;
 import picocli.CommandLine.Option;
 
-/** Whether the programs of a scenario may be started. */
+/** The option that lets a scenario start programs from any folder. */
 final class ProgramArguments {
     @Option(
             names = "--allow-programs",
@@ -11,7 +11,7 @@ final class ProgramArguments {
                     + " see 'egoist sim allow'")
     private boolean all;
 
-    /** Opens the programs of one command. */
+    /** Returns the loader of the user's programs for this command. */
     OwnPrograms programs() {
         return all ? OwnPrograms.all() : OwnPrograms.allowed();
     }

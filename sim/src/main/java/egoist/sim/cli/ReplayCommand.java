@@ -81,7 +81,9 @@ final class ReplayCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    /** The policy that was given, or else the files that the node had, if they are unchanged and may be started. */
+    /**
+     * Loads the policy given by {@code --policy}, or else the node's recorded files if they are unchanged and allowed.
+     */
     private Program open(OwnPolicy own, Path file) {
         List<Path> files = new ArrayList<>(own.files());
         Path given = policy;

@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim report}: the page of a run, from its files. */
+/** {@code egoist sim report}: regenerates the HTML report from the files of a run. */
 @Command(
         name = "report",
         description = "Regenerates report.html from the files of a run, without running anything.",

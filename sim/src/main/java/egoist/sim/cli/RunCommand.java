@@ -36,7 +36,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim run}: a scenario in, a table and a folder of results out. */
+/** {@code egoist sim run}: runs a scenario, prints a summary table and writes a result folder. */
 @Command(
         name = "run",
         description = "Runs a scenario and compares its policies on the same networks. A cell is one policy, k, n,"
@@ -118,12 +118,20 @@ final class RunCommand implements Callable<Integer> {
     private final @Nullable Engine given;
     private final long heapBytes;
 
-    /** @param given engine that replaces the chosen one; null for the options' choice */
+    /**
+     * Creates the command.
+     *
+     * @param given the engine to use, or null for the one that the options select
+     */
     RunCommand(@Nullable Engine given) {
         this(given, Runtime.getRuntime().maxMemory());
     }
 
-    /** @param heapBytes how large the heap may grow; runs that need more are refused */
+    /**
+     * Creates the command with a given heap limit.
+     *
+     * @param heapBytes the maximum heap size; runs that need more are rejected
+     */
     RunCommand(@Nullable Engine given, long heapBytes) {
         this.given = given;
         this.heapBytes = heapBytes;
@@ -154,7 +162,7 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    /** What the options ask for: cells of a sweep, and where their results go. */
+    /** The work that the options select: the cells of a sweep and the folder for their results. */
     private record Job(
             Sweep sweep,
             RunSpec asked,

@@ -23,18 +23,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The messages of a run on standard error: its size, its results, failed assertions and failed cells. */
+/** Prints the messages of a run to standard error: its size, its outcome, assertions and failed cells. */
 final class RunWords {
     private final PrintWriter err;
     private final boolean quiet;
 
-    /** @param quiet leaves errors and assertions alone */
+    /**
+     * Creates the printer.
+     *
+     * @param quiet whether to print only errors and assertions
+     */
     RunWords(PrintWriter err, boolean quiet) {
         this.err = err;
         this.quiet = quiet;
     }
 
-    /** Says a line, unless it is quiet. */
+    /** Prints a line unless {@code --quiet} was given. */
     void say(String line) {
         if (!quiet) {
             err.println(line);
@@ -43,11 +47,11 @@ final class RunWords {
     }
 
     /**
-     * The first words.
+     * Prints the opening lines of a run.
      *
-     * @param known cells that are finished already
-     * @param earlier whether the folder holds results of a run before this one
-     * @param place where the cells are run, in words
+     * @param known the number of cells that are already finished
+     * @param earlier whether the folder contains results of an earlier run
+     * @param place where the cells run, such as {@code on 4 threads}
      */
     void introduce(Sweep sweep, int cells, int known, boolean earlier, String place, Path directory) {
         Scenario scenario = sweep.base();
@@ -62,7 +66,7 @@ final class RunWords {
         notes(sweep).forEach(this::say);
     }
 
-    /** What in a scenario has no effect, or another one than one may think. */
+    /** Returns notes on settings that have no effect, or an effect that the user may not expect. */
     static List<String> notes(Sweep sweep) {
         Scenario scenario = sweep.base();
         return Stream.of(
@@ -75,7 +79,7 @@ final class RunWords {
                 .toList();
     }
 
-    /** The reading of each data file, and its oddities. */
+    /** Returns lines that describe how each data file was read, with its warnings. */
     static List<String> data(Sweep sweep) {
         List<String> lines = new ArrayList<>();
         for (FileSummary file : sweep.data()) {
@@ -85,7 +89,7 @@ final class RunWords {
         return lines;
     }
 
-    /** The closing words. */
+    /** Prints the closing summary of a run. */
     void close(
             Scenario scenario, RunFolder folder, SweepRun run, double seconds, boolean failFast, boolean interrupted) {
         if (!run.speed().text().isEmpty()) {
@@ -108,7 +112,7 @@ final class RunWords {
         }
     }
 
-    /** Tells for each assertion whether it holds, quiet or not; returns whether all do. */
+    /** Prints the outcome of each assertion, even with {@code --quiet}, and returns whether all passed. */
     boolean check(List<Assertion> assertions, List<Summary.Row> rows) {
         boolean all = true;
         for (Assertion.Outcome outcome : Findings.check(assertions, rows)) {
@@ -120,16 +124,16 @@ final class RunWords {
     }
 
     /**
-     * A mistake of the user is one message; anything else is a bug and carries its trace.
+     * Prints the failed cells. A user error gets one message; any other failure is a bug and gets a stack trace.
      *
-     * @param command runs all cells; each failure is reported with the command that runs its cell alone
+     * @param command the command that runs all cells; each failure shows how to run its cell alone
      * @return whether there was a bug
      */
     boolean failures(RunFolder folder, String command) {
         boolean bug = false;
         Map<String, Integer> again = new LinkedHashMap<>();
         for (RunFolder.Failure failure : folder.failures()) {
-            // A program of the user's own tends to fail in the same way in every cell.
+            // A user's program tends to fail in the same way in every cell, so print each message once.
             if (failure.cause() instanceof InvalidProgramException
                     && again.merge(String.valueOf(failure.cause().getMessage()), 1, Integer::sum) > 1) {
                 continue;

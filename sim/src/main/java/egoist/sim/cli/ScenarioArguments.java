@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The scenario of a command, and the overrides of the command line. */
+/** The arguments that name a scenario and override its settings. */
 final class ScenarioArguments {
     @Parameters(
             index = "0",
@@ -44,7 +44,7 @@ final class ScenarioArguments {
         return ShippedScenarios.here().find(file);
     }
 
-    /** The overrides in the order they apply. */
+    /** Returns the overrides in the order in which they apply. */
     List<String> overrides() {
         List<String> all = new ArrayList<>(overrides);
         if (seed != null) {
@@ -53,19 +53,19 @@ final class ScenarioArguments {
         return all;
     }
 
-    /** The command that runs this scenario. */
+    /** Returns the shell command that runs this scenario with these overrides. */
     String command() {
         StringBuilder command = new StringBuilder("egoist sim run " + quoted(file.toString()));
         overrides().forEach(override -> command.append(" --set ").append(quoted(override)));
         return command.toString();
     }
 
-    /** An argument as a shell takes it. */
+    /** Quotes an argument for a POSIX shell, if necessary. */
     static String quoted(String argument) {
         return argument.matches("[A-Za-z0-9_./:=,%+-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 
-    /** Reads the scenario with its axes; prints every mistake and returns null if there are any. */
+    /** Reads the scenario and expands its sweep. If there are errors, prints them all and returns null. */
     @Nullable
     Sweep readSweep(OwnPrograms programs, PrintWriter err) {
         Checked<Sweep> checked = reader(programs, err).readSweep(file(), overrides());
@@ -75,7 +75,7 @@ final class ScenarioArguments {
         return checked.value();
     }
 
-    /** Reads the scenario; prints every mistake and returns null if there are any. */
+    /** Reads the scenario. If there are errors, prints them all and returns null. */
     @Nullable
     Scenario read(OwnPrograms programs, PrintWriter err) {
         Checked<Scenario> checked = reader(programs, err).read(file(), overrides());

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim schema}: the schema with which editors complete scenarios. */
+/** {@code egoist sim schema}: prints the JSON Schema of scenario files, which editors use for completion. */
 @Command(
         name = "schema",
         description = "Prints the JSON Schema of scenario files, for editors.",

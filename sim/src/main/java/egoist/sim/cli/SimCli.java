@@ -17,7 +17,7 @@ import picocli.CommandLine.IFactory;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** The command {@code egoist sim} and its way with errors. */
+/** The entry point of {@code egoist sim} and the parent of its subcommands. */
 @Command(
         name = "egoist sim",
         description = "Compares wiring policies in a simulated network.",
@@ -82,12 +82,16 @@ public final class SimCli implements Runnable {
         System.exit(commandLine().execute(args));
     }
 
-    /** The command line as tests use it too. */
+    /** Creates the command line parser with all subcommands. */
     public static CommandLine commandLine() {
         return commandLine(null);
     }
 
-    /** @param engine runs the cells of {@code run}; null for the choice of its options */
+    /**
+     * Creates the command line parser with a given engine.
+     *
+     * @param engine runs the cells of {@code run}; null for the engine that the options select
+     */
     public static CommandLine commandLine(@Nullable Engine engine) {
         IFactory usual = CommandLine.defaultFactory();
         IFactory factory = new IFactory() {

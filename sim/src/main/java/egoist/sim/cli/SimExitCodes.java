@@ -1,8 +1,8 @@
 package egoist.sim.cli;
 
-/** The exit codes of {@code egoist sim} alone, beside {@link egoist.cli.ExitCodes}. */
+/** The exit codes that {@code egoist sim} adds to {@link egoist.cli.ExitCodes}. */
 final class SimExitCodes {
-    /** What was to be checked does not hold. */
+    /** An assertion, comparison, verification or replay failed. */
     static final int FAILED = 3;
 
     /** Some cells failed; the results of the others are written. */

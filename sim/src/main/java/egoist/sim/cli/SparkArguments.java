@@ -7,7 +7,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Whether the cells are run on a Spark cluster, and on which. */
+/** Options that select and configure Apache Spark as the engine. */
 final class SparkArguments {
     @Option(
             names = "--engine",
@@ -31,19 +31,19 @@ final class SparkArguments {
                     + " times")
     private List<String> settings = new ArrayList<>();
 
-    /** The engines by the names users write. */
+    /** The values of {@code --engine}. */
     enum Kind {
         THREADS,
         SPARK;
 
-        /** As on the command line. */
+        /** Returns the name as written on the command line. */
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** The Spark asked for, or null. */
+    /** Validates the options and returns the Spark launcher, or null if the cells run on threads. */
     @Nullable
     SparkLaunch spark(boolean threadsGiven) {
         if (kind != Kind.SPARK) {

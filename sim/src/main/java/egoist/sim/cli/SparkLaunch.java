@@ -15,16 +15,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the same command on Spark, as a process of its own: by {@code spark-submit} of the Spark that {@code SPARK_HOME} names,
- * else with the libraries that the build of {@code sim/spark} fetched. Spark is no part of this program.
+ * Runs the same command on Spark in a child process, since Spark is not on this program's class path. Uses
+ * {@code spark-submit} from {@code SPARK_HOME}, or else the libraries that the build of {@code sim/spark} fetched.
  *
- * @param master URL of the master
- * @param settings of Spark, each {@code KEY=VALUE}
+ * @param master the URL of the Spark master
+ * @param settings Spark settings, each {@code KEY=VALUE}
  */
 record SparkLaunch(String master, List<String> settings) {
     private static final String MAIN = "egoist.sim.spark.SparkMain";
 
-    /** Properties that this process passes to the one it starts. */
+    /** System properties that are passed on to the child process. */
     private static final List<String> PROPERTIES = List.of("egoist.home", "egoist.commit", "egoist.terminal");
 
     /** What Spark's launcher prints before the arguments, each of which ends with a NUL. */
@@ -34,7 +34,7 @@ record SparkLaunch(String master, List<String> settings) {
         settings = List.copyOf(settings);
     }
 
-    /** Runs it to its end; returns its exit code. */
+    /** Runs the child process until it ends, and returns its exit code. */
     int run(List<String> arguments) {
         Path home = Path.of(System.getProperty("egoist.home", "."));
         String sparkHome = System.getenv("SPARK_HOME");
@@ -45,7 +45,8 @@ record SparkLaunch(String master, List<String> settings) {
             Process process = builder.start();
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(process), "spark-submit"));
             Runnable formerWay =
-                    Signals.onInterrupt(() -> {}); // a terminal sends Ctrl-C to both; the other knows what to do
+                    // The terminal sends Ctrl-C to both processes; only the child handles it.
+                    Signals.onInterrupt(() -> {});
             try {
                 return process.waitFor();
             } finally {
@@ -59,18 +60,18 @@ record SparkLaunch(String master, List<String> settings) {
         }
     }
 
-    /** Lets the process write its finished results before this one ends. */
+    /** Terminates the child process and waits while it writes its finished results. */
     private static void end(Process process) {
         process.destroy();
         process.onExit().join();
     }
 
     /**
-     * The command line.
+     * Returns the command line of the child process.
      *
      * @param sparkHome the value of {@code SPARK_HOME}
-     * @param home where this program lives
-     * @param arguments those of {@code egoist sim}
+     * @param home Egoist's installation directory
+     * @param arguments the arguments of {@code egoist sim}
      */
     List<String> command(@Nullable String sparkHome, Path home, List<String> arguments) {
         Path jar = home.resolve("sim/spark/target/egoist-spark.jar");
@@ -115,7 +116,10 @@ record SparkLaunch(String master, List<String> settings) {
         return properties;
     }
 
-    /** Asks Spark's own launcher, as its scripts do, for a command with the options its version wants of this Java. */
+    /**
+     * Asks Spark's launcher for the Java command, as Spark's scripts do, so that it has the JVM options that Spark
+     * needs.
+     */
     private static List<String> launched(Path jars, List<String> options) {
         List<String> launcher = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -145,7 +149,7 @@ record SparkLaunch(String master, List<String> settings) {
         }
     }
 
-    /** The arguments without those that choose the engine. */
+    /** Returns the arguments without the options that select the engine. */
     static List<String> withoutEngine(List<String> arguments) {
         List<String> engine = List.of("--engine", "--master", "--spark-conf");
         List<String> kept = new ArrayList<>();

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim trace}: why did this peer do that? */
+/** {@code egoist sim trace}: prints one peer's links, decisions and costs over the course of a run. */
 @Command(
         name = "trace",
         description = "Explains one peer's links, decisions and costs in a run.",

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim validate}: the checks of run, and nothing started. */
+/** {@code egoist sim validate}: makes the same checks as {@code run}, without running any cell. */
 @Command(
         name = "validate",
         description = "Checks a scenario and the data files it names, without running it.",

@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim verify}: does the same scenario still give the same results, down to the byte? */
+/** {@code egoist sim verify}: repeats a stored run and checks that the results are byte-identical. */
 @Command(
         name = "verify",
         description =

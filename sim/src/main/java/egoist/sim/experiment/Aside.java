@@ -4,11 +4,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
-/** A value that a thread of its own computes while the caller goes on. */
+/** A value that is computed on a background thread. */
 final class Aside<T> {
     private final CompletableFuture<T> value;
 
-    /** @param name of the thread */
+    /**
+     * Starts the computation.
+     *
+     * @param name the name of the thread
+     */
     Aside(String name, Supplier<T> work) {
         this.value = CompletableFuture.supplyAsync(work, task -> {
             Thread thread = new Thread(task, name);
@@ -17,7 +21,10 @@ final class Aside<T> {
         });
     }
 
-    /** Waits for the value. A failure is thrown as the work threw it, so that a lack of memory is still told as one. */
+    /**
+     * Waits for the value. A failure is rethrown unwrapped, so that an {@code OutOfMemoryError} is still reported as
+     * one.
+     */
     T take() {
         try {
             return value.join();

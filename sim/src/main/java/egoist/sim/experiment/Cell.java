@@ -6,25 +6,25 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * One replication to run: one policy with one degree in one world. Serializable, because it may be run on another machine.
+ * The unit of work: one policy with one degree in one world. It is serializable because it may run on another machine.
  *
- * @param index its place in the order of the whole experiment, from 0; results are always reported in this order
+ * @param index its position in the experiment, from 0; results are always reported in this order
  * @param point its values on the axes of the sweep
- * @param peers number of peers n
- * @param metric name of the metric
+ * @param peers the number of peers n
+ * @param metric the name of the metric
  * @param degree k
- * @param policy index of the policy in the scenario's list
+ * @param policy the index of the policy in the scenario's list
  * @param label the policy's label in tables and files
- * @param seed number of the replication, from 0; cells with equal point, peers and seed share one world
+ * @param seed the number of the replication, from 0; cells with equal point, peers and seed share one world
  */
 public record Cell(int index, Point point, int peers, String metric, int degree, int policy, String label, int seed)
         implements Serializable {
-    /** A cell of an experiment without axes. */
+    /** Creates a cell of an experiment without axes. */
     public Cell(int index, int peers, String metric, int degree, int policy, String label, int seed) {
         this(index, Point.NONE, peers, metric, degree, policy, label, seed);
     }
 
-    /** Its values by the names that conditions know. */
+    /** Returns the cell's values under the names that {@code where} and {@code --only} use. */
     public Map<String, String> names() {
         Map<String, String> names = new LinkedHashMap<>();
         names.put("policy", label);
@@ -36,7 +36,7 @@ public record Cell(int index, Point point, int peers, String metric, int degree,
         return names;
     }
 
-    /** The condition that holds for this cell alone: {@code policy="best-response",k=3,n=50,metric=delay,seed=4}. */
+    /** Returns a condition that selects only this cell: {@code policy=best-response,k=3,n=50,metric=delay,seed=4}. */
     public String condition() {
         StringBuilder text = new StringBuilder();
         names().forEach((name, value) -> {
@@ -49,7 +49,7 @@ public record Cell(int index, Point point, int peers, String metric, int degree,
         return text.toString();
     }
 
-    /** How messages name a cell: {@code best-response k=3 n=50 delay seed 4}. */
+    /** Returns the cell's name in messages: {@code best-response k=3 n=50 delay seed 4}. */
     @Override
     public String toString() {
         String where = point.toString();

@@ -7,11 +7,11 @@ import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes policies of the user's own anew for one cell, so that none of them remembers another cell. */
+/** Creates new instances of the user's policies for one cell, so that no state carries over between cells. */
 final class CellPolicies implements AutoCloseable {
     private final List<CheckedPolicy> made = new ArrayList<>();
 
-    /** The scenario with these policies. */
+    /** Returns the scenario with new instances of the user's policies. */
     Scenario in(Scenario scenario) {
         if (scenario.policies().stream().allMatch(choice -> choice.selection().program() == null)) {
             return scenario;

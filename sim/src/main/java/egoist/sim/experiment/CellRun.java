@@ -3,14 +3,14 @@ package egoist.sim.experiment;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What runs one cell: an {@link Experiment}, or in tests anything. */
+/** Runs one cell. {@link Experiment} is the main implementation. */
 @FunctionalInterface
 public interface CellRun {
     /**
      * Runs the cell to its end.
      *
-     * @param stopped asked now and then; once true the run gives up and returns null
-     * @throws RuntimeException if the cell cannot be run; the message is for people
+     * @param stopped polled regularly; once it is true, the run ends and returns null
+     * @throws RuntimeException if the cell cannot be run; the message is shown to the user
      */
     @Nullable
     Replication run(Cell cell, BooleanSupplier stopped);

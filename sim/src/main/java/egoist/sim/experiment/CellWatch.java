@@ -7,52 +7,52 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks after cells while they go on: shows how far they are, and keeps checkpoints of simulations. Called on the threads of the
- * cells; nothing it does shows in results.
+ * Receives the progress of running cells and decides when simulations are checkpointed. It is called on the cells'
+ * threads and must not affect results.
  */
 public interface CellWatch {
-    /** Looks away. */
+    /** A watch that ignores progress and keeps no checkpoints. */
     CellWatch NONE = new CellWatch() {};
 
-    /** A cell begins; not called for cells with stored results. */
+    /** Called when a cell starts; not called for cells with stored results. */
     default void began(Cell cell) {}
 
-    /** A cell is at its end: done, stopped or failed. */
+    /** Called when a cell has finished, stopped or failed. */
     default void ended(Cell cell) {}
 
-    /** A cell has been run elsewhere, which took so many seconds. */
+    /** Reports the run time of a cell that ran on another machine. */
     default void ranElsewhere(Cell cell, double seconds) {}
 
-    /** The listener to a cell's game; called once a game. */
+    /** Returns the progress listener for a cell's game. */
     default GameWatch game(Cell cell) {
         return GameWatch.NONE;
     }
 
-    /** A simulation has come to its present time, of a duration in virtual microseconds. */
+    /** Called when a simulation has advanced. {@code durationMicros} is its total virtual length. */
     default void advanced(Cell cell, Simulator simulator, long durationMicros) {}
 
-    /** Somebody has looked at the simulation since it was last {@link #advanced}, which is not the simulation's time. */
+    /** Called after an observation. The time since the last {@link #advanced} was not spent on simulating. */
     default void observed(Cell cell) {}
 
-    /** Where checkpoints of a cell are kept, or null if none are. */
+    /** Returns the checkpoint file of a cell, or null to keep no checkpoints. */
     default @Nullable CheckpointFile checkpoint(Cell cell) {
         return null;
     }
 
-    /** A checkpoint was written because the run is to stop. */
+    /** Called when a checkpoint was written because the run is stopping. */
     default void stopped(Cell cell, CheckpointFile file, long nowMicros) {}
 
-    /** Whether it is time to keep another checkpoint of a cell; asked again and again. */
+    /** Returns whether the next checkpoint of a cell is due. Polled repeatedly. */
     default boolean due(Cell cell) {
         return false;
     }
 
-    /** A cell goes on from a checkpoint, from that moment of virtual time. */
+    /** Called when a cell resumes from a checkpoint at the given virtual time. */
     default void resumed(Cell cell, long nowMicros) {}
 
-    /** A checkpoint could not be written; the simulation goes on without it. */
+    /** Called when a checkpoint could not be written. The simulation continues. */
     default void notWritten(Cell cell, IOException cause) {}
 
-    /** A checkpoint could not be used; the cell begins anew. */
+    /** Called when a checkpoint could not be read. The cell starts from the beginning. */
     default void notUsed(Cell cell, IOException cause) {}
 }

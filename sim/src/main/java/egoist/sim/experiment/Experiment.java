@@ -32,35 +32,43 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the cells of a plan: each as a wiring game or as a simulation of every message, in the world its seed gives. */
+/** Runs the cells of a grid, each as a wiring game or as a message-level simulation, in the world of its seed. */
 public final class Experiment implements CellRun {
-    /** Of a full mesh up to this degree the rewirings are kept all the same. */
+    /** A full mesh logs its rewirings only if its degree is below this. */
     private static final int SMALL_MESH = 10;
 
     private final Grid grid;
     private final Worlds worlds;
     private final CellWatch watch;
     private final int threads;
-    /** Cells that are running or still to be run. */
+    /** The number of cells that are running or still to be run. */
     private final AtomicInteger left;
 
-    /** @param cells the cells that will be run, once each */
+    /**
+     * Prepares an experiment without axes.
+     *
+     * @param cells the cells that will be run, once each
+     */
     public Experiment(Scenario scenario, List<Cell> cells) {
         this(Grid.of(scenario), cells);
     }
 
-    /** @param cells the cells that will be run, once each */
+    /**
+     * Prepares an experiment that gives each cell one thread.
+     *
+     * @param cells the cells that will be run, once each
+     */
     public Experiment(Grid grid, List<Cell> cells) {
         this(grid, cells, 1, CellWatch.NONE);
     }
 
     /**
-     * An experiment that shares out the threads there are: where fewer cells are left, each computes its decisions on several.
-     * Results are the same for any number.
+     * Prepares an experiment that shares threads between cells. When fewer cells than threads are left, each cell
+     * computes its decisions on several. Results are the same for any number of threads.
      *
      * @param cells the cells that will be run, once each
-     * @param threads 1 or more
-     * @param watch looks after them while they are run
+     * @param threads at least 1
+     * @param watch receives the progress of the cells
      */
     public Experiment(Grid grid, List<Cell> cells, int threads, CellWatch watch) {
         this.threads = threads;
@@ -76,9 +84,9 @@ public final class Experiment implements CellRun {
     }
 
     /**
-     * Runs a cell and looks at the outcome together with its world, which is let go afterwards.
+     * Runs a cell and passes its result and its world to {@code then}. The world is released afterwards.
      *
-     * @param then called at most once; not if the run was stopped
+     * @param then called at most once; not called if the run was stopped
      */
     public <R extends @Nullable Object> @Nullable R run(
             Cell cell, BooleanSupplier stopped, BiFunction<Replication, World, R> then) {
@@ -104,7 +112,10 @@ public final class Experiment implements CellRun {
         return Math.max(1, threads / Math.max(1, left.get()));
     }
 
-    /** How much the others of its world care for each peer, the mean of their p_ij; empty where all are cared for alike. */
+    /**
+     * Returns, for each peer j, the mean preference weight p_ij that the other peers give it; empty if all weights are
+     * equal.
+     */
     public double[] popularity(Cell cell) {
         int[][] weights =
                 Worlds.weights(WorldWirings.preference(grid.scenario(cell), () -> worlds.of(cell).world), cell.peers());
@@ -146,7 +157,7 @@ public final class Experiment implements CellRun {
                         .silent());
     }
 
-    /** What applications get out of the final wiring. */
+    /** Evaluates the scenario's applications on the final wiring. */
     private static List<Measured> tried(Scenario scenario, Surroundings surroundings) {
         List<Measured> measured = new ArrayList<>();
         for (Application application : scenario.applications()) {
@@ -255,7 +266,7 @@ public final class Experiment implements CellRun {
                 policy.mostRelays());
     }
 
-    /** The paper's figures of churn: its rate and the efficiency of the overlay. */
+    /** Returns the paper's churn measures: the churn rate and the efficiency of the overlay. */
     private static List<Measured> underChurn(
             Scenario scenario, Cell cell, List<ChurnEvent> churn, Observations observations) {
         if (churn.isEmpty()) {
@@ -278,7 +289,7 @@ public final class Experiment implements CellRun {
                 new Measured("undelivered-share", views.undelivered()));
     }
 
-    /** Measured traffic by kind, in the same units as the papers' formulas beside it. */
+    /** Returns the measured traffic by message type, in the same units as the papers' formulas. */
     private static List<Measured> overhead(Replication run) {
         List<Measured> measured = new ArrayList<>();
         for (KindTraffic share : run.traffic()) {
@@ -289,9 +300,9 @@ public final class Experiment implements CellRun {
     }
 
     /**
-     * The figures every simulation has.
+     * Builds the result of a simulation, with the figures that every simulation has.
      *
-     * @param epochs samples in an epoch, by which rewirings per sample become rewirings per epoch
+     * @param epochs the number of samples per epoch, which converts rewirings per sample to rewirings per epoch
      */
     static Replication observed(
             Scenario scenario, Cell cell, Simulator simulator, Observations observations, double epochs) {
@@ -317,7 +328,7 @@ public final class Experiment implements CellRun {
                 WiringPolicy.ANY_RELAYS);
     }
 
-    /** One replication of each treatment lists its rewirings, unless it is a full mesh. */
+    /** Returns whether a cell logs its rewirings. Only seed 0 does, and not in a large full mesh. */
     private boolean keepsRewirings(Cell cell) {
         return cell.seed() == 0 && grid.links(cell) < Math.max(cell.peers() - 1, SMALL_MESH);
     }
@@ -330,7 +341,7 @@ public final class Experiment implements CellRun {
         return scenario.penalty() > 0 ? scenario.penalty() : shared.penalty(metric);
     }
 
-    /** The number of samples without a cost, because no peer was reachable; nothing if all have one. */
+    /** Returns the number of samples without a cost as a measure; empty if every sample has a cost. */
     private static List<Measured> leftOut(List<EpochSample> measured) {
         long without = measured.stream()
                 .filter(sample -> Double.isNaN(sample.costs().mean()))

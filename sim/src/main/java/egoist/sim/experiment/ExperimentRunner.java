@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs cells on a pool of threads and hands their results over in the order of the cells, so that what is written does not
- * depend on the number of threads. Cells whose policy ignores k are run once and stand for every k.
+ * Runs cells on a thread pool and delivers their results in cell order, so that output does not depend on the number
+ * of threads. A cell whose policy ignores k is run once, and its result is used for every k.
  */
 public final class ExperimentRunner {
     private final int threads;
@@ -24,15 +24,17 @@ public final class ExperimentRunner {
         this.threads = threads;
     }
 
-    /** Receives the progress, always on the thread that called {@link #run}. */
+    /** Receives progress and results, always on the thread that called {@link #run}. */
     public interface Listener {
-        /** A cell is done; some wait for earlier ones before their {@link #result}. */
+        /**
+         * Reports how many cells are done. A cell's {@link #result} may follow later, after those of earlier cells.
+         */
         void done(int cells, int total);
 
-        /** The next result in the order of the cells. */
+        /** Delivers the next result in cell order. */
         void result(Replication replication);
 
-        /** A cell failed; its result will be missing. */
+        /** Reports a failed cell, which will have no result. */
         void failed(Cell cell, RuntimeException cause);
     }
 
@@ -41,7 +43,10 @@ public final class ExperimentRunner {
             @Nullable Replication replication,
             @Nullable RuntimeException failure) {}
 
-    /** Asks the runs under way to give up; {@link #run} then returns early with the results it has. Any thread may call. */
+    /**
+     * Asks the running cells to stop; {@link #run} then returns early with the results it has. May be called from any
+     * thread.
+     */
     public void stop() {
         stopped.set(true);
     }
@@ -121,7 +126,7 @@ public final class ExperimentRunner {
         }
     }
 
-    /** Waits for the next outcome; an interrupt of this thread asks the runs to give up. */
+    /** Waits for the next outcome. An interrupt of this thread stops the running cells. */
     private Outcome take(CompletionService<Outcome> completion) {
         while (true) {
             try {

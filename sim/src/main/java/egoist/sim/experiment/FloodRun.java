@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A cell of the flood workload, with the real peers: it counts messages that arrive after the warm-up. */
+/** Runs a cell of the flood workload with the real peer code, and counts the messages delivered after the warm-up. */
 final class FloodRun {
     private static final int LONGEST_LINK_MICROS = 201_000;
 
@@ -20,7 +20,7 @@ final class FloodRun {
     private final Cell cell;
     private final FloodWorkload workload;
 
-    /** The workload of a cell: its k, and the scenario's seed plus the cell's as the state of the generator. */
+    /** Prepares a cell's workload. The generator's seed is the scenario's seed plus the cell's. */
     FloodRun(Scenario scenario, Cell cell) {
         this.scenario = scenario;
         this.cell = cell;
@@ -33,13 +33,13 @@ final class FloodRun {
                 .withQuick(scenario.quick());
     }
 
-    /** The network the workload itself is made of. */
+    /** Returns the world with the workload's own fixed delays. */
     World world() {
         SeedStreams seeds = new SeedStreams(scenario.seed()).replication(cell.seed());
         return scenario.network().world(workload.placement(), seeds);
     }
 
-    /** Runs it to its end; null if it was stopped before. */
+    /** Runs the cell; returns null if it was stopped. */
     @Nullable
     Replication run(CellWatch watch, BooleanSupplier stopped) {
         Metric metric = scenario.metric(cell.metric()).made();

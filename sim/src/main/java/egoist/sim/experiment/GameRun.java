@@ -27,7 +27,7 @@ import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A cell that is played as a wiring game. Under misbehaviour a second game without it measures the effect of lies. */
+/** Plays a cell as a wiring game. If peers misbehave, it plays a second, honest game as the baseline. */
 final class GameRun {
     private final Scenario scenario;
     private final Cell cell;
@@ -43,7 +43,7 @@ final class GameRun {
         this.threads = threads;
     }
 
-    /** Plays it to its end; null if it was stopped before. */
+    /** Plays the game; returns null if it was stopped. */
     @Nullable
     Replication play(GameWatch watch, BooleanSupplier stopped) {
         Metric metric = scenario.metric(cell.metric()).made();
@@ -82,7 +82,7 @@ final class GameRun {
                 .routed(relays);
     }
 
-    /** What control traffic would be, by formula, as a game has no messages. */
+    /** Returns the control traffic by formula, since a game has no messages. */
     private List<Measured> foretoldTraffic() {
         Scenario.Chosen<WiringPolicy> choice = scenario.policies().get(cell.policy());
         int degree = choice.made().degree(cell.degree(), cell.peers());
@@ -96,7 +96,7 @@ final class GameRun {
         };
     }
 
-    /** What newcomers to the final wiring would pay, by each of the scenario's policies. */
+    /** Measures what newcomers to the final wiring would pay with each of the scenario's policies. */
     private List<Measured> newcomers(GameResult result, long atMicros) {
         if (scenario.game().newcomers() == 0) {
             return List.of();
@@ -111,7 +111,7 @@ final class GameRun {
                 shared.seeds);
         Map<String, WiringPolicy> policies = new LinkedHashMap<>();
         scenario.policies().stream()
-                .filter(choice -> !(choice.made() instanceof FixedWirings)) // which knows no newcomers
+                .filter(choice -> !(choice.made() instanceof FixedWirings)) // has no links for newcomers
                 .forEach(choice -> policies.put(choice.label(), choice.made()));
         return study.measure(policies, atMicros);
     }
@@ -129,7 +129,7 @@ final class GameRun {
         return scenario.game().foretells() ? game.foreseeing(shared.coordinates(metric)) : game;
     }
 
-    /** The effect of lies: costs of misbehaving peers and of others, relative to the same game without misbehaviour. */
+    /** Returns the costs of misbehaving and of honest peers, relative to the same game without misbehaviour. */
     private List<Measured> underLies(Claims claims, GameResult result, GameResult honest) {
         if (claims.honest()) {
             return List.of();
@@ -148,7 +148,10 @@ final class GameRun {
         return after(scenario.game().epochs() - scenario.game().measureEpochs(), result);
     }
 
-    /** The scenario's epochs after the first {@code skipped}. A game that ended early is at rest, so its last epoch repeats. */
+    /**
+     * Returns the samples of all epochs after the first {@code skipped}. If the game converged early, its last sample
+     * is repeated.
+     */
     private List<EpochSample> after(int skipped, GameResult result) {
         List<EpochSample> played = result.samples();
         return IntStream.range(skipped, scenario.game().epochs())

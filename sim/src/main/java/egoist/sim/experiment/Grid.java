@@ -14,16 +14,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All cells of a sweep: a scenario for every point of its axes, and the condition that thins them out.
+ * Enumerates the cells of a sweep from the scenario at each point and the condition that selects among them.
  *
- * @param scenarios by point, in the order of the axes
+ * @param scenarios the scenario at each point, in the order of the axes
  */
 public record Grid(Map<Point, Scenario> scenarios, Condition where) {
     public Grid {
         scenarios = Collections.unmodifiableMap(new LinkedHashMap<>(scenarios));
     }
 
-    /** What policies are compared in: point, metric, n and k. */
+    /** The conditions under which policies are compared: point, n, metric and k. */
     public record Setting(Point point, int peers, String metric, int degree) {
         public static Setting of(Cell cell) {
             return new Setting(cell.point(), cell.peers(), cell.metric(), cell.degree());
@@ -40,7 +40,7 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
         return new Grid(Map.of(Point.NONE, scenario), Condition.ALL);
     }
 
-    /** The scenario a cell belongs to. */
+    /** Returns the scenario that a cell belongs to. */
     public Scenario scenario(Cell cell) {
         Scenario scenario = scenarios.get(cell.point());
         if (scenario == null) {
@@ -49,12 +49,16 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
         return scenario;
     }
 
-    /** All cells: by point, n, metric and k as tables are read, then by policy, then by seed. */
+    /** Returns all cells, ordered by point, n, metric, k, policy and seed. */
     public List<Cell> cells() {
         return cells(Map.of());
     }
 
-    /** @param seeds number of replications where it is another than the scenario's */
+    /**
+     * Returns all cells, with another number of seeds for some settings.
+     *
+     * @param seeds the number of replications for each setting that differs from its scenario
+     */
     public List<Cell> cells(Map<Setting, Integer> seeds) {
         List<Cell> cells = new ArrayList<>();
         scenarios.forEach((point, scenario) -> {
@@ -90,7 +94,7 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
         }
     }
 
-    /** The same cells under new numbers, from 0. */
+    /** Returns the cells with consecutive indices from 0. */
     public static List<Cell> renumbered(List<Cell> cells) {
         List<Cell> renumbered = new ArrayList<>();
         for (Cell cell : cells) {
@@ -107,7 +111,10 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
         return renumbered;
     }
 
-    /** For each cell the first cell that is bound to have the same outcome because its policy ignores k; mostly itself. */
+    /**
+     * Returns, for each cell, the index of its <em>twin</em>: the first cell that must have the same outcome, because
+     * the policy ignores k. Most cells are their own twin.
+     */
     public int[] twins(List<Cell> cells) {
         Map<Twin, Integer> first = new HashMap<>();
         int[] twins = new int[cells.size()];
@@ -122,13 +129,16 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
         return twins;
     }
 
-    /** How many links a peer of the cell really has: k, unless its policy ignores that. */
+    /** Returns the number of links that a peer of the cell opens: k, unless the policy changes it. */
     public int links(Cell cell) {
         WiringPolicy policy = scenario(cell).policies().get(cell.policy()).made();
         return policy.degree(cell.degree(), cell.peers());
     }
 
-    /** Whether every other peer opens one link more than {@link #links}, to use an odd k with links used both ways. */
+    /**
+     * Returns whether every second peer opens one link more than {@link #links}, to reach an odd k with links used
+     * both ways.
+     */
     public boolean hasUnevenLinks(Cell cell) {
         WiringPolicy policy = scenario(cell).policies().get(cell.policy()).made();
         return policy.degree(cell.degree(), cell.peers(), 1) != links(cell);

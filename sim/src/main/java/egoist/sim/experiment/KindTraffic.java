@@ -1,13 +1,13 @@
 package egoist.sim.experiment;
 
 /**
- * What one kind of protocol message put on the wire after the warm-up.
+ * The traffic of one type of protocol message after the warm-up.
  *
- * @param kind as in files: {@code link-open}
- * @param originated bits per peer and second from the peers that originate the messages
- * @param forwarded bits per peer and second from the peers that forward them
- * @param messages number of messages sent, by all peers together
- * @param lost of these never arrived
- * @param repeated of these arrived twice
+ * @param kind the type's name in result files, such as {@code link-open}
+ * @param originated bits per peer and second sent by the messages' origins
+ * @param forwarded bits per peer and second sent by forwarding peers
+ * @param messages the number of messages sent by all peers
+ * @param lost how many of them never arrived
+ * @param repeated how many of them arrived twice
  */
 public record KindTraffic(String kind, double originated, double forwarded, long messages, long lost, long repeated) {}

@@ -10,9 +10,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One simulation from its beginning, or its last checkpoint, to its end, looked after by a {@link CellWatch}. */
+/** Runs one simulation from its start or its last checkpoint to its end, reporting to a {@link CellWatch}. */
 final class LongRun {
-    /** From one look at the watch to the next. */
+    /** The virtual time between reports to the watch. */
     private static final long STEP_MICROS = 1_000_000;
 
     private final Cell cell;
@@ -26,7 +26,11 @@ final class LongRun {
         this(cell, setting, () -> new Simulator(setting), observations, watch);
     }
 
-    /** @param beginning makes the simulation of that setting that has not gone on yet, or hardly */
+    /**
+     * Prepares a run.
+     *
+     * @param beginning creates the simulator in its initial state
+     */
     LongRun(Cell cell, Setting setting, Supplier<Simulator> beginning, Observations observations, CellWatch watch) {
         this.cell = cell;
         this.beginning = beginning;
@@ -39,7 +43,7 @@ final class LongRun {
         }
     }
 
-    /** The simulation from the checkpoint, or a new one. */
+    /** Restores the simulator from the checkpoint, or creates a new one. */
     Simulator simulator() {
         if (file != null && file.exists()) {
             try {
@@ -54,7 +58,7 @@ final class LongRun {
         return beginning.get();
     }
 
-    /** Why a checkpoint is not used, and where it stays. */
+    /** Renames an unusable checkpoint, and returns an exception with the cause and the new name. */
     private static IOException putAside(CheckpointFile file, IOException why) {
         try {
             return new IOException(why.getMessage() + "; the file is kept as " + file.putAside(), why);
@@ -63,7 +67,7 @@ final class LongRun {
         }
     }
 
-    /** Lets it go on to the end; false if it was stopped before, with a checkpoint of that moment if any are kept. */
+    /** Runs the simulation to its end. If it is stopped first, writes a checkpoint (if enabled) and returns false. */
     boolean goOn(Simulator simulator, Scenario.Timing timing, BooleanSupplier stopped) {
         for (long now = simulator.nowMicros(); now < timing.durationMicros(); ) {
             if (stopped.getAsBoolean()) {
@@ -88,7 +92,7 @@ final class LongRun {
         return true;
     }
 
-    /** Whether a checkpoint was written. */
+    /** Writes a checkpoint, if enabled, and returns whether that succeeded. */
     private boolean save(Simulator simulator) {
         if (file == null) {
             return false;

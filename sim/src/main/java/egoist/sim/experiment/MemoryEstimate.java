@@ -16,30 +16,37 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the cells of a run are likely to keep on the heap at once, within a factor of two. Simulations of every message are fitted to
- * the most live heap while everybody joins; of games cost tables, links and what every epoch leaves are counted. Data files that were read are not.
+ * An estimate of a run's peak heap use, within a factor of two. For simulations it is fitted to the peak live heap
+ * while all peers join. For games it counts cost tables, links and the samples of every epoch. Data files are not
+ * counted.
  *
- * @param bytes at the peak
- * @param biggest the largest part, as text
+ * @param bytes the estimated peak
+ * @param biggest a description of the largest part
  */
 public record MemoryEstimate(long bytes, String biggest) {
     private static final double BYTES_PER_PAIR = 8;
     private static final double BYTES_PER_PEER = 5_000;
     private static final double BYTES_PER_LINK = 400;
 
-    /** Measured up to so many links a peer; further ones cost less, as the one full mesh measured (150 peers) shows. */
+    /**
+     * The cost per link was measured up to this degree. Further links cost less, judging by one full mesh of 150
+     * peers.
+     */
     private static final int SPARSE_LINKS = 20;
 
     private static final double BYTES_PER_FURTHER_LINK = 100;
     private static final long TABLE_BYTES_PER_PAIR = 4;
-    /** What the search and the links of the smallest game take. */
+    /** The memory of the search and the links of the smallest game. */
     private static final double GAME_BYTES = 1 << 20;
 
-    /** What a search keeps for each peer: best response up to twice as much, the simplest policies nothing. */
+    /** The search's memory per peer. Best response needs up to twice this, and the simplest policies nothing. */
     private static final double SEARCH_BYTES_PER_PEER = 1_000;
 
     private static final double BYTES_PER_WIRING = 200;
-    /** A target and a cost in the overlay, an id and a mark in the wiring, as much again in the one before. */
+    /**
+     * The memory per link: a target and a cost in the overlay, and an id and a flag in the current and the previous
+     * wiring.
+     */
     private static final double BYTES_PER_GAME_LINK = 18;
 
     private static final double BYTES_PER_SAMPLE = 8;
@@ -47,21 +54,29 @@ public record MemoryEstimate(long bytes, String biggest) {
 
     private record Size(Point point, int peers) {}
 
-    /** @param atOnce how many cells run at the same time, at least 1 */
+    /**
+     * Estimates the memory for running the given cells.
+     *
+     * @param atOnce how many cells run concurrently, at least 1
+     */
     public static MemoryEstimate of(Grid grid, List<Cell> cells, int atOnce) {
         MemoryEstimate simulations = simulations(grid, cells, atOnce);
         MemoryEstimate games = games(grid, cells, atOnce);
         return games.bytes > simulations.bytes ? games : simulations;
     }
 
-    /** Live heap of one simulation of every message, in bytes; a peer of a full mesh has as many links as there are peers. */
+    /**
+     * Returns the live heap of one simulation, in bytes. For a full mesh, {@code links} is about the number of peers.
+     */
     static long simulationBytes(int peers, int links) {
         int sparse = Math.min(links, SPARSE_LINKS);
         double linkBytes = BYTES_PER_LINK * sparse + BYTES_PER_FURTHER_LINK * (links - sparse);
         return (long) (BYTES_PER_PAIR * peers * peers + peers * (BYTES_PER_PEER + linkBytes));
     }
 
-    /** Heap of one game without its world: links, what they cost everyone after each epoch, and each change of them. */
+    /**
+     * Returns the heap of one game without its world: the links, the rewirings, and every peer's cost in each epoch.
+     */
     static long gameBytes(int peers, int links, int epochs) {
         double wirings = peers * (SEARCH_BYTES_PER_PEER + BYTES_PER_WIRING + BYTES_PER_GAME_LINK * (double) links);
         double samples = (double) epochs * peers * BYTES_PER_SAMPLE;
@@ -69,12 +84,15 @@ public record MemoryEstimate(long bytes, String biggest) {
         return (long) (GAME_BYTES + wirings + samples + (complete ? (double) TABLE_BYTES_PER_PAIR * peers * peers : 0));
     }
 
-    /** An amount of memory in whole MiB, rounded up. */
+    /** Formats a number of bytes in whole MiB, rounded up. */
     public static String mebibytes(long bytes) {
         return (long) Math.ceil(bytes / MIB) + " MiB";
     }
 
-    /** The heap in MiB to ask for: the estimate and a third, since a full heap only collects garbage. */
+    /**
+     * Returns the recommended heap in MiB: the estimate plus a third, since a full heap spends its time collecting
+     * garbage.
+     */
     public long heapMebibytes() {
         return (long) Math.ceil(bytes * 4.0 / 3 / MIB);
     }
@@ -104,7 +122,10 @@ public record MemoryEstimate(long bytes, String biggest) {
         return simulationBytes(cell.peers(), grid.links(cell));
     }
 
-    /** Cells come seed by seed, and a world is let go after its last cell: so the worlds of all seeds of a size are there at once. */
+    /**
+     * Estimates the memory of the games. Seeds vary fastest and a world lives until its last cell, so the worlds of
+     * all seeds of one size exist at once.
+     */
     private static MemoryEstimate games(Grid grid, List<Cell> cells, int atOnce) {
         Map<Size, Set<String>> tables = new HashMap<>();
         Map<Size, Long> largest = new HashMap<>();
@@ -146,7 +167,9 @@ public record MemoryEstimate(long bytes, String biggest) {
         return most;
     }
 
-    /** Metrics with constant costs, of which tables are kept. The smallest world shows which they are. */
+    /**
+     * Returns the metrics with constant costs, whose tables are cached. A world of two peers is enough to find them.
+     */
     private static Set<String> unchanging(Scenario scenario) {
         World world = scenario.network().world(2, new SeedStreams(scenario.seed()).replication(0));
         Set<String> names = new HashSet<>();

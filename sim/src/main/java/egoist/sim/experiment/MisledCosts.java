@@ -5,21 +5,21 @@ import egoist.sim.measure.OverlayCosts;
 import egoist.sim.misbehaviour.Claims;
 import java.util.List;
 
-/** What peers pay where some misbehave, those apart from the others: means over samples. */
+/** Averages the costs of misbehaving peers and of honest peers separately over samples. */
 final class MisledCosts {
     private double liars;
     private double others;
     private double undelivered;
-    /** Samples in which peers of a kind had a cost: of the others, and of those that misbehave. */
+    /** The number of samples with a cost for honest peers (index 0) and for misbehaving peers (index 1). */
     private final int[] priced = new int[2];
-    /** Samples with pairs of peers. */
+    /** The number of samples with at least two peers. */
     private int samples;
 
     /**
-     * One sample more.
+     * Adds a sample.
      *
-     * @param members ids the costs are of, in their order
-     * @param claims of the misbehaving peers, also in the comparison without lies
+     * @param members the peer ids, in the order of the costs
+     * @param claims identifies the misbehaving peers, also in the honest baseline run
      */
     void add(OverlayCosts costs, int[] members, Claims claims) {
         double[] sums = new double[2];
@@ -40,7 +40,9 @@ final class MisledCosts {
         }
     }
 
-    /** What the lies changed, against the same world and peers without misbehaviour. */
+    /**
+     * Returns the cost ratios to an honest run with the same world and peers, and the share of pairs without delivery.
+     */
     List<Measured> against(MisledCosts honest) {
         return List.of(
                 new Measured("liars-cost-to-honest", (liars / priced[1]) / (honest.liars / honest.priced[1])),

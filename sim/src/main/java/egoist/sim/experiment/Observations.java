@@ -20,13 +20,10 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects what a simulation looks like at regular times: true costs of the links really open, who re-wired, and what messages
- * cost.
- */
+/** Samples a simulation at regular times: the true costs over the open links, the rewirings, and the traffic. */
 final class Observations implements Observer {
     private static final Message.Kind[] KINDS = Message.Kind.values();
-    /** The paths among fewer peers take a few milliseconds, which is not worth a thread. */
+    /** The minimum number of peers for background computation. With fewer, the paths take only milliseconds. */
     private static final int FEWEST_ASIDE = 128;
 
     private final Metric metric;
@@ -38,17 +35,19 @@ final class Observations implements Observer {
     private @Nullable Claims claims;
     private BitSet silent = new BitSet();
     private Observed seen;
-    /** Whether paths are computed while the simulation goes on. */
+    /** Whether paths are computed in the background while the simulation continues. */
     private boolean aside;
-    /** The last sample, until it is in {@link #seen}. */
+    /** The sample that is being computed in the background and is not yet in {@link #seen}. */
     private @Nullable Aside<EpochSample> pending;
 
     /**
+     * Creates an observer without samples.
+     *
      * @param weights for each peer its row of preference weights, or null for uniform preferences
      * @param penalty M, the cost of an unreachable target
-     * @param warmupMicros time without measurements
-     * @param log keeps each single rewiring; null if nobody asks for them
-     * @param mostRelays peers on a path between its ends
+     * @param warmupMicros the initial time without measurements
+     * @param log records each rewiring; null if they are not needed
+     * @param mostRelays the maximum number of intermediate peers on a path
      */
     Observations(
             Metric metric,
@@ -67,7 +66,7 @@ final class Observations implements Observer {
         this.seen = new Observed(peers);
     }
 
-    /** All that was seen so far. */
+    /** Returns the observations so far, after waiting for a pending sample. */
     Observed seen() {
         if (pending != null) {
             seen.samples.add(pending.take());
@@ -76,27 +75,27 @@ final class Observations implements Observer {
         return seen;
     }
 
-    /** Continues earlier observations. */
+    /** Resumes with the observations from a checkpoint. */
     void goOn(Observed before) {
         seen = before;
     }
 
-    /** Has the paths of each sample computed on a thread of their own. They depend on copies only, so the results are the same. */
+    /** Computes the paths of each sample on a background thread. It works on copies, so the results are the same. */
     void computeAside() {
         aside = true;
     }
 
-    /** Adds the efficiency of peers that route by their views. */
+    /** Also measures the efficiency that peers achieve by routing with their own, possibly stale, views. */
     Observations withViews() {
         seen.views = new RoutingViews();
         return this;
     }
 
     /**
-     * Has costs measured as peers route by what they know, and those of peers that misbehave told apart.
+     * Measures costs over the routes that peers really choose, separately for misbehaving and honest peers.
      *
-     * @param who the misbehaving peers, also in the comparison without lies
-     * @param really whether they do
+     * @param who identifies the misbehaving peers, also in the honest baseline run
+     * @param really false in the baseline run, where these peers behave
      */
     Observations among(Claims who, boolean really) {
         claims = who;
@@ -104,7 +103,7 @@ final class Observations implements Observer {
         return this;
     }
 
-    /** What peers got that routed by their views; null if not asked for. */
+    /** Returns the measurements of routing by views, or null if they were not requested. */
     @Nullable
     RoutingViews views() {
         return seen.views;
@@ -138,7 +137,10 @@ final class Observations implements Observer {
         }
     }
 
-    /** Costs among peers that misbehave are computed at once, because they depend on the peers' views. */
+    /**
+     * Returns a supplier of the sample's costs. With misbehaviour they are computed at once, because they depend on
+     * the peers' current views.
+     */
     private Supplier<OverlayCosts> costs(long nowMicros, Simulator simulator, Overlay now, int[] present) {
         if (claims == null) {
             return () -> OverlayCosts.of(now, metric.algebra(), present, weights, penalty, mostRelays);
@@ -185,17 +187,17 @@ final class Observations implements Observer {
                 .toList();
     }
 
-    /** What was put on the wire since the warm-up's last observation. */
+    /** Returns the traffic sent since the last observation of the warm-up. */
     Traffic measured(Simulator simulator) {
         return simulator.traffic().since(seen.warmup);
     }
 
-    /** Messages that arrived since the warm-up's last observation. */
+    /** Returns the number of messages delivered since the last observation of the warm-up. */
     long delivered(Simulator simulator) {
         return simulator.messages() - seen.warmupMessages;
     }
 
-    /** What was put on the wire since the warm-up by kind of message, for kinds that were sent at all. */
+    /** Returns the traffic since the warm-up for each message type that was sent. */
     List<KindTraffic> byKind(Simulator simulator, double peerSeconds) {
         Traffic measured = measured(simulator);
         List<KindTraffic> shares = new ArrayList<>();

@@ -9,23 +9,23 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What {@link Observations} have seen so far: checkpoints hold it beside the simulation. */
+/** The state that {@link Observations} has accumulated. A checkpoint stores it together with the simulation. */
 final class Observed {
     final List<EpochSample> samples = new ArrayList<>();
-    /** On the wire until the end of the warm-up. */
+    /** The traffic sent up to the end of the warm-up. */
     Traffic warmup = new Traffic();
-    /** Messages that had arrived by the end of the warm-up. */
+    /** The number of messages delivered by the end of the warm-up. */
     long warmupMessages;
     /** Donated links, summed over the samples after the warm-up. */
     long donatedLinks;
-    /** Links and their overlay at the last sample. */
+    /** The wirings and the overlay at the last sample. */
     Wiring[] wirings;
 
     Overlay overlay;
-    /** The efficiency of peers that route by their views, if requested. */
+    /** The efficiency of routing with the peers' own views; null if not requested. */
     @Nullable
     RoutingViews views;
-    /** What peers pay where some misbehave. */
+    /** The costs of misbehaving and of honest peers. */
     final MisledCosts misled = new MisledCosts();
 
     Observed(int peers) {

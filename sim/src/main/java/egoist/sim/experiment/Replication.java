@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What came out of one cell. Costs are in the metric's display unit: ms, load, Mbit/s.
+ * The result of one cell. Figures are in the metric's display unit: ms, load or Mbit/s.
  *
- * @param figures NaN where one does not apply
+ * @param figures the standard figures; NaN if one does not apply
  * @param samples one per epoch
- * @param wirings final wiring of each peer
- * @param overlay final links with their true costs, in thousandths of the display unit
- * @param traceHash fingerprint of all that happened
- * @param traffic bits of protocol messages by kind, empty where there are no messages
- * @param measures further measurements
- * @param mostRelays peers on a path between its ends, as the policy routes
+ * @param wirings the final wiring of each peer
+ * @param overlay the final links with their true costs, in thousandths of the display unit
+ * @param traceHash a fingerprint of the whole run
+ * @param traffic the protocol traffic by message type; empty in a game
+ * @param measures additional measurements
+ * @param mostRelays the maximum number of intermediate peers on the policy's routes
  */
 public record Replication(
         Cell cell,
@@ -33,7 +33,7 @@ public record Replication(
         List<Measured> measures,
         int mostRelays) {
 
-    /** Of a run without messages. */
+    /** Creates the result of a run without messages. */
     public Replication(
             Cell cell,
             Map<ResultColumn, Double> figures,
@@ -44,7 +44,7 @@ public record Replication(
         this(cell, figures, samples, wirings, overlay, traceHash, List.of(), List.of(), WiringPolicy.ANY_RELAYS);
     }
 
-    /** Figures alone, as a stored cell has them. */
+    /** Creates a result with only figures and measures, as read from a stored cell. */
     public Replication(Cell cell, Map<ResultColumn, Double> figures, long traceHash, List<Measured> measures) {
         this(
                 cell,
@@ -58,17 +58,17 @@ public record Replication(
                 WiringPolicy.ANY_RELAYS);
     }
 
-    /** NaN where the figure does not apply. */
+    /** Returns the value of a figure, or NaN if it does not apply. */
     public double value(ResultColumn column) {
         return figures.getOrDefault(column, Double.NaN);
     }
 
-    /** The same as routed with so few relays. */
+    /** Returns a copy with the given relay limit. */
     Replication routed(int relays) {
         return new Replication(cell, figures, samples, wirings, overlay, traceHash, traffic, measures, relays);
     }
 
-    /** The same with more measures. */
+    /** Returns a copy with additional measures. */
     public Replication with(List<Measured> more) {
         List<Measured> all = new ArrayList<>(measures);
         all.addAll(more);
@@ -76,12 +76,12 @@ public record Replication(
                 cell, figures, samples, wirings, overlay, traceHash, traffic, List.copyOf(all), mostRelays);
     }
 
-    /** The same outcome for a cell that was bound to have it. */
+    /** Returns a copy for another cell that must have the same outcome. */
     Replication as(Cell twin) {
         return new Replication(twin, figures, samples, wirings, overlay, traceHash, traffic, measures, mostRelays);
     }
 
-    /** The figures alone, without the details that are in files. */
+    /** Returns a copy without samples, wirings, overlay and traffic, which the result files contain. */
     public Replication withoutDetail() {
         return new Replication(cell, figures, traceHash, measures);
     }

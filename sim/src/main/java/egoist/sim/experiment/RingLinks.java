@@ -7,7 +7,7 @@ import egoist.sim.scenario.Scenario;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** Counts the links that the ring sets for a user's own policy, whose author may not expect a ring. */
+/** Counts the links that a user's policy donates to the connectivity ring, which its author may not expect. */
 final class RingLinks {
     private RingLinks() {}
 

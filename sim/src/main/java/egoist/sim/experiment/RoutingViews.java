@@ -9,9 +9,9 @@ import egoist.sim.measure.RoutedPaths;
 import java.util.BitSet;
 
 /**
- * What peers get that route by what they know at the moment: the efficiency of C08, section 4.4, with a path that leads over
- * somebody gone, or a link that is no more, counting 0 until its source hears of it. In large overlays evenly spaced sources
- * stand for all.
+ * Measures the efficiency (CoNEXT 2008, section 4.4) of peers that route with their current views. A path over a
+ * departed peer or a closed link counts 0 until its source learns of the change. Large overlays are sampled with
+ * evenly spaced sources.
  */
 final class RoutingViews {
     private static final int SOURCES = 64;
@@ -23,7 +23,11 @@ final class RoutingViews {
     private double undeliveredSum;
     private int samples;
 
-    /** @param present ids of those there, ascending */
+    /**
+     * Adds a sample.
+     *
+     * @param present the ids of the peers present, ascending
+     */
     void sample(Simulator simulator, Overlay truth, int[] present, PathAlgebra algebra) {
         if (present.length < 2) {
             return;
@@ -48,7 +52,7 @@ final class RoutingViews {
         samples++;
     }
 
-    /** The links the peer has heard of, and its own. */
+    /** Returns the overlay as a peer sees it: the links announced to it, and its own. */
     static Overlay view(Peer peer, int peers) {
         Overlay heard = peer.countedLinks();
         Overlay view = new Overlay(peers, Math.max(1, heard.stride()));
@@ -68,12 +72,12 @@ final class RoutingViews {
         return view;
     }
 
-    /** Mean over the samples, in 1/ms; NaN before the first. */
+    /** Returns the mean efficiency over the samples, in 1/ms; NaN before the first sample. */
     double efficiency() {
         return samples == 0 ? Double.NaN : efficiencySum / samples;
     }
 
-    /** Share of the ordered pairs between which nothing arrives, mean over the samples; NaN before the first. */
+    /** Returns the mean share of ordered pairs without a working route; NaN before the first sample. */
     double undelivered() {
         return samples == 0 ? Double.NaN : undeliveredSum / samples;
     }

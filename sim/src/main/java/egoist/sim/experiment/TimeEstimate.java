@@ -8,23 +8,28 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How long cells are likely to take on one core: as long as finished ones of the same treatment took; others as a rough model has
- * it, scaled by what the finished ones took where there are any.
+ * An estimate of the time that cells take on one core. A cell is assumed to take as long as finished cells that differ
+ * only in seed. Without such cells, a rough model is used, calibrated with any other finished cells.
  *
- * @param seconds of work, on one core
- * @param known how many finished cells it rests on, 0 for the model alone
+ * @param seconds the total time on one core
+ * @param known the number of finished cells that the estimate is based on; 0 for the model alone
  */
 public record TimeEstimate(double seconds, int known) {
-    /** A cell of any size: its world, its rows. */
+    /** The fixed overhead of a cell: creating its world and writing its rows. */
     private static final double LEAST_SECONDS = 0.005;
 
-    /** A best response of one of 300 peers with the overlay not yet at rest, measured; it grows by the power below. */
+    /**
+     * The measured time of one best response among 300 peers, before convergence. It grows with n to the power below.
+     */
     private static final double TURN_SECONDS = 0.45e-3;
 
     private static final double TURN_PEERS = 300;
     private static final double TURN_POWER = 1.4;
 
-    /** An hour of 1,000 peers with 5 links each that re-wire every epoch, measured; it grows with messages: n times n times k. */
+    /**
+     * The measured time to simulate an hour of 1,000 peers with 5 links that rewire every epoch. It grows with the
+     * number of messages, n^2 k.
+     */
     private static final double HOUR_SECONDS = 270;
 
     private static final double HOUR_PEERS = 1000;
@@ -44,9 +49,9 @@ public record TimeEstimate(double seconds, int known) {
     }
 
     /**
-     * The estimate for some cells.
+     * Estimates the time of the given cells.
      *
-     * @param finished seconds that finished cells of the same grid took
+     * @param finished the run times in seconds of finished cells of the same grid
      */
     public static TimeEstimate of(Grid grid, List<Cell> cells, Map<Cell, Double> finished) {
         Map<Treatment, Sum> sums = new HashMap<>();

@@ -20,7 +20,7 @@ final class WorldWirings {
         return withLinks(scenario.with(scenario.policies(), preference(scenario, where)), cell, where);
     }
 
-    /** Returns the scenario's preferences for the nodes that the peers of a world sit on. */
+    /** Returns the scenario's preferences for the nodes on which a world places its peers. */
     static Preference preference(Scenario scenario, Supplier<World> where) {
         if (!(scenario.preference() instanceof NodePreference table)) {
             return scenario.preference();

@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The worlds of an experiment, each made when the first of its cells needs it and let go after the last: all policies and
- * degrees of a seed meet the same one. Safe for use by many threads.
+ * Creates each world when its first cell needs it and releases it after the last, so that all policies and degrees of
+ * a seed share one world. Thread-safe.
  */
 final class Worlds {
     private final Grid grid;
@@ -52,7 +52,7 @@ final class Worlds {
                     metric.name(), name -> new CostTable(TrueCosts.of(metric, world), metric.algebra()));
         }
 
-        /** Delays as network coordinates foretell them. */
+        /** Returns the delays that network coordinates predict. */
         synchronized CostTable coordinates(Metric metric) {
             if (!metric.name().equals("delay")) {
                 throw new IllegalArgumentException("coordinates predict delays, not " + metric.name());
@@ -63,7 +63,7 @@ final class Worlds {
                             new VivaldiCosts(world.delays(), seeds.random("coordinates", 0)), metric.algebra()));
         }
 
-        /** M for this world where none was given: no path of an overlay is as costly as n of the costliest links. */
+        /** Returns the default penalty M: n times the most expensive link, which exceeds the cost of any path. */
         synchronized long penalty(Metric metric) {
             if (metric.algebra() == PathAlgebra.BOTTLENECK) {
                 return 0;
@@ -73,7 +73,11 @@ final class Worlds {
         }
     }
 
-    /** @param cells all cells that will ask, once each */
+    /**
+     * Counts the cells of each world.
+     *
+     * @param cells all cells that will be run, once each
+     */
     Worlds(Grid grid, List<Cell> cells) {
         this.grid = grid;
         for (Cell cell : cells) {
@@ -81,7 +85,7 @@ final class Worlds {
         }
     }
 
-    /** The world of a cell. */
+    /** Returns the world of a cell, creating it if necessary. */
     Shared of(Cell cell) {
         Key key = Key.of(cell);
         synchronized (shared) {
@@ -89,7 +93,7 @@ final class Worlds {
         }
     }
 
-    /** A cell is done with its world. */
+    /** Records that a cell has finished, and drops its world if no other cell needs it. */
     void release(Cell cell) {
         Key key = Key.of(cell);
         synchronized (shared) {
@@ -105,7 +109,7 @@ final class Worlds {
         return new Shared(scenario.network().world(key.peers() + newcomers, seeds), key.peers(), seeds);
     }
 
-    /** For each peer its row of preference weights, or null for uniform preferences. */
+    /** Returns each peer's row of preference weights, or null for uniform preferences. */
     static int @Nullable [] @Nullable [] weights(Preference preference, int peers) {
         int[] members = IntStream.range(0, peers).toArray();
         if (preference.weights(0, members, peers) == null) {

@@ -4,19 +4,19 @@ import egoist.sim.measure.OverlayCosts;
 import java.util.List;
 
 /**
- * What one epoch of a game, or one observation of a protocol run, saw.
+ * The measurements of one epoch of a game, or of one observation of a simulation.
  *
- * @param timeMicros virtual time at its end
- * @param costs costs of the wirings in force at its end
- * @param rewiredPeers peers whose wiring changed in it
- * @param linksChanged links that are new in it
- * @param rewirings every change of wiring in it, in order, where they were asked for; the first epoch's begin with the links
- *     everyone started from
+ * @param timeMicros the virtual time at its end
+ * @param costs the costs of the overlay at its end
+ * @param rewiredPeers the number of peers whose wiring changed during it
+ * @param linksChanged the number of new links
+ * @param rewirings every change of wiring in order, if they are logged; in the first epoch they begin with the initial
+ *     links
  */
 public record EpochSample(
         long timeMicros, OverlayCosts costs, int rewiredPeers, int linksChanged, List<Rewiring> rewirings) {
 
-    /** A sample without the single rewirings. */
+    /** Creates a sample without a log of rewirings. */
     public EpochSample(long timeMicros, OverlayCosts costs, int rewiredPeers, int linksChanged) {
         this(timeMicros, costs, rewiredPeers, linksChanged, List.of());
     }

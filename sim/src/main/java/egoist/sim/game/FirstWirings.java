@@ -8,13 +8,13 @@ import java.util.Comparator;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** The links that a game starts with. */
+/** Builds the initial wirings of a game. */
 final class FirstWirings {
     private FirstWirings() {}
 
     /**
-     * The links that another policy's game ended with. A peer may now have fewer links than it had there, because links used both
-     * ways come from others too: it keeps those it chose itself and then the cheapest.
+     * Derives initial wirings from the result of another policy's game. A peer that has too many links there, because
+     * links used both ways include in-links, keeps those that it chose itself and then the cheapest.
      *
      * @param degrees the number of links that each peer may open
      */
@@ -25,11 +25,11 @@ final class FirstWirings {
     }
 
     /**
-     * Moves the links that would take a peer over its limit to random peers that have room. If none has, the link goes to the one
-     * that is least over its limit, because every peer must open all its links.
+     * Redirects the links that exceed their target's in-link limit to random peers with spare capacity. If there is
+     * none, the link goes to the peer that is least over its limit, because every peer must open all its links.
      *
-     * @param room the number of in-links that each peer accepts; used up by this method
-     * @param linkable the peers that a peer can link to
+     * @param room the number of in-links that each peer accepts; modified by this method
+     * @param linkable returns the peers that a given peer can link to
      */
     static Wiring[] limited(Wiring[] first, int[] room, IntFunction<int[]> linkable, SplitMix64 random) {
         Wiring[] kept = first.clone();

@@ -10,17 +10,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the game is played: the {@code game:} block of a scenario.
+ * The rules of the wiring game: the {@code game:} block of a scenario.
  *
- * @param epochs length of the game; it ends sooner if nothing can change any more, and its final state counts for the rest
- * @param epochMicros virtual length T of an epoch, by which a changing world moves on
- * @param randomOrder whether the order of turns is drawn anew each epoch, instead of by id
- * @param start which links there are at first: {@link #RANDOM}, {@link #JOINS}, {@link #SAMPLED} or a policy by name, see {@link FirstWirings}
- * @param measureEpochs the cost reported is the mean over that many last epochs; 1 is the final wiring
- * @param warmupEpochs rewirings are counted after that many epochs
- * @param coordinates whether peers decide by network coordinates instead of measured link costs; delay only
- * @param filter candidates of a peer, half of them the nearest by coordinates, half at random; 0 for all peers; delay only
- * @param newcomers peers that come after the last epoch, each alone, and try every policy of the scenario: {@link NewcomerStudy}
+ * @param epochs the length of the game; if it converges sooner, its final state counts for the remaining epochs
+ * @param epochMicros the virtual length T of an epoch, by which a changing network advances
+ * @param randomOrder whether the order of turns is shuffled in each epoch, instead of following the ids
+ * @param start the initial wiring: {@link #RANDOM}, {@link #JOINS}, {@link #SAMPLED} or the name of a policy; see
+ *     {@link FirstWirings}
+ * @param measureEpochs the number of final epochs over which the cost is averaged; 1 for the final wiring
+ * @param warmupEpochs the number of initial epochs whose rewirings are not counted
+ * @param coordinates whether peers choose by delays that network coordinates predict, instead of measured ones; delay
+ *     only
+ * @param filter the number of candidates per peer, half the nearest by coordinates and half random; 0 for all peers;
+ *     delay only
+ * @param newcomers the number of peers that each join the final overlay separately, with every policy; see
+ *     {@link NewcomerStudy}
  */
 public record GameConfig(
         int epochs,
@@ -33,18 +37,21 @@ public record GameConfig(
         int filter,
         int newcomers) {
 
-    /** Everyone starts with k random links. */
+    /** The start in which every peer has k random links. */
     static final String RANDOM = "random";
 
-    /** Peers enter one after another, each linking to those present. */
+    /** The start in which peers join one by one, each linking to those already present. */
     static final String JOINS = "joins";
 
-    /** Links chosen among a few random candidates. */
+    /** The start in which peers have chosen their links from a small random sample of candidates. */
     static final String SAMPLED = "sampled";
 
     private static final int SAMPLED_EPOCHS = 2;
 
-    /** The default warm-up, which keeps the descent from the random start out of the count of rewirings. */
+    /**
+     * The default of {@code warmup-epochs}, meaning half of the epochs. It excludes the initial burst of rewirings
+     * from the count.
+     */
     private static final int HALF = -1;
 
     private static final List<Parameter> PARAMETERS = List.of(
@@ -108,7 +115,10 @@ public record GameConfig(
         return start.equals(JOINS);
     }
 
-    /** The policy whose game comes before that of another, by its defaults; null if there is none. */
+    /**
+     * Returns the policy, with default parameters, whose game provides the initial links for {@code next}; null if
+     * there is none.
+     */
     @Nullable
     WiringPolicy predecessor(WiringPolicy next) {
         boolean needless = start.equals(SAMPLED) && next.followsMembershipAlone();
@@ -122,13 +132,13 @@ public record GameConfig(
                         .create(Map.of());
     }
 
-    /** The same from random links, on measured costs. */
+    /** Returns the rules of the predecessor's game, which starts from random links and uses measured costs. */
     GameConfig ofPredecessor() {
         int most = start.equals(SAMPLED) ? SAMPLED_EPOCHS : epochs;
         return new GameConfig(most, epochMicros, randomOrder, RANDOM, 1, 1, false, 0, 0);
     }
 
-    /** Whether coordinates are needed. */
+    /** Returns whether the game needs delays predicted by network coordinates. */
     public boolean foretells() {
         return coordinates || filter > 0;
     }
@@ -137,7 +147,11 @@ public record GameConfig(
         return PARAMETERS;
     }
 
-    /** @throws IllegalArgumentException if the warm-up or the measured epochs exceed the epochs played */
+    /**
+     * Reads the {@code game:} block.
+     *
+     * @throws IllegalArgumentException if the warm-up or the measured epochs exceed the epochs played
+     */
     public static GameConfig from(Parameters parameters) {
         int warmup = parameters.integer("warmup-epochs");
         GameConfig config = new GameConfig(

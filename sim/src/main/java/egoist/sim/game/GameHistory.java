@@ -5,9 +5,9 @@ import egoist.sim.engine.TraceHash;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The epochs played so far, and whether they show rest or a cycle. */
+/** Records the epochs of a game, and detects convergence and cycles. */
 final class GameHistory {
-    /** A game that could still change counts as at rest after this many epochs without a change. */
+    /** A game that cannot be proved stable counts as converged after this many epochs without a change. */
     private static final int QUIET_EPOCHS = 10;
 
     private final List<EpochSample> samples = new ArrayList<>();
@@ -17,8 +17,10 @@ final class GameHistory {
     private int quiet;
 
     /**
-     * @param chosen the links that peers chose
-     * @param inForce the same after donations to the ring
+     * Records an epoch.
+     *
+     * @param chosen the wirings that the peers chose
+     * @param inForce the wirings after links were donated to the ring
      */
     void add(EpochSample sample, Wiring[] chosen, Wiring[] inForce) {
         samples.add(sample);
@@ -37,12 +39,15 @@ final class GameHistory {
         return samples;
     }
 
-    /** Whether no peer re-wired in the last {@value #QUIET_EPOCHS} epochs, or in the second half of a shorter game. */
+    /**
+     * Returns whether no peer rewired in the last {@value #QUIET_EPOCHS} epochs, or in the second half of a shorter
+     * game.
+     */
     boolean staysQuiet() {
         return quiet >= Math.max(1, Math.min(QUIET_EPOCHS, samples.size() / 2));
     }
 
-    /** The number of epochs since the present links were last in force; 0 if they never were. */
+    /** Returns the number of epochs since the current wirings last occurred, or 0 if they are new. */
     int period() {
         int last = states.size() - 1;
         int before = states.subList(0, last).lastIndexOf(states.get(last));

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The wirings in force in a game and the overlay they make, each link at its true cost. Links that are used both ways stand in
- * the overlay twice, once each way, at the cost of each way.
+ * The current wirings of a game and the resulting overlay, with true link costs. A link that is used both ways appears
+ * in the overlay once per direction, each with its own cost.
  */
 final class GameLinks {
     private final CostTable world;
@@ -24,10 +24,14 @@ final class GameLinks {
     private final Overlay overlay;
     private final Claims claims;
     private final Overlay announced;
-    /** For each peer those that chose a link to it, where that makes a link from it. */
+    /** For each peer, the peers that link to it. Kept only if links are used both ways. */
     private final List<TreeSet<Integer>> incoming = new ArrayList<>();
 
-    /** @param foretold costs by coordinates, for the audit by those */
+    /**
+     * Creates an overlay without links.
+     *
+     * @param foretold the costs that coordinates predict, for the audit by coordinates
+     */
     GameLinks(CostTable world, CostTable foretold, int degree, boolean bothWays, Claims claims) {
         this.world = world;
         this.foretold = foretold;
@@ -42,12 +46,12 @@ final class GameLinks {
         }
     }
 
-    /** The links as they carry traffic. */
+    /** Returns the overlay that really carries traffic. */
     Overlay overlay() {
         return overlay;
     }
 
-    /** The links as other peers believe them to be: the true ones, unless a peer lies. */
+    /** Returns the overlay as announced and audited. It is the true overlay unless a peer lies. */
     Overlay believed(long nowMicros) {
         return switch (claims.audit()) {
             case NONE -> announced;
@@ -59,17 +63,17 @@ final class GameLinks {
         };
     }
 
-    /** The links at the costs with which they deliver flooded messages. */
+    /** Returns the overlay with the costs at which its links deliver flooded messages. */
     Overlay delivering() {
         return claims.honest() ? overlay : DeliveryCosts.of(overlay, world.algebra(), overlay::cost, claims::relays);
     }
 
-    /** What each peer chose, as far as it is in force. */
+    /** Returns the current wiring of each peer. */
     Wiring[] wirings() {
         return wirings;
     }
 
-    /** Puts a wiring in force. */
+    /** Replaces a peer's wiring. */
     void install(int peer, Wiring wiring, long nowMicros) {
         Wiring before = wirings[peer];
         wirings[peer] = wiring;
@@ -89,7 +93,7 @@ final class GameLinks {
         }
     }
 
-    /** Brings the costs of a peer's links up to date. */
+    /** Updates the costs of a peer's links to the given time. */
     void refresh(int peer, long nowMicros) {
         overlay.clear(peer);
         announced.clear(peer);
@@ -117,7 +121,7 @@ final class GameLinks {
         }
     }
 
-    /** The overlay that other wirings would make, costs left out. */
+    /** Returns the overlay that the given wirings would form, with all costs 0. */
     Overlay shape(Wiring[] others) {
         Overlay free = new Overlay(others.length, overlay.stride());
         for (int peer = 0; peer < others.length; peer++) {

@@ -5,14 +5,14 @@ import egoist.protocol.overlay.Wiring;
 import java.util.List;
 
 /**
- * How a game went.
+ * The outcome of a game.
  *
- * @param samples one per epoch played
- * @param converged whether it came to rest: nothing can change any more, or nothing did for a long time
+ * @param samples one sample per epoch played
+ * @param converged whether no wiring can change any more, or none did for many epochs
  * @param wirings the final wiring of each peer
  * @param overlay the final links with their true costs
- * @param traceHash hash of every wiring installed, in order
- * @param cycleEpochs the period with which the game repeats itself for ever; 0 if it is at rest or not known to repeat
+ * @param traceHash a hash of every wiring installed, in order
+ * @param cycleEpochs the period of a game that cycles for ever; 0 if it converged or no cycle is known
  */
 public record GameResult(
         List<EpochSample> samples,
@@ -21,7 +21,7 @@ public record GameResult(
         Overlay overlay,
         long traceHash,
         int cycleEpochs) {
-    /** A game without a known cycle. */
+    /** Creates the result of a game without a known cycle. */
     public GameResult(List<EpochSample> samples, boolean converged, Wiring[] wirings, Overlay overlay, long traceHash) {
         this(samples, converged, wirings, overlay, traceHash, 0);
     }

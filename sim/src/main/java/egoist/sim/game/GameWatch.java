@@ -1,11 +1,13 @@
 package egoist.sim.game;
 
-/** Told after every turn how far a game is, on the game's thread; it must be quick, and nothing it does shows in results. */
+/**
+ * Receives the progress of a game after every turn, on the game's thread. It must be fast and must not affect results.
+ */
 @FunctionalInterface
 public interface GameWatch {
-    /** Looks away. */
+    /** A watch that ignores all progress. */
     GameWatch NONE = progress -> {};
 
-    /** The game has come so far. */
+    /** Called after each turn. */
     void turned(GameProgress progress);
 }

@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * What a newcomer pays who wires by one policy into an overlay that was wired by another (EGOIST, ToN 2011, section V.D), over
- * what best response would cost it there. Each newcomer comes alone, is known to nobody, and links to k members; its cost is
- * the mean of its path costs to all members, or of its path widths.
+ * Measures what a newcomer pays when it joins, with one policy, an overlay wired by another, relative to what best
+ * response would cost it (EGOIST, ToN 2011, section V.D). Each newcomer joins separately, has no in-links, and links
+ * to k members. Its cost is the mean cost, or width, of its paths to all members.
  */
 public final class NewcomerStudy {
     private static final double[] QUARTILES = {0.25, 0.5, 0.75};
@@ -36,8 +36,10 @@ public final class NewcomerStudy {
     private final PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
 
     /**
-     * @param members the overlay of the members, with ids 0..n-1
-     * @param world costs of links from and to everyone; those with ids from n are the newcomers
+     * Prepares the study.
+     *
+     * @param members the overlay of the members, with ids 0 to n-1
+     * @param world the link costs between all peers; ids from n up are the newcomers
      * @param degree k
      * @param penalty M, the cost of an unreachable target
      */
@@ -60,10 +62,11 @@ public final class NewcomerStudy {
     }
 
     /**
-     * The quartiles over all newcomers, the median under the bare name, for each policy; without newcomers nothing.
+     * Returns, for each policy, the quartiles of the cost ratio over all newcomers; empty if there are none. The
+     * median's name has no suffix.
      *
-     * @param policies of the newcomers, by the labels in the measures
-     * @param atMicros the moment at which they come
+     * @param policies the newcomers' policies, by label
+     * @param atMicros the time at which the newcomers join
      */
     public List<Measured> measure(Map<String, WiringPolicy> policies, long atMicros) {
         int n = overlay.peers() - 1;

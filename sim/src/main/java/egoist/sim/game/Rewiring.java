@@ -3,18 +3,20 @@ package egoist.sim.game;
 import egoist.protocol.overlay.Wiring;
 
 /**
- * One peer's change of wiring and its gain for the peer.
+ * One change of a peer's wiring, and its effect on that peer's cost.
  *
- * @param before links in force until then
- * @param after links in force from then on; differs from {@code before} in neighbours or in which of them are donated
- * @param linkCostsBefore true cost of each link of {@code before} at that moment, in its order, in thousandths of the metric's
- *     unit; -1 where there is none
- * @param linkCostsAfter the same of {@code after}
- * @param costBefore C_i just before, in thousandths of the metric's unit; unreachable targets count the penalty M
- * @param costAfter C_i just after, everyone else's links unchanged
- * @param unreachableBefore targets without a path just before
- * @param unreachableAfter targets without a path just after
- * @param backCosts true cost of the other way of each link of {@code after}, as above; empty where links are used one way
+ * @param before the wiring before the change
+ * @param after the wiring after the change; it differs in its neighbours or in which links are donated
+ * @param linkCostsBefore the true cost of each link of {@code before}, in thousandths of the metric's unit; -1 if it
+ *     has none
+ * @param linkCostsAfter the true cost of each link of {@code after}
+ * @param costBefore the peer's cost C_i just before, in thousandths of the metric's unit; unreachable targets count
+ *     the penalty M
+ * @param costAfter C_i just after, with all other peers' links unchanged
+ * @param unreachableBefore the number of targets without a path just before
+ * @param unreachableAfter the number of targets without a path just after
+ * @param backCosts the true cost of the reverse direction of each link of {@code after}; empty if links are used one
+ *     way
  */
 public record Rewiring(
         int peer,
@@ -31,13 +33,16 @@ public record Rewiring(
 
     /** Why the wiring changed. */
     public enum Cause {
-        /** The links the peer was given at the beginning. */
+        /** The peer received its initial links. */
         START,
-        /** Its turn came and its policy chose other links. */
+        /** The peer's policy chose other links in its turn. */
         CHOICE,
-        /** The donated ring was put in force, moved or taken back (C08, section 3.2). */
+        /** A link was donated to the connectivity ring, moved, or taken back (CoNEXT 2008, section 3.2). */
         RING,
-        /** Seen between two observations of a simulation; several decisions, joins and losses may lie behind it. */
+        /**
+         * The wiring differs between two observations of a simulation, possibly after several decisions, joins and
+         * losses.
+         */
         OBSERVED
     }
 }

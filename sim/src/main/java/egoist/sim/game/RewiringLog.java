@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Records every change of wiring and its gain: two shortest-path trees a change. */
+/** Records every change of wiring and its effect on the peer's cost. Each change takes two shortest-path searches. */
 public final class RewiringLog {
     private final PathAlgebra algebra;
     private final int @Nullable [] @Nullable [] weights;
@@ -19,6 +19,8 @@ public final class RewiringLog {
     private final List<Rewiring> entries = new ArrayList<>();
 
     /**
+     * Creates an empty log.
+     *
      * @param weights for each peer its row of preference weights, or null for uniform preferences
      * @param penalty M, the cost of an unreachable target
      * @param bothWays whether links are used both ways
@@ -30,14 +32,14 @@ public final class RewiringLog {
         this.bothWays = bothWays;
     }
 
-    /** One peer's links and their cost at one moment; NaN if it has no targets. */
+    /** One peer's links and its cost at one moment. The cost is NaN if the peer has no targets. */
     record Standing(Wiring wiring, int[] linkCosts, int[] backCosts, double cost, int unreachable) {}
 
     /**
-     * How a peer stands.
+     * Computes a peer's current link costs and total cost.
      *
      * @param wiring its links in {@code overlay}
-     * @param present ids of the peers that count as targets
+     * @param present the ids of the peers that count as targets
      */
     Standing standing(int peer, Wiring wiring, Overlay overlay, int[] present) {
         int[] linkCosts = new int[wiring.size()];
@@ -67,7 +69,7 @@ public final class RewiringLog {
         return new Standing(wiring, linkCosts, backCosts, weightSum == 0 ? Double.NaN : sum / weightSum, unreachable);
     }
 
-    /** Notes a change. */
+    /** Records a change of wiring. */
     void add(int peer, Rewiring.Cause cause, Standing before, Standing after) {
         entries.add(new Rewiring(
                 peer,
@@ -84,9 +86,9 @@ public final class RewiringLog {
     }
 
     /**
-     * Notes every difference between two observations of the same peers.
+     * Records every wiring that differs between two observations.
      *
-     * @param present ids of the peers there at the second
+     * @param present the ids of the peers present at the second observation
      */
     public void compare(Wiring[] before, Overlay overlayBefore, Wiring[] after, Overlay overlayAfter, int[] present) {
         for (int peer = 0; peer < after.length; peer++) {
@@ -100,7 +102,7 @@ public final class RewiringLog {
         }
     }
 
-    /** What was noted since the last call. */
+    /** Returns and removes the rewirings recorded since the last call. */
     public List<Rewiring> drain() {
         List<Rewiring> drained = List.copyOf(entries);
         entries.clear();

@@ -9,14 +9,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decisions of the next turns, made at the same time by several threads. They follow from the present links, so they are those of a
- * game that decides turn by turn until a peer re-wires. Later ones are dropped then. The longer nobody has re-wired, the more turns
- * are decided ahead.
+ * Computes the decisions of the next turns speculatively, in parallel. They are based on the current links, so they
+ * equal those of a sequential game up to the first rewiring; later ones are discarded. The longer no peer has rewired,
+ * the more turns are computed ahead.
  */
 final class TurnsAhead {
     private static final int MOST = 64;
 
-    /** What a peer decides in a turn. */
+    /** The problem of one turn and the wiring chosen for it. */
     record Decision(WiringProblem problem, Wiring choice) {
         boolean rewires() {
             return !choice.equals(problem.current());
@@ -29,16 +29,20 @@ final class TurnsAhead {
     private int end;
     private int quiet;
 
-    /** @param threads number of threads the game may use now, at least 1 */
+    /**
+     * Creates the lookahead.
+     *
+     * @param threads supplies the number of threads that the game may use now, at least 1
+     */
     TurnsAhead(IntSupplier threads) {
         this.threads = threads;
     }
 
     /**
-     * The decision of a turn.
+     * Returns the decision of a turn, computing it and the following ones if necessary.
      *
-     * @param turns number of turns in the epoch
-     * @param decide the decision of any turn on the present links, null for a turn to pass over; safe for several threads
+     * @param turns the number of turns in the epoch
+     * @param decide computes any turn's decision on the current links, or null for a skipped turn; must be thread-safe
      */
     @Nullable
     Decision take(int turn, int turns, IntFunction<@Nullable Decision> decide) {

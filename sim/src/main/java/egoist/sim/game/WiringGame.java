@@ -28,13 +28,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Peers choosing their wirings in turn, each knowing the true costs and everybody's links: iterative best response (PhD
- * Definition 5) for any policy. One object plays one game.
+ * Plays one game in which peers choose their wirings in turn, each knowing the true costs and all links. This is
+ * iterative best response (Definition 5 of the PhD thesis), generalized to any policy.
  *
- * <p>Costs change only between epochs. Growing by joins, and from the links of another policy, is for policies that look at the
- * overlay they join; those that need the donated ring do not, and start from random links. Policies that need a donated ring get
- * it exactly as section 3.2 of C08 says: whenever the wirings everybody chose are together not strongly connected, every peer
- * donates a link to the ring by id.
+ * <p>Costs change only between epochs. Only policies that evaluate the existing overlay can start by joins or from
+ * another policy's links; policies that need the donated ring start from random links. They get the ring as in section
+ * 3.2 of the CoNEXT 2008 paper: whenever the chosen wirings are not strongly connected, every peer donates a link to a
+ * ring ordered by id.
  */
 public final class WiringGame {
     private final GameConfig config;
@@ -61,7 +61,7 @@ public final class WiringGame {
     private final TraceHash trace = new TraceHash();
     private final boolean grows;
     private CostTable seen;
-    /** What coordinates foretell, where candidates are chosen by it. */
+    /** The predicted delays by which candidates are filtered; null without a filter. */
     private @Nullable CostTable filter;
 
     private @Nullable RewiringLog log;
@@ -69,17 +69,19 @@ public final class WiringGame {
     private IntSupplier threads = () -> 1;
     private boolean ring;
     private boolean converged;
-    /** While peers join and can use them: sums of the paths of those present. */
+    /** The path sums of the peers present, which speed up decisions while peers join; null if they do not apply. */
     private @Nullable PathSums paths;
-    /** Peers that decided on the present links, and would decide alike again. */
+    /** The peers that have decided on the current links and would decide the same again. */
     private final BitSet settled = new BitSet();
 
     /**
-     * @param world true link costs and how they combine; its number of peers is the number of players
+     * Prepares a game.
+     *
+     * @param world the true link costs and how they combine; it also sets the number of players
      * @param degree k
      * @param weights for each peer its row of preference weights, or null for uniform preferences
      * @param penalty M, the reported cost of an unreachable target
-     * @param seeds streams of this replication
+     * @param seeds the random streams of this replication
      */
     public WiringGame(
             GameConfig config,
@@ -121,15 +123,18 @@ public final class WiringGame {
         return policy.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
     }
 
-    /** Has peers decide and route by the others' claims, while costs are true. Call it before the game is played. */
+    /**
+     * Makes peers decide and route by what others announce, while results use true costs. Call it before
+     * {@link #play}.
+     */
     public WiringGame among(Claims others) {
         return among(others, world);
     }
 
     /**
-     * The same where claims may be held against network coordinates.
+     * Makes peers decide and route by what others announce, which may be audited against network coordinates.
      *
-     * @param foretold costs by coordinates
+     * @param foretold the costs that coordinates predict
      */
     public WiringGame among(Claims others, CostTable foretold) {
         claims = others;
@@ -139,9 +144,9 @@ public final class WiringGame {
     }
 
     /**
-     * Has peers decide by network coordinates, or choose among candidates that are near by them, as configured.
+     * Supplies the delays that network coordinates predict, for deciding or for filtering candidates as configured.
      *
-     * @param foretold delays by coordinates; open links announce measured ones
+     * @param foretold the predicted delays; open links still announce measured ones
      */
     public WiringGame foreseeing(CostTable foretold) {
         seen = config.coordinates() ? foretold : world;
@@ -149,13 +154,15 @@ public final class WiringGame {
         return this;
     }
 
-    /** Adds every rewiring and its gain to the samples: some more work at each change. */
+    /** Adds every rewiring and its gain to the samples, at the cost of extra work per change. */
     public WiringGame withRewirings() {
         log = new RewiringLog(algebra, weights, penalty, bothWays());
         return this;
     }
 
-    /** Lets several threads decide while peers hardly re-wire; the game stays the same. The number is asked for again and again. */
+    /**
+     * Lets several threads decide while few peers rewire. The result is the same. {@code atMost} is polled repeatedly.
+     */
     public WiringGame withThreads(IntSupplier atMost) {
         threads = atMost;
         return this;
@@ -170,8 +177,8 @@ public final class WiringGame {
     /**
      * Plays all epochs, or until nothing can change any more.
      *
-     * @param stopped asked between turns; once true the game ends early
-     * @return null if it was stopped
+     * @param stopped polled between turns; the game ends early once it is true
+     * @return the result, or null if the game was stopped
      */
     public @Nullable GameResult play(BooleanSupplier stopped) {
         if (!start(stopped)) {
@@ -188,12 +195,15 @@ public final class WiringGame {
         return new GameResult(history.samples(), atRest, wirings, links.overlay(), trace.value(), cycle);
     }
 
-    /** Whether an epoch without a change proves that no later one has a change. A filter draws new candidates in each turn. */
+    /**
+     * Returns whether an epoch without a change proves convergence. It does not with a filter, which draws new
+     * candidates in each turn.
+     */
     private boolean canEndEarly() {
         return !world.changes() && !policy.explores() && filter == null;
     }
 
-    /** Puts the first links in force; false if it was stopped. */
+    /** Installs the initial wirings; returns false if stopped. */
     private boolean start(BooleanSupplier stopped) {
         WiringPolicy predecessor = config.predecessor(policy);
         if (predecessor != null) {
@@ -266,7 +276,7 @@ public final class WiringGame {
         }
         paths = null;
         if (joining && policy.followsMembershipAlone()) {
-            // Early peers have not seen later ones: their changes belong to joining.
+            // Early peers have not seen the later ones yet, so their next change still counts as part of joining.
             for (int peer : turns) {
                 adopt(decide(peer, epoch, nowMicros, members), nowMicros);
             }
@@ -279,7 +289,7 @@ public final class WiringGame {
         return true;
     }
 
-    /** Ids that have joined when the {@code index}-th newcomer takes its first turn, ascending. */
+    /** Returns the ids, ascending, of the peers present when the peer at {@code index} takes its first turn. */
     private static int[] presentAfter(int[] turns, int index) {
         int[] present = Arrays.copyOf(turns, index + 1);
         Arrays.sort(present);
@@ -300,7 +310,7 @@ public final class WiringGame {
         return turns;
     }
 
-    /** What a peer decides on the present links; safe for several threads while these stay. */
+    /** Computes a peer's decision on the current links. Thread-safe as long as the links do not change. */
     private TurnsAhead.Decision decide(int peer, int epoch, long nowMicros, int[] present) {
         int[] linkCosts = seen.row(peer, nowMicros, new int[members.length]);
         long seed = seeds.seed("turn", (long) epoch * members.length + peer);
@@ -309,7 +319,7 @@ public final class WiringGame {
                 problem, paths == null ? policy.choose(problem) : policy.chooseFirst(problem, paths));
     }
 
-    /** Carries out a decision; returns whether the peer chose other links than before. */
+    /** Applies a decision; returns whether the peer's wiring changed. */
     private boolean adopt(TurnsAhead.Decision decision, long nowMicros) {
         WiringProblem problem = decision.problem();
         Wiring choice = decision.choice();
@@ -328,7 +338,7 @@ public final class WiringGame {
         return true;
     }
 
-    /** Whether a peer decides alike until somebody re-wires. */
+    /** Returns whether a peer's decision stays the same until some peer rewires. */
     private boolean repeats() {
         return !policy.drawsLots() && !world.changes() && filter == null && claims.honest();
     }
@@ -353,7 +363,7 @@ public final class WiringGame {
         return CandidateFilter.candidates(peer, row, config.filter(), present, current.toArray(), seed);
     }
 
-    /** Puts a wiring in force. */
+    /** Installs a wiring and records the change. */
     private void install(int peer, Wiring wiring, Rewiring.Cause cause, int[] present, long nowMicros) {
         Overlay overlay = links.overlay();
         RewiringLog.Standing before = log == null ? null : log.standing(peer, wirings[peer], overlay, present);
@@ -365,7 +375,7 @@ public final class WiringGame {
         trace.add(peer, wiring.hashCode());
     }
 
-    /** Decides whether the chosen links need the ring, and puts the wirings that follow in force. */
+    /** Adds the donated ring if the chosen links are not strongly connected, and removes it otherwise. */
     private void enforceRing(long nowMicros) {
         ring = !connectivity.stronglyConnected(links.shape(chosen), members);
         for (int peer : members) {

@@ -3,8 +3,8 @@ package egoist.sim.measure;
 import egoist.protocol.metric.PathAlgebra;
 
 /**
- * All-pairs best paths of a complete graph by Floyd and Warshall, for the full mesh: n^3 steps of an int loop that the
- * compiler vectorises, against n^3 log n of a Dijkstra per source.
+ * Computes all-pairs best paths of a full mesh with the Floyd-Warshall algorithm. Its n^3 steps are an int loop that
+ * the compiler vectorises, whereas one Dijkstra search per source takes n^3 log n.
  */
 final class CompleteGraphPaths {
     private CompleteGraphPaths() {}

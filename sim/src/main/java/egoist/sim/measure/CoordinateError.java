@@ -4,13 +4,13 @@ import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 import java.util.List;
 
-/** How wrong the delays are that network coordinates foretell: the difference as a share of the true delay, over all pairs. */
+/** Measures the relative error of the delays that network coordinates predict, over all pairs. */
 public final class CoordinateError {
     private static final double[] LEVELS = {0.1, 0.5, 0.9};
 
     private CoordinateError() {}
 
-    /** Its quantiles at the beginning; none if there is no pair with a delay above 0 and a foretold one. */
+    /** Returns quantiles of the error at time 0; empty if no pair has both a positive true delay and a prediction. */
     public static List<Measured> of(CostTable truth, CostTable foretold) {
         int peers = truth.peers();
         double[] errors = new double[Math.multiplyExact(peers, Math.max(0, peers - 1))];

@@ -5,11 +5,13 @@ import egoist.sim.network.LinkCosts;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * True link costs by row, remembered where that pays: an unchanging world of up to {@value #REMEMBERED_PEERS} peers is asked
- * once per row, whichever policies and degrees are then played on it, by however many threads.
+ * Link costs by row, cached if they are constant and there are at most {@value #REMEMBERED_PEERS} peers. All policies,
+ * degrees and threads that use a world share its table.
  */
 public final class CostTable {
-    /** Above this a full table (4 bytes a pair) costs more memory than asking again costs time. */
+    /**
+     * The maximum number of peers for caching. Above it, the memory (4 bytes per pair) is not worth the time saved.
+     */
     public static final int REMEMBERED_PEERS = 4_096;
 
     private final LinkCosts world;
@@ -30,15 +32,16 @@ public final class CostTable {
         return algebra;
     }
 
-    /** Whether costs differ from one moment to another. */
+    /** Returns whether costs change over time. */
     public boolean changes() {
         return world.changes();
     }
 
     /**
-     * Costs of the links from a peer to every other; read only, and valid until the next call with the same buffer.
+     * Returns the costs of the links from a peer to every other. The array is read-only, and valid until the next call
+     * with the same buffer.
      *
-     * @param buffer filled and returned where nothing is remembered; at least {@link #peers()} long
+     * @param buffer filled and returned if rows are not cached; at least {@link #peers()} long
      */
     public int[] row(int from, long atMicros, int[] buffer) {
         if (rows.length() == 0) {
@@ -54,13 +57,13 @@ public final class CostTable {
         return row;
     }
 
-    /** Cost of one link, or {@link PathAlgebra#NO_LINK}. */
+    /** Returns the cost of one link, or {@link PathAlgebra#NO_LINK}. */
     public int cost(int from, int to, long atMicros) {
         int[] row = rows.length() == 0 ? null : rows.get(from);
         return row == null ? world.cost(from, to, atMicros) : row[to];
     }
 
-    /** The largest cost of any link at a time, at least 1. */
+    /** Returns the largest cost of any link at the given time, at least 1. */
     public int largest(long atMicros) {
         int largest = 1;
         int[] buffer = new int[peers()];

@@ -1,21 +1,24 @@
 package egoist.sim.measure;
 
 /**
- * One more figure of a replication, beside those every replication has: what churn there was, what liars gained, what an
- * application would get out of the final wiring.
+ * An additional measure of a replication, written to {@code measures.csv}: for example the churn rate, the gain of
+ * lying peers, or the performance of an application.
  *
- * @param name of the measurement, with its unit if it has one: {@code churn-per-s}
- * @param at which of several values: a quantile, a kind of message; else empty
- * @param value NaN where it does not apply
+ * @param name the name, with its unit if it has one: {@code churn-per-s}
+ * @param at distinguishes several values of one measure, such as quantiles or message types; otherwise empty
+ * @param value NaN if the measure does not apply
  */
 public record Measured(String name, String at, double value) {
-    /** Samples that have no cost, as fewer than two peers were present, and are left out of means. */
+    /** The measure that counts samples left out of means because fewer than two peers were present. */
     public static final String LEFT_OUT = "samples-left-out";
 
-    /** Links of a user's own policy that the ring set: at the end of a game, or the mean over a simulation's measured samples. */
+    /**
+     * The measure that counts the links of a user's policy that were donated to the ring: at the end of a game, or
+     * averaged over a simulation's measured samples.
+     */
     public static final String RING_LINKS = "ring-links";
 
-    /** A measure with one value. */
+    /** Creates a measure that has a single value. */
     public Measured(String name, double value) {
         this(name, "", value);
     }

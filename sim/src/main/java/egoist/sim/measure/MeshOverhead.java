@@ -9,32 +9,33 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What it costs to route over a full mesh with at most one relay, in bits sent per peer and second. Everybody probes everybody.
- * In RON (Andersen, Balakrishnan, Kaashoek, Morris, SOSP 2001) everybody then sends its n - 1 costs to everybody, n^2 a peer.
- * In the quorum system of Sontag and others (CoNEXT 2009) peers stand in a square grid; each sends its costs to those of its
- * row and column, who answer with the best relay for each pair of peers they hear from: about 4 n^1.5.
+ * Computes the control traffic of one-relay routing over a full mesh, in bits sent per peer and second. Every peer
+ * probes all others. In RON (Andersen, Balakrishnan, Kaashoek, Morris, SOSP 2001) each peer then sends its n - 1 costs
+ * to all others, n^2 per peer. In the quorum system of Sontag et al. (CoNEXT 2009) peers form a square grid. Each
+ * sends its costs to the peers in its row and column, which answer with the best relay for each pair of their senders:
+ * about 4 n^1.5 per peer.
  *
- * <p>Both at EGOIST's timers, so that they compare with it: once by the message sizes of its papers ({@code
- * paper-bits-per-s}), once by the encoded sizes of this implementation's messages ({@code message-bits-per-s}), where a relay is
- * told like a link and its cost.
+ * <p>Both use EGOIST's timers, for comparability. Each is computed with the message sizes of the EGOIST papers
+ * ({@code paper-bits-per-s}) and with this implementation's encoded sizes ({@code message-bits-per-s}), where a relay
+ * takes as many bytes as a link with its cost.
  */
 public final class MeshOverhead {
     private static final double PING_BITS = 320;
     private static final double HEADER_BITS = 192;
     private static final double LINK_BITS = 32;
-    /** A cost of usual length, in microseconds. */
+    /** A link cost in microseconds whose encoding has the typical length. */
     private static final int USUAL_COST = 60_000;
 
     private MeshOverhead() {}
 
-    /** Of RON: the costs of all links go to every peer. */
+    /** Returns the traffic of RON, in which the costs of all links go to every peer. */
     public static List<Measured> relay(int peers, PeerConfig config) {
         double paper = (peers - 1) * (HEADER_BITS + LINK_BITS * (peers - 1));
         double encoded = 8.0 * (peers - 1) * announcementBytes(peers, peers - 1);
         return measured(peers, paper, encoded, config);
     }
 
-    /** Of the quorum system: costs go to the row and column, and best relays come back. */
+    /** Returns the traffic of the quorum system, in which costs go to the row and column and best relays come back. */
     public static List<Measured> quorum(int peers, PeerConfig config) {
         int side = (int) Math.ceil(Math.sqrt(peers));
         int others = Math.min(peers - 1, 2 * (side - 1));
@@ -55,7 +56,7 @@ public final class MeshOverhead {
                 new Measured("message-bits-per-s", "routing", encodedBits / announceSeconds));
     }
 
-    /** Encoded size of an announcement of so many links. */
+    /** Returns the encoded size of an announcement with the given number of links. */
     private static int announcementBytes(int peers, int links) {
         int[] neighbours = new int[links];
         Arrays.setAll(neighbours, i -> i + peers - links);

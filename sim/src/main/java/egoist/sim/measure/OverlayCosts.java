@@ -10,18 +10,19 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an overlay costs its peers (EGOIST, T11 section II.B): C_i = sum over j of p_ij d(i,j), where d is the best overlay
- * path and an unreachable target costs the penalty M, or nothing is received from it where wider is better.
+ * The costs of an overlay for its peers (EGOIST, ToN 2011, section II.B): C_i = sum over j of p_ij d(i,j), where d is
+ * the cost of the best overlay path. An unreachable target costs the penalty M, or counts as 0 for bandwidth.
  *
- * @param mean mean of C_i over the members that have one, in thousandths of the metric's unit (microseconds, thousandths of load,
- *     kbit/s); NaN where none has, as when fewer than two are present
+ * @param mean the mean of C_i over the members that have one, in thousandths of the metric's unit (microseconds,
+ *     thousandths of load, kbit/s); NaN if none has, as when fewer than two are present
  * @param perMember C_i of each member, in the order of the members; NaN for one without present targets
- * @param efficiencyMean mean over ordered pairs of 1/d in 1/ms (section 4.4 of C08), 0 for unreachable pairs; NaN for widths and where there are no pairs
- * @param unreachablePairs ordered pairs of members without a path
- * @param pathMean mean over the pairs that have a path, weighted as in {@code mean}; NaN if none has one
+ * @param efficiencyMean the mean over ordered pairs of 1/d in 1/ms (CoNEXT 2008, section 4.4), with 0 for unreachable
+ *     pairs; NaN for bandwidth or without pairs
+ * @param unreachablePairs the number of ordered pairs of members without a path
+ * @param pathMean the mean over the pairs that have a path, weighted as in {@code mean}; NaN if none has one
  * @param penaltyMean the part of {@code mean} that is penalty
- * @param penalty M, in the unit of {@code mean}; 0 where wider is better
- * @param directedLinks links of the members; one that is used both ways counts twice
+ * @param penalty M, in the unit of {@code mean}; 0 for bandwidth
+ * @param directedLinks the number of links of the members; a link used both ways counts twice
  */
 public record OverlayCosts(
         double mean,
@@ -33,7 +34,7 @@ public record OverlayCosts(
         double penalty,
         double directedLinks) {
 
-    /** Costs whose split into paths and penalty is known only if every pair has a path. */
+    /** Creates costs whose split into paths and penalty is known only if every pair has a path. */
     public OverlayCosts(double mean, double[] perMember, double efficiencyMean, long unreachablePairs) {
         this(
                 mean,
@@ -46,7 +47,7 @@ public record OverlayCosts(
                 Double.NaN);
     }
 
-    /** The share of ordered pairs without a path, 0 to 1; NaN if there are no pairs. */
+    /** Returns the share of ordered pairs without a path, 0 to 1; NaN if there are no pairs. */
     public double unreachableShare() {
         int present = perMember.length;
         return present < 2 ? Double.NaN : (double) unreachablePairs / present / (present - 1);
@@ -66,9 +67,9 @@ public record OverlayCosts(
     }
 
     /**
-     * Measures the overlay under routing by paths of limited length.
+     * Measures the overlay when routes have a limited number of relays.
      *
-     * @param mostRelays peers on a path between its ends
+     * @param mostRelays the maximum number of intermediate peers on a path
      */
     public static OverlayCosts of(
             Overlay overlay,
@@ -98,9 +99,9 @@ public record OverlayCosts(
     /**
      * Measures the paths of peers that know their own links and believe the announcements of others.
      *
-     * @param believed links and costs as other peers believe them to be
-     * @param truth links with their true costs
-     * @param silent peers that pass nothing on
+     * @param believed the links and costs as announced
+     * @param truth the links with their true costs
+     * @param silent the peers that forward nothing
      */
     public static OverlayCosts routed(
             Overlay believed,
@@ -126,9 +127,10 @@ public record OverlayCosts(
     /**
      * Measures the paths of peers that each route by their own view.
      *
-     * @param views the links and costs as a member takes them to be, its own among them; asked in the order of the members
-     * @param truth links with their true costs
-     * @param silent peers that pass nothing on
+     * @param views returns the overlay as a member sees it, including its own links; called in the order of the
+     *     members
+     * @param truth the links with their true costs
+     * @param silent the peers that forward nothing
      */
     public static OverlayCosts routed(
             IntFunction<Overlay> views,
@@ -181,7 +183,7 @@ public record OverlayCosts(
         return costs;
     }
 
-    /** Path cost from the current source to the member at a rank. */
+    /** Gives the path cost from the current source to the member with a given index. */
     private interface PathCost {
         long to(int rank);
     }
@@ -194,7 +196,10 @@ public record OverlayCosts(
         private final double[] perMember;
         private double efficiency;
         private long unreachable;
-        /** Sums over the sources, whose weights add up to 1 each: of path costs, and of weights with and without a path. */
+        /**
+         * Sums over all sources of the weighted path costs, and of the weights of reached and unreached targets. Each
+         * source's weights add up to 1.
+         */
         private double pathCosts;
 
         private double reachedWeight;

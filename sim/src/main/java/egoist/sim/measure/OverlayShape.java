@@ -6,19 +6,20 @@ import egoist.protocol.overlay.ShortestPaths;
 import java.util.Arrays;
 
 /**
- * What kind of overlay it is, beside what it costs: how many directed links it spends, how evenly they arrive, and by how much
- * its paths are longer than the direct ones (stretch; below 1 where a detour wins). Large overlays are sampled, as by
- * {@link PathQuantiles}; pairs without a path or without a direct cost do not count.
+ * Structural measures of an overlay: its number of links, the distribution of in-degrees, and path costs and stretch.
+ * <em>Stretch</em> is path cost divided by direct cost, so it is below 1 if a detour is better. Large overlays are
+ * sampled, as in {@link PathQuantiles}. Pairs without a path or without a direct cost do not count.
  *
- * @param directedLinks all links, one used both ways counted twice
- * @param inDegreeDeviation standard deviation of the number of links that lead to a peer
- * @param inDegreeLargest the most links that lead to one peer
- * @param pathMean mean path cost, in thousandths of the metric's unit; NaN if there is no path
- * @param path95 path cost that 95 % of the pairs with a path do not exceed; NaN if there is none
- * @param worstMean mean over peers of the cost of the worst path of each, a width where costs are; NaN if there is no path
- * @param pathLongest the worst of these; NaN if there is no path
- * @param stretchMean mean over pairs of path cost by direct cost; NaN if there is none
- * @param stretch95 stretch that 95 % of those pairs do not exceed; NaN if there is none
+ * @param directedLinks the number of links; a link used both ways counts twice
+ * @param inDegreeDeviation the standard deviation of the in-degrees
+ * @param inDegreeLargest the largest in-degree
+ * @param pathMean the mean path cost, in thousandths of the metric's unit; NaN if there is no path
+ * @param path95 the 95th percentile of the path costs; NaN if there is no path
+ * @param worstMean the mean over peers of each peer's worst path cost (for bandwidth, the narrowest); NaN if there is
+ *     no path
+ * @param pathLongest the worst path cost of all; NaN if there is no path
+ * @param stretchMean the mean stretch; NaN if no pair has one
+ * @param stretch95 the 95th percentile of the stretch; NaN if no pair has one
  */
 public record OverlayShape(
         long directedLinks,
@@ -38,9 +39,9 @@ public record OverlayShape(
     /**
      * Measures an overlay.
      *
-     * @param members ids present
-     * @param direct costs of direct links
-     * @param mostRelays peers on a path between its ends
+     * @param members the ids of the peers present
+     * @param direct the costs of direct links
+     * @param mostRelays the maximum number of intermediate peers on a path
      */
     public static OverlayShape of(Overlay overlay, int[] members, CostTable direct, long atMicros, int mostRelays) {
         long links = 0;

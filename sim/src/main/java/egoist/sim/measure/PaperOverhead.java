@@ -4,16 +4,20 @@ import egoist.protocol.PeerConfig;
 import java.util.List;
 
 /**
- * What the papers say control traffic costs, in bits per peer and second, to hold measured traffic against: C08, section 4.3, and
- * the report TR 2007-013 (also T11, section VII.A), which differ in the sizes of announcements. Both count what peers originate,
- * not what they pass on. Pings are one way, as in the paper.
+ * Computes the control traffic that the EGOIST papers predict, in bits per peer and second, for comparison with
+ * measured traffic. The sources are CoNEXT 2008, section 4.3, and TR 2007-013 (also ToN 2011, section VII.A), which
+ * assume different announcement sizes. Both count originated messages, not forwarded ones. Pings count in one
+ * direction, as in the paper.
  */
 public final class PaperOverhead {
     private static final double PING_BITS = 320;
 
     private PaperOverhead() {}
 
-    /** The formulas for n peers of degree k with these timers; where announcements follow changes, T_announce is the paper's 20 s. */
+    /**
+     * Evaluates the formulas for n peers of degree k. If announcements are sent on change, T_announce is the paper's
+     * 20 s.
+     */
     public static List<Measured> of(int peers, int degree, PeerConfig config) {
         double pingSeconds = config.probing().periodMicros() / 1e6;
         double announceSeconds = config.announcing().periodMicros() / 1e6;

@@ -7,8 +7,8 @@ import egoist.protocol.policy.WiringPolicy;
 import java.util.Arrays;
 
 /**
- * How the costs of all best paths of an overlay are distributed. Peers without any link, in or out, do not count. In large
- * overlays the paths out of evenly spaced sources stand for all.
+ * Computes quantiles of the best-path costs of an overlay. Peers without any link, in or out, do not count. Large
+ * overlays are sampled with evenly spaced sources.
  */
 public final class PathQuantiles {
     private static final double[] LEVELS = {
@@ -16,7 +16,7 @@ public final class PathQuantiles {
         0.95, 0.99, 1
     };
 
-    /** At most so many paths, and so many links looked at, if that leaves enough sources. */
+    /** Limits on the number of paths and of link visits, which apply unless they leave too few sources. */
     private static final long PATHS = 1_000_000;
 
     private static final long LINKS = 50_000_000;
@@ -24,23 +24,24 @@ public final class PathQuantiles {
 
     private PathQuantiles() {}
 
-    /** The levels that {@link #of} answers for, ascending from 0 to 1. */
+    /** Returns the quantile levels of {@link #of}, ascending from 0 to 1. */
     public static double[] levels() {
         return LEVELS.clone();
     }
 
     /**
-     * Path cost at each level: the smallest cost that at least this share of the ordered pairs does not exceed, in thousandths
-     * of the metric's unit; {@link PathAlgebra#unreachable()} where that many pairs have no path. Empty without any link.
+     * Returns, for each level, the smallest path cost that at least this share of the ordered pairs does not exceed,
+     * in thousandths of the metric's unit. The value is {@link PathAlgebra#unreachable()} if too many pairs have no
+     * path. Empty if there are no links.
      */
     public static long[] of(Overlay overlay, PathAlgebra algebra) {
         return of(overlay, algebra, WiringPolicy.ANY_RELAYS);
     }
 
     /**
-     * The same under routing by paths of limited length.
+     * Returns the quantiles when routes have a limited number of relays.
      *
-     * @param mostRelays peers on a path between its ends
+     * @param mostRelays the maximum number of intermediate peers on a path
      */
     public static long[] of(Overlay overlay, PathAlgebra algebra, int mostRelays) {
         int[] members = members(overlay);

@@ -8,9 +8,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * What paths are really worth that were chosen by what a peer believes: it routes along the best path of the overlay it knows,
- * stale or lied about, and gets what the links on that path truly cost, or nothing where one is not there. Of equal paths the one
- * of fewest links is taken. One instance serves one thread.
+ * Computes the true costs of the paths that a peer chooses from a stale or falsified view of the overlay. A path that
+ * uses a link that does not exist fails. Among equal paths, the one with the fewest links is chosen. Not thread-safe.
  */
 public final class RoutedPaths {
     private final PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
@@ -18,13 +17,13 @@ public final class RoutedPaths {
     private int[] queue = new int[0];
 
     /**
-     * Writes the true cost of the path to every peer, {@link PathAlgebra#unreachable()} where none is known or what is sent
-     * along it does not arrive.
+     * Writes the true cost of the path to every peer, or {@link PathAlgebra#unreachable()} if the source knows no path
+     * or its path fails.
      *
-     * @param believed links and costs as the source takes them to be, its own among them
-     * @param truth the links there are, at their true costs
-     * @param silent peers that pass nothing on; they may be sources and targets
-     * @param trueCosts room for one number for each peer
+     * @param believed the links and costs as the source sees them, including its own
+     * @param truth the existing links with their true costs
+     * @param silent the peers that forward nothing; they may be sources and targets
+     * @param trueCosts receives one value per peer
      */
     public void from(
             Overlay believed, Overlay truth, PathAlgebra algebra, int source, BitSet silent, long[] trueCosts) {

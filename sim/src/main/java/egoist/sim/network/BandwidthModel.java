@@ -5,10 +5,10 @@ import egoist.sim.data.FileSummary;
 import egoist.sim.random.SeedStreams;
 import java.util.List;
 
-/** How much bandwidth is available between peers. Immutable and safe for use by many threads. */
+/** Models the available bandwidth between peers. Implementations are immutable and thread-safe. */
 public interface BandwidthModel {
     /**
-     * The bandwidths of one world.
+     * Creates the bandwidths of one world.
      *
      * @throws IllegalArgumentException if the model has no data for a row of the placement
      */
@@ -19,7 +19,7 @@ public interface BandwidthModel {
         return latency;
     }
 
-    /** What was understood of the files it read; empty if there are none. */
+    /** Describes how the model's files were read; empty if it has none. */
     default List<FileSummary> data() {
         return List.of();
     }
@@ -27,17 +27,17 @@ public interface BandwidthModel {
     /** The available bandwidths of one world: a pure function of pair and time. */
     interface Bandwidths {
         /**
-         * Available bandwidth from one peer to another peer in kbit/s, 1 to {@link PathAlgebra#MAX_WIDTH}; {@link
-         * PathAlgebra#NO_LINK} where the data has no measurement.
+         * Returns the available bandwidth from one peer to another in kbit/s, 1 to {@link PathAlgebra#MAX_WIDTH}, or
+         * {@link PathAlgebra#NO_LINK} if the data has no measurement.
          */
         int kbps(int from, int to, long atMicros);
 
-        /** Whether a bandwidth differs from one time to another. */
+        /** Returns whether bandwidths change over time. */
         default boolean changes() {
             return false;
         }
 
-        /** Sentences a reader of the results should know; usually empty. */
+        /** Returns notes for readers of the results; usually empty. */
         default List<String> notes() {
             return List.of();
         }

@@ -14,12 +14,12 @@ public final class BandwidthModels {
 
     private BandwidthModels() {}
 
-    /** A fresh registry of all bandwidth models; the default comes first. */
+    /** Returns a new registry of all bandwidth models; the default comes first. */
     public static Registry<BandwidthModel> registry() {
         return registry(DataSets.ofUser());
     }
 
-    /** The same with the data sets that the key {@code data} can name. */
+    /** Returns a new registry in which the key {@code data} selects from the given data sets. */
     public static Registry<BandwidthModel> registry(DataSets sets) {
         MatrixFiles files = new MatrixFiles(sets, Quantity.BANDWIDTH);
         return new Registry<BandwidthModel>("bandwidth model")

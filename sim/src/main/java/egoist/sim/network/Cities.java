@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The built-in table of some 240 cities of the world, from the resource {@code cities.csv}; immutable. */
+/** The immutable built-in table of about 240 cities, read from the resource {@code cities.csv}. */
 final class Cities {
     static final Cities WORLD = load();
 

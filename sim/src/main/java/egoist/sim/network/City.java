@@ -4,10 +4,10 @@ import egoist.sim.data.GreatCircle;
 import java.util.List;
 
 /**
- * A city that peers can sit in.
+ * A city in which peers can be placed.
  *
  * @param region one of {@link #REGIONS}
- * @param weight how many peers it gets relative to the others: a rough share of the world's hosted and academic nodes
+ * @param weight its relative probability of receiving a peer: a rough share of the world's hosted and academic nodes
  */
 record City(String name, String region, double latitudeDegrees, double longitudeDegrees, double weight) {
     static final List<String> REGIONS =
@@ -17,7 +17,7 @@ record City(String name, String region, double latitudeDegrees, double longitude
         return new Place(name, latitudeDegrees, longitudeDegrees);
     }
 
-    /** Great-circle distance. */
+    /** Returns the great-circle distance to another city. */
     double kilometresTo(City other) {
         return GreatCircle.kilometres(latitudeDegrees, longitudeDegrees, other.latitudeDegrees, other.longitudeDegrees);
     }

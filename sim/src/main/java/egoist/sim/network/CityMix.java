@@ -3,14 +3,20 @@ package egoist.sim.network;
 import java.util.Arrays;
 import java.util.List;
 
-/** Which cities peers are drawn from: cumulated shares, the last one 1. */
+/** Draws cities at random from a cumulative distribution. */
 final class CityMix {
-    /** Nodes of the paper's deployment by region, in the order of {@link City#REGIONS} (EGOIST, CoNEXT 2008, section 4.1). */
+    /**
+     * The number of nodes per region in the paper's deployment, in the order of {@link City#REGIONS} (EGOIST, CoNEXT
+     * 2008, section 4.1).
+     */
     private static final double[] EGOIST_2008 = {30, 1, 11, 7, 0, 1};
 
     private CityMix() {}
 
-    /** Cumulated shares of the cities; within a region always by weight. */
+    /**
+     * Returns the cumulative probabilities of the cities, ending in 1. Within a region they are proportional to the
+     * cities' weights.
+     */
     static double[] cumulated(List<City> cities, String mix) {
         double[] region = new double[City.REGIONS.size()];
         for (City city : cities) {
@@ -30,10 +36,10 @@ final class CityMix {
         return cumulated;
     }
 
-    /** The city a number from 0 (inclusive) to 1 (exclusive) falls on. */
+    /** Returns the index of the city that a uniform number in [0, 1) selects. */
     static int draw(double[] cumulated, double u) {
         int found = Arrays.binarySearch(cumulated, u);
-        // Found exactly: the share of that city ends here, so u belongs to the next one.
+        // On an exact match, that city's interval ends at u, so u belongs to the next city.
         int index = found >= 0 ? found + 1 : -found - 1;
         while (index < cumulated.length - 1 && cumulated[index] <= u) {
             index++;

@@ -4,7 +4,10 @@ import egoist.protocol.metric.PathAlgebra;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Peers at coordinates; the delay between two is their Euclidean distance plus both access delays. No array of n^2. */
+/**
+ * Places peers at coordinates. The delay between two peers is their Euclidean distance plus both access delays, so
+ * memory is linear in n.
+ */
 final class CoordinatePlacement implements Placement {
     private final double[][] axes;
     private final int[] accessMicros;
@@ -12,9 +15,11 @@ final class CoordinatePlacement implements Placement {
     private final List<String> notes;
 
     /**
+     * Creates a placement.
+     *
      * @param axes coordinates in one-way microseconds, {@code axes[dimension][peer]}
-     * @param accessMicros one-way delay between each peer and its point
-     * @param rows line of the data each peer came from; null for the peers' own ids
+     * @param accessMicros the one-way delay between each peer and its point
+     * @param rows the row of the data file for each peer; null to use the peer's id
      */
     CoordinatePlacement(double[][] axes, int[] accessMicros, int @Nullable [] rows, List<String> notes) {
         this.axes = axes;

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Peers at coordinates read from a file (network embeddings such as Vivaldi's): delay is Euclidean distance plus access
- * delays. Distances on paper have no triangle violations, so overlay routing gains nothing but what links save.
+ * Places peers at coordinates from a file, such as a Vivaldi embedding. Delay is Euclidean distance plus access
+ * delays. Such delays satisfy the triangle inequality, so no overlay path is faster than the direct link.
  */
 final class CoordinatesLatency implements LatencyModel {
     static final List<Parameter> PARAMETERS = List.of(

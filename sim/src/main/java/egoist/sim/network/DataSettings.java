@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The settings all measured data shares: the file, what its numbers are, and which of them are none. */
+/**
+ * The settings that all models with measured data share: the file, the meaning of its numbers, and the placeholder for
+ * missing values.
+ */
 public final class DataSettings {
     private static final String AUTO = "auto";
     private static final int MAX_POSITION = 99_999;
@@ -115,9 +118,9 @@ public final class DataSettings {
     }
 
     /**
-     * What settings given by hand say of a file, as the scenario's keys of the same names do.
+     * Parses reader settings from the command line, which mean the same as the scenario keys of the same names.
      *
-     * @throws IllegalArgumentException if one is unknown or has no such value
+     * @throws IllegalArgumentException if a key is unknown or its value is invalid
      */
     public static Wanted wanted(Quantity quantity, Map<String, String> given) {
         return quantity == Quantity.BANDWIDTH
@@ -125,18 +128,18 @@ public final class DataSettings {
                 : latency(new Parameters(LATENCY, given));
     }
 
-    /** One-way microseconds in one unit of a file of coordinates. */
+    /** Returns the number of one-way microseconds per unit of a coordinates file. */
     static double factor(Parameters parameters) {
         return new Wanted(Quantity.LATENCY, unit(parameters), kind(parameters), Statistic.MEDIAN, null, null)
                 .factor(Unit.MILLISECONDS, Kind.ROUND_TRIP);
     }
 
-    /** What a scenario says of a file of delays. */
+    /** Returns the reader options that a scenario specifies for a file of delays. */
     static Wanted latency(Parameters parameters) {
         return wanted(Quantity.LATENCY, kind(parameters), parameters);
     }
 
-    /** What a scenario says of a file of bandwidths. */
+    /** Returns the reader options that a scenario specifies for a file of bandwidths. */
     static Wanted bandwidth(Parameters parameters) {
         return wanted(Quantity.BANDWIDTH, null, parameters);
     }
@@ -221,7 +224,7 @@ public final class DataSettings {
     }
 
     /**
-     * The file of a model.
+     * Returns the path of a model's file.
      *
      * @throws NetworkDataException if none was given
      */

@@ -6,7 +6,9 @@ import egoist.protocol.random.SplitMix64;
 import egoist.sim.random.SeedStreams;
 import java.util.List;
 
-/** Peers drawn uniformly in a square or cube; delay is distance. No detour is ever shorter (no triangle violations). */
+/**
+ * Places peers uniformly in a square or cube, with delay equal to distance. No detour is shorter than the direct link.
+ */
 final class EuclideanLatency implements LatencyModel {
     static final List<Parameter> PARAMETERS = List.of(
             Parameter.duration("side", "100ms", "10us", "30s", "one-way delay along one side of the square or cube"),

@@ -3,9 +3,9 @@ package egoist.sim.network;
 import java.util.List;
 
 /**
- * The first peers of a larger placement.
+ * A view of the first peers of a larger placement.
  *
- * @param peers how many, at most as many as there are
+ * @param peers how many, at most the size of {@code all}
  */
 record FirstPeers(Placement all, int peers) implements Placement {
     @Override

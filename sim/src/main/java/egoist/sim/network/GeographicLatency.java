@@ -9,16 +9,16 @@ import egoist.sim.random.SeedStreams;
 import java.util.List;
 
 /**
- * Peers in real cities of the world. The one-way delay of a pair is the great-circle distance between their cities at two
- * thirds of the speed of light, times how much longer the route is (by regions, by city pair, and for some pairs of peers by
- * a detour or a slow direction), plus the access delay of both ends (heavy-tailed). No array of n^2, up to {@link
- * LatencyModels#MAX_PEERS} peers.
+ * Places peers in real cities. The one-way delay of a pair is the great-circle distance between their cities at two
+ * thirds of the speed of light, times a route inflation factor, plus a heavy-tailed access delay at both ends. The
+ * factor depends on the regions and the city pair, and for some peer pairs includes a detour in one or both directions.
+ * Memory is linear in n, up to {@link LatencyModels#MAX_PEERS} peers.
  *
  * <p>Measured on 500 peers with the default settings, seeds 1 to 3, beside the PlanetLab (490 nodes) and WonderNetwork (242
  * cities) matrices, round trips in milliseconds:
  *
  * <table>
- *   <caption>The generated world beside measured ones</caption>
+ *   <caption>The generated network compared with measured ones</caption>
  *   <tr><th></th><th>this model</th><th>PlanetLab</th><th>WonderNetwork</th></tr>
  *   <tr><td>1st percentile</td><td>9</td><td>6</td><td>9</td></tr>
  *   <tr><td>lower quartile</td><td>76 to 83</td><td>59</td><td>77</td></tr>
@@ -26,7 +26,7 @@ import java.util.List;
  *   <tr><td>upper quartile</td><td>191 to 198</td><td>202</td><td>217</td></tr>
  *   <tr><td>99th percentile</td><td>354 to 381</td><td>413</td><td>442</td></tr>
  *   <tr><td>triples with a shorter detour</td><td>4.6 %</td><td>5.8 %</td><td>5.8 %</td></tr>
- *   <tr><td>what those gain, median and 90th percentile</td><td>1.07, 1.30</td><td>1.06, 1.34</td><td>1.06, 1.34</td></tr>
+ *   <tr><td>gain of those detours, median and 90th percentile</td><td>1.07, 1.30</td><td>1.06, 1.34</td><td>1.06, 1.34</td></tr>
  *   <tr><td>pairs differing by more than 10 % by direction</td><td>5.6 %</td><td>0</td><td>6.7 %</td></tr>
  * </table>
  */
@@ -69,13 +69,13 @@ final class GeographicLatency implements LatencyModel {
                     1,
                     "share of ordered peer pairs whose route is longer in that direction only"));
 
-    /** One-way microseconds between two access links of the same city, and the floor of any route. */
+    /** The one-way delay between two access links in the same city, which is added to every route. */
     private static final double METRO_MICROS = 250;
 
-    /** The shortest a route gets: fibre never runs quite straight. */
+    /** The minimum ratio of route length to great-circle distance: fibre never runs quite straight. */
     private static final double LEAST_FACTOR = 1.05;
 
-    /** A detour adds at least 20 % and, by a Pareto law with exponent 2, sometimes much more. */
+    /** The minimum share that a detour adds to a route. Detours follow a Pareto distribution with exponent 2. */
     private static final double LEAST_DETOUR = 0.2;
 
     private final List<City> cities = Cities.WORLD.all();
@@ -120,7 +120,7 @@ final class GeographicLatency implements LatencyModel {
         return new Cityscape(this, city, access, seed, routes(seed));
     }
 
-    /** One-way microseconds between all cities, by this world's routes. */
+    /** Returns the one-way delays in microseconds between all pairs of cities, for one world. */
     private int[] routes(long seed) {
         int count = cities.size();
         int[] micros = new int[count * count];
@@ -139,7 +139,7 @@ final class GeographicLatency implements LatencyModel {
         return micros;
     }
 
-    /** The peers of one world. */
+    /** The placement of one world's peers in cities. */
     private record Cityscape(GeographicLatency model, int[] city, int[] access, long seed, int[] routes)
             implements Placement {
         @Override

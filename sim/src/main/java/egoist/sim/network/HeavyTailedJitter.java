@@ -7,21 +7,22 @@ import egoist.sim.random.SeedStreams;
 import java.util.List;
 
 /**
- * Delays that mostly stay and sometimes move far, as measured delays do. Three things act on a pair of peers, each a pure
- * function of pair and time:
+ * Jitter that is usually small and occasionally large, like that of measured delays. It has three components, each a
+ * pure function of pair and time:
  *
  * <ul>
- *   <li>a <em>deviation</em> from the base, the same in both directions, redrawn when its hold ends (each pair has a phase
- *       of its own, so not all move at once). Half of the deviations are up, by 1 + x, half down, by 1 / (1 + x), where x has
- *       the given median, 90th and 99th percentile;
- *   <li>a <em>route shift</em> now and then, both ways, that makes the pair longer for a while;
- *   <li>what each <em>message</em> meets in queues, never negative, drawn for every message and direction.
+ *   <li>A <em>deviation</em> from the base delay, equal in both directions and redrawn after each hold period. Each
+ *       pair has its own phase. Half of the deviations multiply the delay by 1 + x and half divide it by 1 + x, where
+ *       x has the given median, 90th and 99th percentile.
+ *   <li>An occasional <em>route shift</em>, which increases the delay in both directions for a while.
+ *   <li>A non-negative <em>queueing delay</em>, drawn for each message and direction.
  * </ul>
  *
- * <p>With the default settings two looks at a pair more than one hold apart differ by 0.5 % in the median, 10 % in the 90th
- * and 70 % in the 99th percentile (measured, 600 peers): between consecutive snapshots of 490 PlanetLab nodes those were 0.1
- * to 0.6 %, 8 to 14 % and 40 to 130 %. What messages add follows the mean deviation of WonderNetwork pings of 2018 (0.6, 7.6
- * and 49 % of the mean), a part of which the deviations above already account for.
+ * <p>With the defaults, two samples of a pair more than one hold period apart differ by 0.5 % in the median, 10 % in
+ * the 90th and 70 % in the 99th percentile (measured with 600 peers). Between consecutive snapshots of 490 PlanetLab
+ * nodes the differences were 0.1 to 0.6 %, 8 to 14 % and 40 to 130 %. The queueing delay is based on the mean
+ * deviation of WonderNetwork pings of 2018 (0.6, 7.6 and 49 % of the mean), part of which the first component already
+ * covers.
  */
 final class HeavyTailedJitter implements JitterModel {
     static final List<Parameter> PARAMETERS = List.of(
@@ -115,7 +116,10 @@ final class HeavyTailedJitter implements JitterModel {
             return clamp(Quantiles.times(linkMicros, model.messages, draw));
         }
 
-        /** Each pair has its own phase, so that holds and shifts of different pairs end at different times. */
+        /**
+         * Returns a pair's offset within a period, so that the holds and shifts of different pairs end at different
+         * times.
+         */
         private static long phase(long pair, long periodMicros) {
             return Math.multiplyHigh(pair >>> 1, 2 * periodMicros);
         }

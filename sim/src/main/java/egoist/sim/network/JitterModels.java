@@ -7,7 +7,7 @@ import java.util.List;
 public final class JitterModels {
     private JitterModels() {}
 
-    /** A fresh registry of all jitter models; the default comes first. */
+    /** Returns a new registry of all jitter models; the default comes first. */
     public static Registry<JitterModel> registry() {
         return new Registry<JitterModel>("jitter model")
                 .add("none", "delays never change", List.of(), parameters -> seeds -> new Constant())
@@ -19,7 +19,7 @@ public final class JitterModels {
                         HeavyTailedJitter::new);
     }
 
-    /** No jitter at all. */
+    /** The jitter of the model {@code none}, which leaves every delay unchanged. */
     private record Constant() implements JitterModel.Jitter {
         @Override
         public int linkMicros(int baseMicros, int from, int to, long atMicros) {

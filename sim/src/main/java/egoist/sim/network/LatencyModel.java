@@ -4,30 +4,33 @@ import egoist.sim.data.FileSummary;
 import egoist.sim.random.SeedStreams;
 import java.util.List;
 
-/** A way to put peers on a physical network. Immutable and safe for use by many threads. */
+/**
+ * Places peers on a physical network, which determines the delays between them. Implementations are immutable and
+ * thread-safe.
+ */
 public interface LatencyModel {
-    /** The largest number of peers it can place. */
+    /** Returns the maximum number of peers that the model can place. */
     int maxPeers();
 
     /**
      * Places peers; the same arguments give the same placement.
      *
      * @param peers 1 to {@link #maxPeers()}
-     * @throws IllegalArgumentException if there are more, saying what would allow them
+     * @throws IllegalArgumentException if there are more; the message suggests a remedy
      */
     Placement place(int peers, SeedStreams seeds);
 
-    /** Which nodes of measured data peers are not placed on, and why; empty if there are none. */
+    /** Describes which measured nodes receive no peers, and why; empty if all can. */
     default String leftOut() {
         return "";
     }
 
-    /** After which time its delays begin again; the greatest number if they never do. */
+    /** Returns the time after which the delays repeat, or {@code Long.MAX_VALUE} if they never do. */
     default long lastsMicros() {
         return Long.MAX_VALUE;
     }
 
-    /** What was understood of the files it read; empty if there are none. */
+    /** Describes how the model's files were read; empty if it has none. */
     default List<FileSummary> data() {
         return List.of();
     }

@@ -6,24 +6,24 @@ import egoist.sim.dataset.DataSets;
 
 /** The latency models a scenario can name. */
 public final class LatencyModels {
-    /** What generated worlds are made for; nothing in them takes n^2 memory. */
+    /** The maximum number of peers in a generated network. Their memory does not grow with n^2. */
     static final int MAX_PEERS = 100_000;
 
     private LatencyModels() {}
 
-    /** Refuses more peers than generated worlds are made for. */
+    /** Rejects more than {@link #MAX_PEERS} peers. */
     static void requireRoom(int peers) {
         if (peers > MAX_PEERS) {
             throw new IllegalArgumentException("a network has at most " + MAX_PEERS + " peers, not " + peers);
         }
     }
 
-    /** A fresh registry of all latency models; the default comes first. */
+    /** Returns a new registry of all latency models; the default comes first. */
     public static Registry<LatencyModel> registry() {
         return registry(DataSets.ofUser());
     }
 
-    /** The same with the data sets that the key {@code data} can name. */
+    /** Returns a new registry in which the key {@code data} selects from the given data sets. */
     public static Registry<LatencyModel> registry(DataSets sets) {
         MatrixFiles files = new MatrixFiles(sets, Quantity.LATENCY);
         return new Registry<LatencyModel>("latency model")

@@ -3,21 +3,24 @@ package egoist.sim.network;
 import egoist.protocol.metric.PathAlgebra;
 
 /**
- * The true costs of all possible links under one metric. Pure functions of (from, to, time), safe for use by many threads.
+ * The true costs of all possible links under one metric, as pure, thread-safe functions of (from, to, time).
  *
- * <p>Delay: one-way microseconds. Load: every link out of a peer costs that peer's load in thousandths (EGOIST, CoNEXT 2008,
- * section 4.1). Bandwidth: the kbit/s available from one to the other. Under every metric a pair without a delay
- * measurement cannot be linked, and nor can a peer to itself.
+ * <p>Delay is in one-way microseconds. Under load, a link costs its sender's load in thousandths (EGOIST, CoNEXT 2008,
+ * section 4.1). Bandwidth is the available kbit/s. Under every metric, a peer cannot link to itself or to a peer
+ * without a measured delay.
  */
 public interface LinkCosts {
     int peers();
 
-    /** Whether a cost may differ from one time to another. */
+    /** Returns whether costs may change over time. */
     default boolean changes() {
         return true;
     }
 
-    /** Cost of the link, 0 to {@link PathAlgebra#MAX_LINK_COST}, or {@link PathAlgebra#NO_LINK} where none is possible. */
+    /**
+     * Returns the cost of a link, 0 to {@link PathAlgebra#MAX_LINK_COST}, or {@link PathAlgebra#NO_LINK} if the link
+     * is impossible.
+     */
     int cost(int from, int to, long atMicros);
 
     /**

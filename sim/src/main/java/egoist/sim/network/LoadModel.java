@@ -4,36 +4,39 @@ import egoist.sim.data.FileSummary;
 import egoist.sim.random.SeedStreams;
 import java.util.List;
 
-/** How busy peers are. Immutable and safe for use by many threads. */
+/** Models the processor load of peers. Implementations are immutable and thread-safe. */
 public interface LoadModel {
     /**
-     * The loads of one world.
+     * Creates the loads of one world.
      *
      * @throws IllegalArgumentException if the model has no load for a row of the placement
      */
     Loads start(Placement placement, SeedStreams seeds);
 
-    /** After which time the first of its loads begin again; the greatest number if they never do. */
+    /** Returns the time after which the shortest load trace repeats, or {@code Long.MAX_VALUE} if none does. */
     default long lastsMicros() {
         return Long.MAX_VALUE;
     }
 
-    /** What was understood of the files it read; empty if there are none. */
+    /** Describes how the model's files were read; empty if it has none. */
     default List<FileSummary> data() {
         return List.of();
     }
 
     /** The loads of one world: a pure function of peer and time. */
     interface Loads {
-        /** Load of a peer in thousandths (1000 = one busy processor), 1 to 2^26-1: never 0, so that a hop is never free. */
+        /**
+         * Returns a peer's load in thousandths (1000 = one busy processor), 1 to 2^26-1. It is never 0, so no hop is
+         * free.
+         */
         int thousandths(int peer, long atMicros);
 
-        /** Whether a load differs from one time to another. */
+        /** Returns whether loads change over time. */
         default boolean changes() {
             return false;
         }
 
-        /** The same loads, known to differ from one time to another. */
+        /** Wraps loads so that {@link #changes} returns true. */
         static Loads changing(Loads loads) {
             return new Loads() {
                 @Override
@@ -48,7 +51,7 @@ public interface LoadModel {
             };
         }
 
-        /** Sentences a reader of the results should know; usually empty. */
+        /** Returns notes for readers of the results; usually empty. */
         default List<String> notes() {
             return List.of();
         }

@@ -12,7 +12,7 @@ public final class LoadModels {
 
     private LoadModels() {}
 
-    /** A fresh registry of all load models; the default comes first. */
+    /** Returns a new registry of all load models; the default comes first. */
     public static Registry<LoadModel> registry() {
         return new Registry<LoadModel>("load model")
                 .add(

@@ -13,11 +13,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A square matrix of measurements as integers in this project's units, {@link PathAlgebra#NO_LINK} where there is none.
- * Immutable once read.
+ * An immutable square matrix of measurements, as integers in the simulator's units. Missing values are
+ * {@link PathAlgebra#NO_LINK}.
  */
 final class Matrix {
-    /** Most numbers accepted in a stack of matrices: 160 MB as integers. */
+    /** The maximum total number of values in a series of matrices: 160 MB as integers. */
     static final long MAX_CELLS = 40_000_000;
 
     private final Path file;
@@ -30,12 +30,16 @@ final class Matrix {
         this.read = read;
     }
 
-    /** A matrix made by a program; the rows are not copied. */
+    /** Wraps generated values, without copying the rows. */
     static Matrix of(Path name, int[][] rows) {
         return new Matrix(name, rows, null);
     }
 
-    /** @throws NetworkDataException if the file holds no measured network, or leaves open which */
+    /**
+     * Reads a matrix from a file.
+     *
+     * @throws NetworkDataException if the file contains no measured network, or is ambiguous
+     */
     static Matrix read(Path file, Wanted wanted) {
         try {
             Measurements read = Forms.read(DataFile.of(file), wanted);
@@ -45,7 +49,7 @@ final class Matrix {
         }
     }
 
-    /** Reads one matrix, or several of the same nodes one below the other. */
+    /** Reads a file with one matrix, or with several consecutive matrices of the same nodes. */
     static List<Matrix> readStack(Path file, Wanted wanted) {
         try {
             return Forms.readSeries(DataFile.of(file), wanted).stream()
@@ -56,7 +60,7 @@ final class Matrix {
         }
     }
 
-    /** Returns the same matrix with one more note in its summary. */
+    /** Returns a copy with one more note in its summary. */
     Matrix noted(String note) {
         return read == null
                 ? this
@@ -70,12 +74,12 @@ final class Matrix {
         return file;
     }
 
-    /** What the file says of each row; empty for a matrix made by a program. */
+    /** Returns the name and location of each row's node; empty for a generated matrix. */
     List<Node> nodes() {
         return read == null ? List.of() : read.nodes();
     }
 
-    /** What was understood of the file; empty for a matrix made by a program. */
+    /** Describes how the file was read; empty for a generated matrix. */
     List<FileSummary> summary() {
         return read == null ? List.of() : List.of(new FileSummary(file, read.understood()));
     }
@@ -84,22 +88,25 @@ final class Matrix {
         return rows.length;
     }
 
-    /** Value from one row to another; {@link PathAlgebra#NO_LINK} on the diagonal and where nothing was measured. */
+    /**
+     * Returns the value from one row to another; {@link PathAlgebra#NO_LINK} on the diagonal and for missing
+     * measurements.
+     */
     int value(int from, int to) {
         return rows[from][to];
     }
 
-    /** The value from a row's node to itself, such as the delay within a region; 0 if the file has none. */
+    /** Returns the value from a row's node to itself, such as the delay within a region; 0 if the file has none. */
     int diagonal(int row) {
         return read == null ? 0 : read.diagonal()[row];
     }
 
-    /** The live row, read only. */
+    /** Returns a row without copying it. The caller must not modify it. */
     int[] row(int from) {
         return rows[from];
     }
 
-    /** Number of ordered pairs without a measurement, diagonal left out. */
+    /** Returns the number of ordered pairs without a measurement, excluding the diagonal. */
     long missing() {
         long missing = -size();
         for (int[] row : rows) {

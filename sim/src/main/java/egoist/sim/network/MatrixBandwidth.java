@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Measured bandwidths: a matrix with the rows of the network; pairs nobody measured cannot be linked. */
+/** Reads bandwidths from a matrix with the same nodes as the network. Pairs without a measurement cannot be linked. */
 final class MatrixBandwidth implements BandwidthModel {
     static final List<Parameter> PARAMETERS = DataSettings.join(
             List.of(Parameter.file(
@@ -25,7 +25,7 @@ final class MatrixBandwidth implements BandwidthModel {
     /** The name of the data set; empty for a file. */
     private final String dataSet;
 
-    /** Rows by the names that {@link Place} gives them; empty unless each row has a name of its own. */
+    /** The row of each {@link Place} name; empty unless every row has a unique name. */
     private final Map<String, Integer> rowsByName = new HashMap<>();
 
     MatrixBandwidth(Parameters parameters, MatrixFiles files) {

@@ -21,7 +21,7 @@ final class MatrixFiles {
     private final DataSets sets;
     private final Quantity quantity;
 
-    /** A sweep creates its models once for each point; they share the matrices. */
+    /** The matrices read so far. A sweep creates its models once per point, and they share these. */
     private final Map<Reading, Matrix> known = new ConcurrentHashMap<>();
 
     private record Reading(DataSet.RemoteFile file, Wanted wanted) {}
@@ -46,15 +46,15 @@ final class MatrixFiles {
         return all;
     }
 
-    /** Returns the data set in force. */
+    /** Returns the selected data set; empty if there is none or a file overrides it. */
     Optional<DataSet> dataSet(Parameters parameters) {
         return parameters.file("file") == null ? sets.find(parameters.choice("data")) : Optional.empty();
     }
 
     /**
-     * Reads one matrix; of a data set with snapshots, the first.
+     * Reads one matrix, or the first snapshot of a data set.
      *
-     * @param model names the model in messages, as in {@code latency model 'matrix'}
+     * @param model the model's name in messages, as in {@code latency model 'matrix'}
      */
     Matrix matrix(Parameters parameters, String model) {
         return dataSet(parameters)

@@ -17,8 +17,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measured delays: peers sit on rows of a matrix, or of a series of matrices of the same rows. Delays are taken as they are,
- * in both directions, with their triangle violations; see {@link RowChoice} for pairs nobody measured.
+ * Places peers on the rows of a matrix of measured delays, or of a time series of such matrices. Delays are used
+ * unchanged, with their asymmetry and triangle inequality violations. See {@link RowChoice} for pairs without a
+ * measurement.
  */
 final class MatrixLatency implements LatencyModel {
     private static final Parameter COVERAGE = Parameter.number(
@@ -103,7 +104,11 @@ final class MatrixLatency implements LatencyModel {
     private final List<Place> places;
     private final List<String> notes;
 
-    /** @param withoutBandwidth rows that peers are not drawn from */
+    /**
+     * Creates the model.
+     *
+     * @param withoutBandwidth rows on which no peer is placed
+     */
     private MatrixLatency(
             Parameters parameters,
             Series series,
@@ -124,13 +129,13 @@ final class MatrixLatency implements LatencyModel {
         }
     }
 
-    /** The model {@code matrix}. */
+    /** Creates the model {@code matrix}. */
     static MatrixLatency matrix(Parameters parameters, MatrixFiles files) {
         Matrix matrix = files.matrix(parameters, "latency model 'matrix'");
         return new MatrixLatency(parameters, Series.of(matrix), parameters.micros("access"), List.of(), Set.of());
     }
 
-    /** The model {@code snapshots}. */
+    /** Creates the model {@code snapshots}. */
     static MatrixLatency snapshots(Parameters parameters, MatrixFiles files) {
         Optional<DataSet> set = files.dataSet(parameters);
         if (set.isPresent()) {

@@ -4,11 +4,11 @@ import egoist.protocol.metric.PathAlgebra;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Peers on rows of one measured matrix, or of a series of them that follow each other in time. Nothing is copied. */
+/** Places peers on the rows of a matrix, or of a time series of matrices, without copying them. */
 final class MatrixPlacement implements Placement {
-    /** Matrices in order of time, how long each is in force, and whether the series starts again after the last. */
+    /** A time series of matrices: how long each applies, and whether the series repeats after the last. */
     record Series(List<Matrix> matrices, long periodMicros, boolean repeats) {
-        /** One matrix, for ever. */
+        /** Returns a series with a single matrix that never changes. */
         static Series of(Matrix matrix) {
             return new Series(List.of(matrix), Long.MAX_VALUE, false);
         }
@@ -30,9 +30,11 @@ final class MatrixPlacement implements Placement {
     private final List<String> notes;
 
     /**
-     * @param rows row of each peer
-     * @param accessMicros one-way delay between each peer and its row, added at both ends; null for none
-     * @param places what is known of each row; may be shorter than the matrix
+     * Creates a placement.
+     *
+     * @param rows the row of each peer
+     * @param accessMicros the one-way delay between each peer and its row's node, added at both ends; null for none
+     * @param places the place of each row; may be shorter than the matrix
      */
     MatrixPlacement(Series series, int[] rows, int @Nullable [] accessMicros, List<Place> places, List<String> notes) {
         this.series = series;

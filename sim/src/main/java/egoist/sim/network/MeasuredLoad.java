@@ -41,7 +41,7 @@ final class MeasuredLoad {
             PERCENT,
             Parameter.duration("period", "5m", "1s", "1d", "time between samples; the trace repeats after the last"));
 
-    /** Loads in thousandths are kept with two more decimal digits while they are summed. */
+    /** The factor by which a matrix's loads are finer than thousandths, for precision while they are averaged. */
     private static final int FINER = 100;
 
     private static final int MAX_SAMPLES = 100_000;
@@ -53,7 +53,7 @@ final class MeasuredLoad {
         return parameters.choice("unit").equals("percent") ? 10 : 1000;
     }
 
-    /** The model {@code file}: a number a line, or a name or number of the row and then its load. */
+    /** Creates the model {@code file}. Each line has a load, optionally preceded by the row's name or number. */
     static LoadModel file(Parameters parameters) {
         Path file = DataSettings.file(parameters, "load model 'file'");
         double factor = thousandths(parameters);
@@ -84,7 +84,10 @@ final class MeasuredLoad {
                 perRow(file, all), summary(file, "list of loads", new int[][] {all}, count), Long.MAX_VALUE);
     }
 
-    /** Where the load stands in a line: behind a name, or below a header behind the number of the row, from 0 or from 1. */
+    /**
+     * Returns the column that contains the load. It may follow a name or, if the file has a header, the row's number
+     * (from 0 or 1).
+     */
     private static int column(Table.Row line, int row, boolean header) {
         if (line.size() == 1) {
             return 0;
@@ -98,8 +101,8 @@ final class MeasuredLoad {
     }
 
     /**
-     * The model {@code matrix-mean}: the load of a node is the mean of its row, over the measured pairs, the diagonal left
-     * out; pairs outside the chosen subset count too, since load belongs to the node.
+     * Creates the model {@code matrix-mean}. A node's load is the mean of the measured values in its row, excluding
+     * the diagonal. Columns of nodes without peers count too, since load belongs to the node.
      */
     static LoadModel matrixMean(Parameters parameters) {
         Path file = DataSettings.file(parameters, "load model 'matrix-mean'");
@@ -130,7 +133,7 @@ final class MeasuredLoad {
         return new FileSummary(file, Understood.ofNodes(form, nodes, "", "loads", Spread.of(percent, "%"), List.of()));
     }
 
-    /** A model with what was understood of its file. */
+    /** A load model together with a description of how its file was read. */
     private record Described(LoadModel model, FileSummary file, long lastsMicros) implements LoadModel {
         @Override
         public Loads start(Placement placement, SeedStreams seeds) {
@@ -155,7 +158,10 @@ final class MeasuredLoad {
         };
     }
 
-    /** The model {@code trace}: each peer follows a machine drawn at random, no machine twice while there are enough. */
+    /**
+     * Creates the model {@code trace}. Each peer follows the trace of a random machine; no machine is used twice while
+     * there are enough.
+     */
     static LoadModel trace(Parameters parameters) {
         Path file = DataSettings.file(parameters, "load model 'trace'");
         int[][] traces = traces(file, thousandths(parameters));

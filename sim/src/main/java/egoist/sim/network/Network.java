@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A scenario's {@code network} block: the models that together make a {@link World}. Immutable; made once per scenario (files
- * are read then), used for all replications and by many threads.
+ * The models of a scenario's {@code network} block, which together create a {@link World}. It is immutable and created
+ * once per scenario, when its files are read; all replications and threads share it.
  *
- * @param lossProbability probability that a message is lost on its way, 0 to 1
+ * @param lossProbability the probability that a message is lost, 0 to 1
  */
 public record Network(
         LatencyModel latency, JitterModel jitter, LoadModel load, BandwidthModel bandwidth, double lossProbability) {
@@ -20,7 +20,7 @@ public record Network(
         }
     }
 
-    /** What was understood of the files all models read. */
+    /** Describes how the files of all models were read. */
     public List<FileSummary> data() {
         return Stream.of(latency.data(), load.data(), bandwidth.data())
                 .flatMap(List::stream)
@@ -28,10 +28,10 @@ public record Network(
     }
 
     /**
-     * The world of one replication: the same peers and seeds give the same world.
+     * Creates the world of one replication. The same peers and seeds give the same world.
      *
-     * @param seeds the streams of the replication ({@link SeedStreams#replication})
-     * @throws IllegalArgumentException if the models cannot place that many peers or do not go together, saying why
+     * @param seeds the random streams of the replication ({@link SeedStreams#replication})
+     * @throws IllegalArgumentException if the models cannot place that many peers or are incompatible
      */
     public World world(int peers, SeedStreams seeds) {
         if (peers < 1) {
@@ -40,7 +40,7 @@ public record Network(
         return world(latency.place(peers, seeds), seeds);
     }
 
-    /** The world of one replication whose peers sit elsewhere than the latency model would put them. */
+    /** Creates the world of one replication with a given placement instead of the latency model's. */
     public World world(Placement placement, SeedStreams seeds) {
         return new World(
                 placement,

@@ -3,8 +3,8 @@ package egoist.sim.network;
 import egoist.sim.data.DataException;
 
 /**
- * A file of network data that cannot be used. The message is written for the person who gave the file: it names the file,
- * the line and column where there is one, what was found and what is allowed.
+ * Signals an unusable file of network data. The message is meant for the user: it names the file, the line and column
+ * if known, what was found and what is allowed.
  */
 public final class NetworkDataException extends IllegalArgumentException {
     public NetworkDataException(String message) {
@@ -15,7 +15,7 @@ public final class NetworkDataException extends IllegalArgumentException {
         super(message, cause);
     }
 
-    /** What a reader of files found wrong. */
+    /** Wraps an error from the data reader. */
     NetworkDataException(DataException found) {
         super(found.getMessage(), found);
     }

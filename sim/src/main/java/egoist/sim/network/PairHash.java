@@ -3,27 +3,28 @@ package egoist.sim.network;
 import egoist.protocol.random.SplitMix64;
 
 /**
- * Chance without state: a 64-bit mix of a seed and up to three numbers, so that a draw depends only on what it is for.
+ * Stateless random numbers: 64-bit hashes of a seed and a few integers, so that a value does not depend on the order
+ * of calls.
  */
 final class PairHash {
     private PairHash() {}
 
-    /** A draw for an ordered pair. */
+    /** Returns a random value for an ordered pair. */
     static long of(long seed, int from, int to) {
         return SplitMix64.mix(seed + (((long) from << 32) | to) * 0x9E3779B97F4A7C15L);
     }
 
-    /** A draw for an unordered pair. */
+    /** Returns a random value for an unordered pair. */
     static long ofBoth(long seed, int a, int b) {
         return of(seed, Math.min(a, b), Math.max(a, b));
     }
 
-    /** A further draw that follows from an earlier one. */
+    /** Derives another random value from an earlier one and a number. */
     static long then(long hash, long number) {
         return SplitMix64.mix(hash + number * 0xD1342543DE82EF95L + 0x9E3779B97F4A7C15L);
     }
 
-    /** A hash as a number from 0 (inclusive) to 1 (exclusive), with 53 bits. */
+    /** Converts a hash to a uniform number in [0, 1) with 53 bits. */
     static double unit(long hash) {
         return (hash >>> 11) * 0x1.0p-53;
     }

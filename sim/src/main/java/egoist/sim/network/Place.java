@@ -6,30 +6,33 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a peer sits, as far as the model knows.
+ * The location of a peer, as far as the model knows it.
  *
- * @param name a city, region or site; empty where unknown
- * @param latitudeDegrees -90..90, north positive; NaN where unknown
- * @param longitudeDegrees -180..180, east positive; NaN where unknown
+ * @param name a city, region or site; empty if unknown
+ * @param latitudeDegrees -90 to 90, north positive; NaN if unknown
+ * @param longitudeDegrees -180 to 180, east positive; NaN if unknown
  */
 public record Place(String name, double latitudeDegrees, double longitudeDegrees) {
-    /** The regions of the world. */
+    /** The names of the geographic regions, such as {@code europe}. */
     public static final List<String> REGIONS = City.REGIONS;
 
-    /** A place nothing is known of. */
+    /** A place without a name or coordinates. */
     public static final Place UNKNOWN = new Place("", Double.NaN, Double.NaN);
 
-    /** A place of which only the name is known. */
+    /** Returns a place with a name but no coordinates. */
     public static Place named(String name) {
         return new Place(name, Double.NaN, Double.NaN);
     }
 
-    /** Whether it can be drawn on a map. */
+    /** Returns whether the coordinates are known. */
     public boolean located() {
         return !Double.isNaN(latitudeDegrees) && !Double.isNaN(longitudeDegrees);
     }
 
-    /** The region of the nearest built-in city; empty if nobody knows where it is. */
+    /**
+     * Returns the region of the built-in city with this name, or else of the nearest one; empty if the location is
+     * unknown.
+     */
     public String region() {
         return Cities.WORLD
                 .find(name)

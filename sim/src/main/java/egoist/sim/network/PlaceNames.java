@@ -3,11 +3,14 @@ package egoist.sim.network;
 import egoist.sim.data.Node;
 import java.util.List;
 
-/** Names and places of a matrix's rows, as its file has them; the built-in cities are known by their names. */
+/**
+ * Converts the nodes of a matrix to places. A node named after a built-in city gets that city's coordinates if it has
+ * none.
+ */
 final class PlaceNames {
     private PlaceNames() {}
 
-    /** Places by row; rows nothing is known of are {@link Place#UNKNOWN}. */
+    /** Returns the place of each row; {@link Place#UNKNOWN} for a row without a name or coordinates. */
     static List<Place> of(Matrix matrix) {
         return matrix.nodes().stream().map(PlaceNames::place).toList();
     }

@@ -4,30 +4,31 @@ import egoist.protocol.metric.PathAlgebra;
 import java.util.List;
 
 /**
- * The peers of one world on the physical network, and the delay between any two before jitter. Immutable and safe for use
- * by many threads.
+ * The positions of one world's peers on the physical network, and the delays between them without jitter.
+ * Implementations are immutable and thread-safe.
  */
 public interface Placement {
-    /** Number of peers, with ids 0..peers-1. */
+    /** Returns the number of peers; their ids are 0 to peers-1. */
     int peers();
 
-    /** The row of the measured data that {@code peer} sits on; the peer's own id in generated worlds. */
+    /** Returns the row of the measured data on which a peer is placed; the peer's id in a generated network. */
     default int row(int peer) {
         return peer;
     }
 
-    /** Where {@code peer} sits; nobody knows in most generated worlds. */
+    /** Returns a peer's location, which most generated networks do not define. */
     default Place place(int peer) {
         return Place.UNKNOWN;
     }
 
     /**
-     * One-way delay in microseconds without jitter, 1 to {@link PathAlgebra#MAX_LINK_COST}; 0 from a peer to itself; {@link
-     * PathAlgebra#NO_LINK} where the data has no measurement. Changes with time only where the data is a series.
+     * Returns the one-way delay in microseconds without jitter, 1 to {@link PathAlgebra#MAX_LINK_COST}; 0 from a peer
+     * to itself; {@link PathAlgebra#NO_LINK} if the data has no measurement. It depends on time only if the data is a
+     * time series.
      */
     int oneWayMicros(int from, int to, long atMicros);
 
-    /** Whether a delay differs from one time to another. */
+    /** Returns whether delays change over time. */
     default boolean changes() {
         return false;
     }
@@ -39,7 +40,7 @@ public interface Placement {
         }
     }
 
-    /** Sentences a reader of the results should know, such as how many pairs have no measurement; usually empty. */
+    /** Returns notes for readers of the results, such as how many pairs have no measurement; usually empty. */
     default List<String> notes() {
         return List.of();
     }

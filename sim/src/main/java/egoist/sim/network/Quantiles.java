@@ -3,27 +3,28 @@ package egoist.sim.network;
 import egoist.protocol.random.SplitMix64;
 
 /**
- * Distributions by their quantile functions, in closed form and with StrictMath only, and tables of them for hot loops.
+ * Closed-form quantile functions, and lookup tables of them for hot loops. They use only {@code StrictMath}, for
+ * reproducibility.
  */
 final class Quantiles {
-    /** Entries of a table; the largest value it holds is the quantile 1 - 1/8192. */
+    /** The number of entries in a table. The last entry is the quantile 1 - 1/8192. */
     private static final int TABLE = 4096;
 
     private static final int TABLE_BITS = 12;
 
-    /** Tables of factors hold them with that many binary digits after the point. */
+    /** The number of fractional bits of the fixed-point factors in a table. */
     private static final int FRACTION_BITS = 20;
 
-    /** The largest factor a table holds, so that 2^26 microseconds times it fit a long with room to spare. */
+    /** The largest factor in a table, so that its product with 2^26 microseconds fits in a long. */
     private static final double MAX_FACTOR = 1 << 12;
 
-    /** No access link is slower than a quarter of a second, about a satellite hop. */
+    /** The maximum access delay: a quarter of a second, about one satellite hop. */
     static final long MAX_ACCESS_MICROS = 250_000;
 
-    /** How far access delays spread where there is no setting for it. */
+    /** The spread of access delays in models that have no setting for it. */
     static final double ACCESS_SPREAD = 0.6;
 
-    /** A function from 0..1, both exclusive, that never falls. */
+    /** A quantile function: non-decreasing on the open interval (0, 1). */
     interface Quantile {
         double at(double u);
     }
@@ -31,18 +32,18 @@ final class Quantiles {
     private Quantiles() {}
 
     /**
-     * Log-logistic: heavy at both ends, median 1 when {@code median} is 1, and a share {@code 10^-d} of the values lies
-     * above about {@code 10^(d * spread)} medians.
+     * Returns the quantile {@code u} of a log-logistic distribution. A share {@code 10^-d} of its values lies above
+     * about {@code 10^(d * spread)} times the median.
      *
-     * @param spread 0 for always the median; 1 or more for an infinite mean
+     * @param spread 0 for a constant; 1 or more for an infinite mean
      */
     static double logLogistic(double median, double spread, double u) {
         return median * StrictMath.pow(u / (1 - u), spread);
     }
 
     /**
-     * A non-negative variable given by its median, 90th and 99th percentile: a straight line below the median and Pareto
-     * pieces above, the last one going on for ever.
+     * Returns the quantile {@code u} of a non-negative distribution given by its median, 90th and 99th percentile. It
+     * is linear below the median and piecewise Pareto above, with an unbounded tail.
      */
     static double pieces(double median, double p90, double p99, double u) {
         if (median <= 0) {
@@ -52,13 +53,13 @@ final class Quantiles {
             return median * (u / 0.5);
         }
         if (u <= 0.9) {
-            // From the median at a tail of 0.5 to p90 at a tail of 0.1, straight on log-log paper.
+            // Linear on a log-log scale, from the median (tail probability 0.5) to p90 (tail probability 0.1).
             return median * StrictMath.pow(0.5 / (1 - u), StrictMath.log(p90 / median) / StrictMath.log(5));
         }
         return p90 * StrictMath.pow(0.1 / (1 - u), StrictMath.log10(p99 / p90));
     }
 
-    /** A table of factors with {@link #FRACTION_BITS}: entry i is the factor at the middle of the i-th of TABLE parts. */
+    /** Tabulates a quantile function as fixed-point factors. Entry i is its value at (i + 0.5) / {@link #TABLE}. */
     static long[] factorTable(Quantile factor) {
         long[] table = new long[TABLE];
         for (int i = 0; i < TABLE; i++) {
@@ -68,14 +69,14 @@ final class Quantiles {
         return table;
     }
 
-    /** A number of at most 2^30 times the factor that a hash draws from a table, by its upper bits. */
+    /** Multiplies a number of at most 2^30 by the table entry that the upper bits of {@code hash} select. */
     static long times(long number, long[] table, long hash) {
         return (number * table[(int) (hash >>> (Long.SIZE - TABLE_BITS))]) >> FRACTION_BITS;
     }
 
     /**
-     * Heavy-tailed one-way access delays of peers, log-logistic: 90 % are below 9^spread medians and 99 % below 99^spread;
-     * none is above {@link #MAX_ACCESS_MICROS}.
+     * Draws log-logistic one-way access delays for the peers: 90 % are below 9^spread times the median and 99 % below
+     * 99^spread times. None exceeds {@link #MAX_ACCESS_MICROS}.
      */
     static int[] accessMicros(long medianMicros, double spread, int peers, SplitMix64 random) {
         int[] access = new int[peers];

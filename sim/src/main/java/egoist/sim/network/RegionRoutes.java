@@ -1,12 +1,13 @@
 package egoist.sim.network;
 
 /**
- * How much longer than a straight fibre the usual route between two regions is: round trips between cities as operators and
- * public ping tables show them, divided by twice the great-circle distance over two thirds of the speed of light. Europe to
- * Asia is long because much of it goes around; South America to Africa because it goes by another continent.
+ * The typical ratio of route length to great-circle distance between two regions. The ratios are round trips between
+ * cities, from operators and public ping tables, divided by the round trip along the great circle at two thirds of the
+ * speed of light. Europe to Asia is high because many routes take a long detour, and South America to Africa because
+ * routes cross another continent.
  */
 final class RegionRoutes {
-    /** Rows and columns in the order of {@link City#REGIONS}: NA, SA, EU, AS, AF, OC. */
+    /** The ratios, with rows and columns in the order of {@link City#REGIONS}: NA, SA, EU, AS, AF, OC. */
     private static final double[][] FACTORS = {
         {1.65, 1.60, 1.45, 1.45, 1.80, 1.35},
         {1.60, 1.90, 1.90, 1.60, 2.20, 1.70},
@@ -18,7 +19,7 @@ final class RegionRoutes {
 
     private RegionRoutes() {}
 
-    /** The usual factor between two regions, the same in both directions. */
+    /** Returns the typical ratio between the regions of two cities. It is symmetric. */
     static double factor(City from, City to) {
         return FACTORS[City.REGIONS.indexOf(from.region())][City.REGIONS.indexOf(to.region())];
     }

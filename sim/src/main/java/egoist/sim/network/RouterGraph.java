@@ -6,9 +6,11 @@ import egoist.sim.data.Measurements;
 import java.util.Arrays;
 import java.util.PriorityQueue;
 
-/** A generated network of routers with delays on its undirected lines; delays between routers are shortest paths. */
+/**
+ * A generated network of routers with undirected links. The delay between two routers is that of the shortest path.
+ */
 final class RouterGraph {
-    /** Most routers a generated network may have. */
+    /** The maximum number of routers in a generated network. */
     static final int MAX_ROUTERS = Measurements.MAX_NODES;
 
     private static final int ROUTER_BITS = 13;
@@ -19,7 +21,7 @@ final class RouterGraph {
         this.lines = new Overlay(routers, 4);
     }
 
-    /** Lays a line, unless there is one already. */
+    /** Adds an undirected link, unless it already exists. */
     void connect(int a, int b, double delayMicros) {
         if (a == b || lines.cost(a, b) != PathAlgebra.NO_LINK) {
             return;
@@ -33,7 +35,10 @@ final class RouterGraph {
         return lines.degree(router);
     }
 
-    /** Delays of the shortest paths from one router to all, in microseconds; {@link Integer#MAX_VALUE} if there is none. */
+    /**
+     * Returns the shortest-path delay in microseconds from one router to each router, at most
+     * {@link PathAlgebra#MAX_LINK_COST}; {@link Integer#MAX_VALUE} if there is no path.
+     */
     int[] delaysFrom(int router) {
         int[] delays = new int[lines.peers()];
         Arrays.fill(delays, Integer.MAX_VALUE);

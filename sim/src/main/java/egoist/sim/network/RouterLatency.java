@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Peers on routers of a generated network, on different routers while there are enough; delay is the shortest path between
- * the routers plus the access delays of both ends. Shortest paths have no triangle violations.
+ * Places peers on the routers of a generated network, on different routers while there are enough. Delay is the
+ * shortest path between the routers plus both access delays, so it satisfies the triangle inequality.
  */
 final class RouterLatency implements LatencyModel {
-    /** A way to generate the network and the routers peers may sit on. */
+    /** Generates a random router network. */
     interface Generator {
-        /** The network of one world. */
+        /** Generates the network of one world. */
         RouterGraph generate(SplitMix64 random);
     }
 
@@ -22,7 +22,11 @@ final class RouterLatency implements LatencyModel {
     private final int[] hosts;
     private final long accessMicros;
 
-    /** @param hosts the routers peers may sit on */
+    /**
+     * Creates the model.
+     *
+     * @param hosts the routers on which peers may be placed
+     */
     RouterLatency(String name, Generator generator, int[] hosts, long accessMicros) {
         this.name = name;
         this.generator = generator;
@@ -40,7 +44,7 @@ final class RouterLatency implements LatencyModel {
         LatencyModels.requireRoom(peers);
         SplitMix64 random = seeds.random("latency");
         RouterGraph graph = generator.generate(random);
-        // Used routers only: row r of the matrix is the r-th router drawn.
+        // The matrix covers only the routers in use: row r is the r-th router drawn.
         int[] routers = new Shuffle(hosts).draw(Math.min(peers, hosts.length), random);
         int[][] delays = new int[routers.length][routers.length];
         for (int a = 0; a < routers.length; a++) {
@@ -58,7 +62,7 @@ final class RouterLatency implements LatencyModel {
                 new MatrixPlacement(Series.of(Matrix.of(Path.of(name), delays)), rows, access, List.of(), List.of()));
     }
 
-    /** A generated world: the row of a peer is the peer itself. */
+    /** A placement that reports each peer's id as its row, as all generated networks do. */
     private record OwnRows(MatrixPlacement placement) implements Placement {
         @Override
         public int peers() {

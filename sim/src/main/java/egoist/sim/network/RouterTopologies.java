@@ -6,7 +6,7 @@ import egoist.protocol.random.SplitMix64;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The generated networks of routers that the literature compares on. */
+/** Generators for the router topologies that are standard in the literature. */
 final class RouterTopologies {
     private static final Parameter ACCESS = Parameter.duration(
             "access", "500us", "0us", "250ms", "median one-way access delay of a peer (heavy-tailed)");
@@ -38,8 +38,8 @@ final class RouterTopologies {
     private RouterTopologies() {}
 
     /**
-     * Barabasi and Albert's preferential attachment, with Euclidean delays and router positions clustered around a few heavy
-     * places, as BRITE's heavy-tailed placement does (the first data set of Table I of the later EGOIST study).
+     * Creates Barabasi and Albert's preferential attachment model with Euclidean delays. Routers cluster as in BRITE's
+     * heavy-tailed placement (the first data set in Table I of the later EGOIST study).
      */
     static LatencyModel barabasiAlbert(Parameters parameters) {
         int routers = parameters.integer("routers");
@@ -54,7 +54,7 @@ final class RouterTopologies {
 
     private static RouterGraph barabasiAlbert(int routers, int links, double[][] at, SplitMix64 random) {
         RouterGraph graph = new RouterGraph(routers);
-        // Every end of every line once: a uniform draw from it is a draw by degree.
+        // Lists both ends of every link, so a uniform draw from it picks a router in proportion to its degree.
         int[] ends = new int[2 * links * routers];
         int count = 0;
         for (int router = 1; router < routers; router++) {
@@ -79,7 +79,10 @@ final class RouterTopologies {
         return graph;
     }
 
-    /** Squares of a 10 by 10 board get routers by Pareto weights with exponent 1; within a square places are uniform. */
+    /**
+     * Draws router positions. The squares of a 10 by 10 grid have Pareto weights with exponent 1, and positions are
+     * uniform within a square.
+     */
     private static double[][] positions(int routers, long side, SplitMix64 random) {
         double[] cumulated = new double[100];
         double sum = 0;
@@ -107,8 +110,8 @@ final class RouterTopologies {
     }
 
     /**
-     * Zegura, Calvert and Bhattacharjee's transit-stub networks: connected backbones, stub networks hanging on their routers.
-     * Delays of lines vary uniformly by half around their mean.
+     * Creates Zegura, Calvert and Bhattacharjee's transit-stub model: interconnected backbones with stub networks
+     * attached to their routers. Link delays are uniform between 0.5 and 1.5 times their mean.
      */
     static LatencyModel transitStub(Parameters parameters) {
         Levels levels = new Levels(
@@ -133,7 +136,7 @@ final class RouterTopologies {
                 parameters.micros("access"));
     }
 
-    /** How many of each kind there are; transit routers come first. */
+    /** The size of each level of a transit-stub network. Transit routers have the lowest ids. */
     private record Levels(int domains, int routersPerDomain, int stubs, int stubRouters) {
         int transit() {
             return domains * routersPerDomain;
@@ -164,7 +167,7 @@ final class RouterTopologies {
         return graph;
     }
 
-    /** A ring with about one chord for every two routers. */
+    /** Connects consecutive routers in a ring, with about one random chord for every two routers. */
     private static void ring(RouterGraph graph, int first, int count, double mean, SplitMix64 random) {
         for (int i = 0; i < count; i++) {
             graph.connect(first + i, first + (i + 1) % count, varied(mean, random));

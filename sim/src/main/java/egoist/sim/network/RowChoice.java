@@ -10,15 +10,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Which rows of measured data the peers of a world sit on, and what is to be said about pairs nobody measured.
+ * Selects the rows of measured data on which peers are placed, and reports missing measurements.
  *
- * <p>The rule for missing pairs: rows are left out one by one, the one with the most missing pairs (either direction, in any
- * snapshot) among the rows left first and the higher of two equals, until each row left has at least a share {@code
- * coverage} of its pairs with the others measured in both directions. Peers are drawn among those. Pairs still missing
- * cannot be linked, and no message travels between them.
+ * <p>First, of rows that are closer to each other than {@code apart}, in either direction and any snapshot, only the
+ * first is kept. The papers' peers are in different networks, while measured hosts often share one.
  *
- * <p>Before that, of rows closer to each other than asked for, in either direction and any snapshot, only the first is kept: the
- * papers' peers stand in different networks, while measured hosts often share one.
+ * <p>Then the row with the most missing pairs (in either direction and any snapshot; the higher row on a tie) is
+ * removed repeatedly, until each remaining row has measurements in both directions with at least the share
+ * {@code coverage} of the others. Peers are drawn from the remaining rows. Pairs that are still missing cannot be
+ * linked or exchange messages.
  */
 final class RowChoice {
     private static final int MOST_NAMED = 5;
@@ -26,24 +26,28 @@ final class RowChoice {
     private final List<Matrix> matrices;
     private final int[] eligible;
 
-    /** For each row that is left out the reason, in the order of the rows. */
+    /** The reason why each excluded row is left out, in row order. */
     private final Map<Integer, String> leftOut = new TreeMap<>();
 
-    /** @param withoutBandwidth rows to leave out before any other rule applies */
+    /**
+     * Selects the eligible rows.
+     *
+     * @param withoutBandwidth rows to leave out before any other rule applies
+     */
     RowChoice(List<Matrix> matrices, double coverage, long apartMicros, Set<Integer> withoutBandwidth) {
         this.matrices = matrices;
         withoutBandwidth.forEach(row -> leftOut.put(row, "has no measured bandwidths"));
         this.eligible = eligible(coverage, apart(apartMicros));
     }
 
-    /** Rows peers may be drawn from, ascending. */
+    /** Returns the number of rows on which peers may be placed. */
     int count() {
         return eligible.length;
     }
 
     /**
-     * Which rows are left out and why, such as {@code row 3 (Oslo) is measured with 82 % of the others, less than 'coverage: 0.9'};
-     * empty if none is.
+     * Describes which rows are left out and why, such as {@code row 3 (Oslo) is measured with 82 % of the others, less
+     * than 'coverage: 0.9'}; empty if none is.
      */
     String leftOut(List<Place> places) {
         String some = leftOut.entrySet().stream()
@@ -58,12 +62,12 @@ final class RowChoice {
         return some + (leftOut.size() > MOST_NAMED ? "; and " + (leftOut.size() - MOST_NAMED) + " more" : "");
     }
 
-    /** That many of the rows in random order, none twice while there are enough. */
+    /** Draws a random row for each peer, without repetition while there are enough rows. */
     int[] draw(int peers, SplitMix64 random) {
         return new Shuffle(eligible).draw(peers, random);
     }
 
-    /** What a reader of the results should know about missing pairs, for the rows chosen; empty if nothing is missing. */
+    /** Returns a note on the missing pairs, overall and among the chosen rows; empty if none is missing. */
     List<String> notes(int[] chosen, boolean drawn) {
         int size = matrices.get(0).size();
         long missing = 0;
@@ -115,7 +119,7 @@ final class RowChoice {
         return true;
     }
 
-    /** Rows that are left when of those too close to each other only the first is kept. */
+    /** Returns which rows remain if only the first of any rows closer than {@code apartMicros} is kept. */
     private boolean[] apart(long apartMicros) {
         int size = matrices.get(0).size();
         boolean[] kept = new boolean[size];

@@ -4,7 +4,7 @@ import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 
-/** Draws without replacement from 0..size-1 or from given numbers. */
+/** Draws numbers without replacement, from 0 to size-1 or from a given array. */
 final class Shuffle {
     private final int[] from;
 
@@ -19,7 +19,7 @@ final class Shuffle {
         this.from = from;
     }
 
-    /** That many numbers in random order, none twice; if more are asked for than there are, the same order again and again. */
+    /** Draws {@code count} distinct numbers in random order. If there are too few, the same permutation repeats. */
     int[] draw(int count, SplitMix64 random) {
         int[] order = from.clone();
         RandomSample.draw(order, 0, Math.min(count, order.length), order.length, random);

@@ -12,23 +12,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The files of a series of snapshots: the first one and those whose names differ only in the last number, counted up with
- * the same number of digits ({@code net-t01.csv.gz}, {@code net-t02.csv.gz}, ...). Files named by dates ({@code
- * net-2024-01-31.csv}) follow each other over the ends of months and years, and days may be missing. A file may itself be a stack
- * of matrices.
+ * The files of a series of snapshots: the first file, and those whose names differ only in the last number, counting
+ * up with the same number of digits ({@code net-t01.csv.gz}, {@code net-t02.csv.gz}, ...). Files named by date
+ * ({@code net-2024-01-31.csv}) continue across months and years, and days may be missing. Each file may contain
+ * several matrices.
  *
- * @param notes which files of the series were missing
+ * @param notes a note for each missing file of the series
  */
 record SnapshotFiles(List<Path> files, List<String> notes) {
     private static final Pattern LAST_NUMBER = Pattern.compile("(.*?)([0-9]+)(\\D*)");
 
-    /** A year with what follows it: month, day, hour or week. */
+    /** Matches a file name with a date: a year followed by a month, day, hour or week. */
     private static final Pattern DATE = Pattern.compile("(.*?)((?:19|20)[0-9]{2}(?:[-_.T]?[0-9]{2}){1,5})(\\D*)");
 
     /**
-     * Looks which files of a series there are.
+     * Finds the files of a series.
      *
-     * @param last number of the last file; 0 to go on until one is missing
+     * @param last the number of the last file; 0 to stop at the first missing file
      */
     static SnapshotFiles find(Path first, int last) {
         Path name = first.getFileName();
@@ -64,7 +64,7 @@ record SnapshotFiles(List<Path> files, List<String> notes) {
         return new SnapshotFiles(List.copyOf(files), List.copyOf(notes));
     }
 
-    /** The files from the first one's date on; dates of one form are in the order of their names. */
+    /** Returns the files from the first file's date on. Dates in the same format are sorted by file name. */
     private static List<Path> dated(Path first, Matcher date) {
         String form = Pattern.quote(date.group(1))
                 + date.group(2).replaceAll("[0-9]", "[0-9]").replace(".", "[.]")
@@ -82,7 +82,7 @@ record SnapshotFiles(List<Path> files, List<String> notes) {
         }
     }
 
-    /** All matrices, in order; every one of the same size as the first. */
+    /** Reads all matrices in order, and checks that they have the same size. */
     List<Matrix> read(Wanted wanted) {
         List<Matrix> matrices = new ArrayList<>();
         long cells = 0;

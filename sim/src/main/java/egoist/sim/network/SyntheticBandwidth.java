@@ -7,9 +7,10 @@ import egoist.sim.random.SeedStreams;
 import java.util.List;
 
 /**
- * Generated available bandwidth: the narrowest of the sender's uplink, the receiver's downlink and the path between them,
- * each a heavy-tailed (log-logistic) capacity of which cross traffic leaves a part that is redrawn now and then. Paths
- * differ by direction. Because paths differ, going through a third peer can be wider than going straight.
+ * Generates available bandwidth as the minimum of the sender's uplink, the receiver's downlink and the path between
+ * them. Each has a log-logistic capacity, reduced by cross traffic that is redrawn periodically. Path capacities are
+ * independent for each pair and direction, so a detour through a third peer can have more bandwidth than the direct
+ * path.
  */
 final class SyntheticBandwidth implements BandwidthModel {
     static final List<Parameter> PARAMETERS = List.of(

@@ -7,10 +7,10 @@ import egoist.sim.random.SeedStreams;
 import java.util.List;
 
 /**
- * Generated loads: every peer has a level of its own (log-logistic, so a few peers are very busy) and bursts around it
- * (log-logistic again), smoothed the way the load average of an operating system is: each step counts half of the one after
- * it. The defaults follow the CPU use of PlanetLab virtual machines on 3 March 2011: means per machine of 1.4 (10th
- * percentile), 6.8 (median) and 34 % (90th).
+ * Generates loads. Each peer has its own log-logistic base load, so a few peers are very busy, multiplied by
+ * log-logistic bursts. Bursts are smoothed like an operating system's load average: each step has half the weight of
+ * the next. The defaults follow the CPU use of PlanetLab virtual machines on 3 March 2011, with means per machine of
+ * 1.4 % (10th percentile), 6.8 % (median) and 34 % (90th).
  */
 final class SyntheticLoad implements LoadModel {
     static final List<Parameter> PARAMETERS = List.of(

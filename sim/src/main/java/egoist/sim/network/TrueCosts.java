@@ -4,7 +4,7 @@ import egoist.protocol.metric.LinkSample;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.PathAlgebra;
 
-/** What links of a world really cost by a metric: what it makes of a measurement without error. */
+/** The true link costs of a world under a metric, computed by applying the metric to error-free measurements. */
 public final class TrueCosts implements LinkCosts {
     private final Metric metric;
     private final LinkCosts delays;
@@ -18,7 +18,7 @@ public final class TrueCosts implements LinkCosts {
         this.bandwidths = world.bandwidths();
     }
 
-    /** The costs of that metric. Those that a world has itself are not computed anew. */
+    /** Returns the link costs under a metric. The built-in metrics use the world's values directly. */
     public static LinkCosts of(Metric metric, World world) {
         return switch (metric.name()) {
             case "delay" -> world.delays();

@@ -7,20 +7,20 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * Delays as network coordinates foretell them, instead of measuring each: see {@link VivaldiPoint}. Each round every peer
- * measures one peer drawn by lot.
+ * The delays that Vivaldi network coordinates predict; see {@link VivaldiPoint}. In each round of training, every peer
+ * measures one random peer.
  *
- * <p>Coordinates are found once, from the delays at the beginning, and do not change.
+ * <p>The coordinates are computed once, from the delays at time 0, and do not change.
  */
 public final class VivaldiCosts implements LinkCosts {
-    /** Rounds after which the coordinates of the worlds tried hardly improve. */
+    /** The number of training rounds. More hardly improved the coordinates in the networks tested. */
     private static final int ROUNDS = 300;
 
     private final LinkCosts world;
     private final VivaldiPoint[] points;
 
     /**
-     * The same coordinates from Java's generator.
+     * Computes the coordinates with a {@code SplittableRandom}.
      *
      * @deprecated use {@link #VivaldiCosts(LinkCosts, RandomGenerator)}
      */
@@ -29,7 +29,12 @@ public final class VivaldiCosts implements LinkCosts {
         this(world, (RandomGenerator) random);
     }
 
-    /** @param world true delays; symmetric or not, a sample is the delay there */
+    /**
+     * Computes the coordinates.
+     *
+     * @param world the true delays, which may be asymmetric; a sample is the delay from the measuring peer to the
+     *     other
+     */
     public VivaldiCosts(LinkCosts world, RandomGenerator random) {
         this.world = world;
         int n = world.peers();
@@ -55,7 +60,7 @@ public final class VivaldiCosts implements LinkCosts {
         return false;
     }
 
-    /** What the coordinates foretell, for pairs that can be linked at the beginning. */
+    /** Returns the predicted delay, or {@link PathAlgebra#NO_LINK} if the pair cannot be linked at time 0. */
     @Override
     public int cost(int from, int to, long atMicros) {
         boolean linkable = from != to && world.cost(from, to, 0) != PathAlgebra.NO_LINK;

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The physical world of one replication: every policy and degree of that replication meets this same one. All answers are
- * pure functions of (seed, peers asked about, virtual time); safe for use by many threads.
+ * The physical network of one replication, shared by all its policies and degrees. Every value is a pure function of
+ * the seed, the peers and the virtual time. Thread-safe.
  */
 public final class World {
     private final Placement placement;
@@ -26,19 +26,19 @@ public final class World {
         this.lossProbability = lossProbability;
     }
 
-    /** Number of peers, with ids 0..peers-1. */
+    /** Returns the number of peers; their ids are 0 to peers-1. */
     public int peers() {
         return placement.peers();
     }
 
-    /** The same world with its first peers alone. */
+    /** Returns a view of this world with only its first {@code peers} peers. */
     public World first(int peers) {
         return peers == peers()
                 ? this
                 : new World(new FirstPeers(placement, peers), jitter, loads, bandwidths, lossProbability);
     }
 
-    /** For each peer, the row of the measured data it sits on; 0..peers-1 in generated worlds. */
+    /** Returns each peer's row in the measured data; the peer's id in a generated network. */
     public int[] rows() {
         int[] rows = new int[peers()];
         for (int peer = 0; peer < rows.length; peer++) {
@@ -47,12 +47,12 @@ public final class World {
         return rows;
     }
 
-    /** Where a peer sits, as far as known. */
+    /** Returns a peer's location, as far as it is known. */
     public Place place(int peer) {
         return placement.place(peer);
     }
 
-    /** Sentences a reader of the results should know, such as how many pairs have no measurement; usually empty. */
+    /** Returns notes for readers of the results, such as how many pairs have no measurement; usually empty. */
     public List<String> notes() {
         List<String> notes = new ArrayList<>(placement.notes());
         notes.addAll(loads.notes());
@@ -61,17 +61,19 @@ public final class World {
     }
 
     /**
-     * Base one-way delay in microseconds at time 0, without jitter: 1 to {@link PathAlgebra#MAX_LINK_COST}; 0 from a peer to
-     * itself; {@link PathAlgebra#NO_LINK} for a pair without measurement.
+     * Returns the base one-way delay in microseconds at time 0, without jitter: 1 to
+     * {@link PathAlgebra#MAX_LINK_COST}; 0 from a peer to itself; {@link PathAlgebra#NO_LINK} for a pair without a
+     * measurement.
      */
     public int oneWayMicros(int from, int to) {
         return placement.oneWayMicros(from, to, 0);
     }
 
     /**
-     * One-way delay of a message sent at {@code atMicros}, with snapshot, route shifts and jitter in force: 1 to {@link
-     * PathAlgebra#MAX_LINK_COST}; 0 from a peer to itself; {@link PathAlgebra#NO_LINK} for a pair without measurement,
-     * between which no message travels. Two messages sent on the same ordered pair at the same microsecond take equally long.
+     * Returns the one-way delay of a message sent at {@code atMicros}, including the current snapshot, route shifts
+     * and jitter: 1 to {@link PathAlgebra#MAX_LINK_COST}; 0 from a peer to itself; {@link PathAlgebra#NO_LINK} for a
+     * pair without a measurement, which cannot exchange messages. Messages sent on the same ordered pair in the same
+     * microsecond have the same delay.
      */
     public int oneWayMicros(int from, int to, long atMicros) {
         int base = placement.oneWayMicros(from, to, atMicros);
@@ -81,15 +83,15 @@ public final class World {
         return jitter.messageMicros(jitter.linkMicros(base, from, to, atMicros), from, to, atMicros);
     }
 
-    /** Whether {@link #oneWayMicros} is the same at all times. */
+    /** Returns whether {@link #oneWayMicros} is the same at all times. */
     public boolean steady() {
         return !placement.changes() && !jitter.changes() && !jitter.delaysMessages();
     }
 
     /**
-     * True link costs by delay: {@code costs[to]} = one-way microseconds at {@code atMicros} with snapshot, route shifts and
-     * slow jitter, but without what single messages add; {@link PathAlgebra#NO_LINK} for {@code from} itself and for pairs
-     * without measurement.
+     * Fills {@code costs[to]} with the true one-way delay in microseconds at {@code atMicros}. It includes the current
+     * snapshot, route shifts and slow jitter, but not the jitter of single messages. The value is
+     * {@link PathAlgebra#NO_LINK} for {@code from} itself and for pairs without a measurement.
      *
      * @param costs at least {@link #peers()} long
      */
@@ -103,7 +105,7 @@ public final class World {
         }
     }
 
-    /** True cost of one link by delay: what {@link #delayRow} puts at {@code to}. */
+    /** Returns the true delay of one link, as defined by {@link #delayRow}. */
     public int delayMicros(int from, int to, long atMicros) {
         int base = linkBase(from, to, atMicros);
         return base == PathAlgebra.NO_LINK ? base : jitter.linkMicros(base, from, to, atMicros);
@@ -114,24 +116,27 @@ public final class World {
     }
 
     /**
-     * Bandwidth available at a time in kbit/s, 1 to {@link PathAlgebra#MAX_WIDTH}; {@link PathAlgebra#NO_LINK} from a
-     * peer to itself and for a pair without measurement of bandwidth.
+     * Returns the available bandwidth at a time in kbit/s, 1 to {@link PathAlgebra#MAX_WIDTH};
+     * {@link PathAlgebra#NO_LINK} from a peer to itself and for a pair without a bandwidth measurement.
      */
     public int bandwidthKbps(int from, int to, long atMicros) {
         return from == to ? PathAlgebra.NO_LINK : bandwidths.kbps(from, to, atMicros);
     }
 
-    /** Load of a peer at a time in thousandths (1000 = one busy processor), 1 to {@link PathAlgebra#MAX_LINK_COST}. */
+    /**
+     * Returns a peer's load at a time in thousandths (1000 = one busy processor), 1 to
+     * {@link PathAlgebra#MAX_LINK_COST}.
+     */
     public int loadThousandths(int peer, long atMicros) {
         return loads.thousandths(peer, atMicros);
     }
 
-    /** Probability that a message is lost on its way, 0 to 1. */
+    /** Returns the probability that a message is lost, 0 to 1. */
     public double lossProbability() {
         return lossProbability;
     }
 
-    /** True link costs by delay, in one-way microseconds. */
+    /** Returns the true link costs by delay, in one-way microseconds. */
     public LinkCosts delays() {
         return new LinkCosts() {
             @Override
@@ -156,7 +161,7 @@ public final class World {
         };
     }
 
-    /** True link costs by load: each link costs the load of the peer it leaves, in thousandths. */
+    /** Returns the true link costs by load: each link costs its sender's load, in thousandths. */
     public LinkCosts loads() {
         return new LinkCosts() {
             @Override
@@ -188,7 +193,7 @@ public final class World {
         };
     }
 
-    /** True link costs by available bandwidth, in kbit/s. */
+    /** Returns the true link costs by available bandwidth, in kbit/s. */
     public LinkCosts bandwidths() {
         return new LinkCosts() {
             @Override

@@ -7,20 +7,20 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * A figure of a replication. An entry in {@link #ALL} is all it takes: result files, stored cells, tables, comparisons, assertions,
- * the report and the manual read the list.
+ * Declares a <em>figure</em>: a number that every replication reports. Result files, stored cells, tables,
+ * comparisons, assertions, the report and the manual all read {@link #ALL}, so a new figure needs only an entry there.
  *
- * @param name in assertions, comparisons and the report
- * @param column in {@code runs.csv}
+ * @param name its name in assertions, comparisons and the report
+ * @param column its column in {@code runs.csv}
  * @param unit empty for a count, {@code metric} for the unit of the metric
- * @param meaning for the manual
- * @param moreIsBetter whether a larger value is the better one
- * @param form how a value is written
- * @param overSeeds how the seeds of a policy are summed up in {@code summary.csv}
- * @param title in the report
- * @param heading in the table on a terminal; empty to leave it out there
- * @param decimals in that table
- * @param value of a run; NaN where the figure does not apply
+ * @param meaning its description in the manual
+ * @param moreIsBetter whether a larger value is better
+ * @param form the format of a value
+ * @param overSeeds how {@code summary.csv} aggregates the seeds
+ * @param title its title in the report
+ * @param heading its heading in the terminal table; empty to omit it there
+ * @param decimals the number of decimals in that table
+ * @param value computes the figure from a run; NaN if it does not apply
  */
 public record ResultColumn(
         String name,
@@ -34,20 +34,20 @@ public record ResultColumn(
         String heading,
         int decimals,
         ToDoubleFunction<RunSamples> value) {
-    /** How a value stands in {@code runs.csv}. */
+    /** The format of a value in {@code runs.csv}. */
     public enum Form {
         NUMBER,
         WHOLE,
-        /** {@code true} for 1, {@code false} for anything else. */
+        /** Written as {@code true} for 1 and {@code false} for anything else. */
         FLAG
     }
 
-    /** What {@code summary.csv} holds of the values of all seeds. */
+    /** How {@code summary.csv} aggregates a figure over the seeds. */
     public enum OverSeeds {
         /** Mean, confidence interval, and the ratio to the reference policy. */
         INTERVAL,
         MEAN,
-        /** How many are 0, in a column called by the figure's name. */
+        /** The number of seeds with the value 0, in a column named after the figure. */
         ZEROS,
         NOTHING
     }
@@ -159,7 +159,7 @@ public record ResultColumn(
             2,
             RunSamples::pathCost);
 
-    /** Disconnection, from 0 to 1. */
+    /** The share of ordered pairs without a path, from 0 to 1. */
     public static final ResultColumn UNREACHABLE_SHARE = new ResultColumn(
             "unreachable-share",
             "unreachable_share",
@@ -173,7 +173,7 @@ public record ResultColumn(
             4,
             RunSamples::unreachableShare);
 
-    /** Above 0 whenever the penalty contributes to {@link #COST}. */
+    /** The share of {@link #COST} that is penalty for pairs without a path. */
     public static final ResultColumn PENALTY_SHARE = new ResultColumn(
             "penalty-share",
             "penalty_share",
@@ -187,7 +187,7 @@ public record ResultColumn(
             2,
             RunSamples::penaltyShare);
 
-    /** The penalty depends on the network, so it differs between seeds. */
+    /** The penalty for one pair without a path. It depends on the network, so it differs between seeds. */
     public static final ResultColumn PENALTY = new ResultColumn(
             "pair-penalty",
             "pair_penalty",
@@ -201,7 +201,7 @@ public record ResultColumn(
             0,
             RunSamples::penalty);
 
-    /** The budget that a policy really uses. */
+    /** The number of directed links that a policy really uses. */
     public static final ResultColumn DIRECTED_LINKS = new ResultColumn(
             "directed-links",
             "directed_links",
@@ -215,7 +215,7 @@ public record ResultColumn(
             0,
             RunSamples::directedLinks);
 
-    /** Has a value only for a game that came to rest. */
+    /** The epoch in which a game converged; NaN if it did not. */
     public static final ResultColumn REST_EPOCH = new ResultColumn(
             "rest-epoch",
             "rest_epoch",
@@ -229,7 +229,7 @@ public record ResultColumn(
             0,
             RunSamples::restEpoch);
 
-    /** Has a value only for a game that cycles. */
+    /** The period of a game that cycles; NaN otherwise. */
     public static final ResultColumn CYCLE_EPOCHS = new ResultColumn(
             "cycle-epochs",
             "cycle_epochs",
@@ -243,7 +243,7 @@ public record ResultColumn(
             0,
             RunSamples::cycle);
 
-    /** Shows whether it matters that a game did not come to rest. */
+    /** The relative range of the cost after the warm-up, which shows whether a lack of convergence matters. */
     public static final ResultColumn COST_RANGE = new ResultColumn(
             "cost-range",
             "cost_range",
@@ -287,35 +287,37 @@ public record ResultColumn(
             CYCLE_EPOCHS,
             COST_RANGE);
 
-    /** The values of a run by figure. */
+    /** Computes the given figures of a run. */
     public static Map<ResultColumn, Double> of(RunSamples run, List<ResultColumn> columns) {
         Map<ResultColumn, Double> values = new LinkedHashMap<>();
         columns.forEach(column -> values.put(column, column.value.applyAsDouble(run)));
         return values;
     }
 
-    /** Whether runs can be compared by it. */
+    /** Returns whether {@code compare} accepts this figure. */
     public boolean isCompared() {
         return overSeeds == OverSeeds.INTERVAL || overSeeds == OverSeeds.MEAN;
     }
 
-    /** Whether a user's word means this figure: its name or its column, with dashes or underscores. */
+    /**
+     * Returns whether {@code word} is this figure's name or column, ignoring case and treating dashes as underscores.
+     */
     public boolean isCalled(String word) {
         String dashed = word.replace('_', '-');
         return name.equalsIgnoreCase(dashed) || column.replace('_', '-').equalsIgnoreCase(dashed);
     }
 
-    /** Its column in {@code summary.csv}. */
+    /** Returns the figure's column in {@code summary.csv}. */
     public String summaryColumn() {
         return overSeeds == OverSeeds.ZEROS ? name : column;
     }
 
-    /** The column of half its 95 % confidence interval in {@code summary.csv}. */
+    /** Returns the column of {@code summary.csv} with the half width of the figure's 95 % confidence interval. */
     public String intervalColumn() {
         return name.replace('-', '_') + "_ci95";
     }
 
-    /** As on the command line. */
+    /** Returns the name as written on the command line. */
     @Override
     public String toString() {
         return name;

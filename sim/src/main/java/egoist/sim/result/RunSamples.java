@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * What a run offers to compute its figures from.
+ * The samples from which the figures of a run are computed.
  *
  * @param all one sample per epoch of a game or observation of a simulation
- * @param priced samples for mean costs
- * @param counted samples for changes of links: those after the warm-up
- * @param perEpoch samples in an epoch, by which changes per sample become changes per epoch
- * @param bitsPerSecond of protocol messages, per present peer; NaN without messages
- * @param converged whether a game came to rest
- * @param cycleEpochs the period of a game that repeats itself; otherwise 0
+ * @param priced the samples over which costs are averaged
+ * @param counted the samples in which link changes are counted: those after the warm-up
+ * @param perEpoch the number of samples per epoch, which converts changes per sample to changes per epoch
+ * @param bitsPerSecond the protocol traffic per present peer; NaN in a game
+ * @param converged whether a game converged
+ * @param cycleEpochs the period of a game that cycles; otherwise 0
  */
 public record RunSamples(
         List<EpochSample> all,
@@ -24,7 +24,7 @@ public record RunSamples(
         double bitsPerSecond,
         boolean converged,
         int cycleEpochs) {
-    /** A run without a known cycle. */
+    /** Creates the samples of a run without a known cycle. */
     public RunSamples(
             List<EpochSample> all,
             List<EpochSample> priced,
@@ -35,7 +35,7 @@ public record RunSamples(
         this(all, priced, counted, perEpoch, bitsPerSecond, converged, 0);
     }
 
-    /** Over the samples in which the figure has a value. */
+    /** Returns the mean of a figure over the samples in which it is not NaN. */
     public static double mean(List<EpochSample> samples, ToDoubleFunction<EpochSample> figure) {
         return samples.stream()
                 .mapToDouble(figure)
@@ -81,12 +81,14 @@ public record RunSamples(
         return all.get(all.size() - 1).costs().unreachablePairs();
     }
 
-    /** 1 or 0; NaN for a simulation, which only its duration ends. */
+    /**
+     * Returns 1 if the game converged and 0 if not; NaN for a simulation, which always runs for its whole duration.
+     */
     double atRest() {
         return Double.isNaN(bitsPerSecond) ? converged ? 1 : 0 : Double.NaN;
     }
 
-    /** The first epoch, from 1, of the final run of epochs without a change. */
+    /** Returns the first epoch, counted from 1, from which no peer rewired; NaN if the game did not converge. */
     double restEpoch() {
         int epoch = all.size();
         while (epoch > 1 && all.get(epoch - 2).rewiredPeers() == 0) {

@@ -18,7 +18,11 @@ import java.util.stream.Collectors;
 /** Reports or checks the work and the memory of a run before it starts. Writes nothing. */
 public record DryRun(
         List<Cell> cells, List<Cell> left, MemoryEstimate memory, TimeEstimate time, Engine engine, long heapBytes) {
-    /** @param force whether finished cells are run again */
+    /**
+     * Estimates the time and memory of the cells that still have to run.
+     *
+     * @param force whether finished cells are run again
+     */
     public static DryRun of(
             Grid grid, List<Cell> cells, CellKeys keys, Path directory, boolean force, Engine engine, long heapBytes) {
         CellStore store = CellStore.existing(directory);
@@ -38,7 +42,7 @@ public record DryRun(
                 heapBytes);
     }
 
-    /** Of all cells of the grid, not only those to run, how long the finished ones took. */
+    /** Returns the recorded run time in seconds of every finished cell of the grid, selected or not. */
     private static Map<Cell, Double> took(Grid grid, CellKeys keys, CellStore store) {
         Map<String, Double> times = store.times().read();
         Map<Cell, Double> took = new LinkedHashMap<>();
@@ -53,7 +57,7 @@ public record DryRun(
         return took;
     }
 
-    /** Refuses a run that needs more than the heap. */
+    /** Rejects a run that needs more memory than the heap has. */
     public void check() {
         if (memory.bytes() > heapBytes) {
             String code = ScenarioCodes.TOO_LITTLE_MEMORY.id();
@@ -64,7 +68,7 @@ public record DryRun(
         }
     }
 
-    /** For people, a line each. */
+    /** Returns the report that {@code --dry-run} prints. */
     public String text(Path directory) {
         String fits = memory.bytes() > heapBytes ? "does not fit" : "fits";
         String biggest = memory.biggest().isEmpty() ? "" : " (" + memory.biggest() + ")";
@@ -83,7 +87,7 @@ public record DryRun(
                 "");
     }
 
-    /** The estimated time of a run and the basis of the estimate, as text. */
+    /** Formats the estimated time of a run and the basis of the estimate. */
     public static String time(TimeEstimate time, int atOnce) {
         String about = "about " + Stopwatch.text(time.seconds() / atOnce) + " on " + atOnce
                 + (atOnce == 1 ? " core" : " cores");

@@ -9,48 +9,48 @@ import egoist.sim.store.CellKeys;
 import egoist.sim.store.CellStore;
 import java.util.List;
 
-/** Where cells are run: on threads of this process, or elsewhere. Results are the same, byte for byte. */
+/** Runs cells, on threads of this process or on a cluster. All engines give byte-identical results. */
 public interface Engine {
     /**
-     * What to run.
+     * The cells to run and the store for their results.
      *
-     * @param cells in the order in which results are handed over
-     * @param twins for each cell the first with the same outcome, which alone is run
-     * @param store holds the finished cells; every other is put there as soon as it is finished
-     * @param watch looks after simulations on this machine
+     * @param cells the cells, in the order in which results are delivered
+     * @param twins for each cell, the index of the first cell with the same outcome; only that one is run
+     * @param store contains the finished cells and receives each new one as soon as it finishes
+     * @param watch monitors and checkpoints the simulations on this machine
      */
     record Work(
             RunSpec spec, Grid grid, List<Cell> cells, int[] twins, CellStore store, CellKeys keys, CellWatch watch) {}
 
-    /** In words, for the first line of a run: {@code on 4 threads}. */
+    /** Describes where the cells run, for the first line of a run: {@code on 4 threads}. */
     String place();
 
-    /** How many cells run at the same time in one process, at least 1. */
+    /** Returns how many cells run concurrently in one process, at least 1. */
     default int atOnce() {
         return 1;
     }
 
-    /** How many cells run at the same time in all processes together, as far as is known. */
+    /** Returns how many cells run concurrently in all processes together, as far as that is known. */
     default int atOnceInAll() {
         return atOnce();
     }
 
-    /** How large the heap may grow that cells run in, in bytes. */
+    /** Returns the maximum heap size of a process that runs cells, in bytes. */
     default long heapBytes() {
         return Runtime.getRuntime().maxMemory();
     }
 
-    /** What to give for a larger heap. */
+    /** Returns the option with which a user sets the heap to the given size. */
     default String heapOption(long mebibytes) {
         return "JDK_JAVA_OPTIONS=-Xmx" + mebibytes + "m";
     }
 
-    /** Called before a run that needs programs of the user's own: other machines may not have them. */
+    /** Makes the user's programs available to the machines that run cells. Called before the run. */
     default void carry(List<KeptProgram> programs) {}
 
-    /** Runs the cells; returns whether none was left out. */
+    /** Runs the cells, and returns whether every cell was run. */
     boolean run(Work work, ExperimentRunner.Listener listener);
 
-    /** Asks it to give up soon; any thread may call. */
+    /** Asks the engine to stop soon. May be called from any thread. */
     void stop();
 }

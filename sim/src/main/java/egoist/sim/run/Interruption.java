@@ -7,8 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Ctrl-C asks the engine to stop, and the results of what is finished are written; a second one ends the process at once. SIGTERM
- * does the same as the first and holds the process until the results are written, but no longer than a while.
+ * Handles Ctrl-C and SIGTERM during a run. The first Ctrl-C stops the engine so that the finished results can be
+ * written; a second one ends the process at once. SIGTERM acts like the first Ctrl-C and delays the exit until the
+ * results are written, for at most a minute.
  */
 public final class Interruption {
     private static final long PATIENCE_SECONDS = 60;
@@ -29,7 +30,7 @@ public final class Interruption {
         return interruption;
     }
 
-    /** Ctrl-C. */
+    /** Handles Ctrl-C. */
     private void pressed() {
         if (happened.getAndSet(true)) {
             System.err.println("egoist sim: aborted; finished cells are kept, and the same command resumes the run");
@@ -39,7 +40,7 @@ public final class Interruption {
         engine.stop();
     }
 
-    /** The process is about to end, by a signal or by itself. */
+    /** Runs as a shutdown hook: stops the engine and waits until the results are written. */
     private void terminated() {
         if (written.getCount() == 0) {
             return;
@@ -59,7 +60,7 @@ public final class Interruption {
         return happened.get();
     }
 
-    /** The results are written: the process may end. */
+    /** Signals that the results are written, so the process may exit. */
     public void allowExit() {
         written.countDown();
         formerWay.run();

@@ -30,8 +30,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * {@code manifest.json}: all that is needed to run the same again, and how far this run came. Paths have the form that
- * {@link ManifestPaths} defines, so that the folder can be moved.
+ * Reads and writes {@code manifest.json}, which records the status of a run and everything needed to repeat it. Paths
+ * are stored as {@link ManifestPaths} defines, so that the folder can be moved.
  */
 public final class Manifest {
     public static final String FILE = "manifest.json";
@@ -57,17 +57,17 @@ public final class Manifest {
         keys.data().forEach((file, digest) -> digests.put(paths.record(Path.of(file)), digest));
     }
 
-    /** Keeps sentences a reader of the results should know. */
+    /** Adds notes for readers of the results. */
     void note(Collection<String> sentences) {
         notes.addAll(sentences);
     }
 
-    /** Keeps the programs of the user's own with the results. */
+    /** Copies the user's programs into the result folder and records them. */
     void programs(List<KeptProgram> opened) throws IOException {
         programs = ProgramCopies.keep(directory, opened);
     }
 
-    /** Tells where the cells are run. */
+    /** Records where the cells are run. */
     void engine(String place) {
         engine = place;
     }
@@ -86,12 +86,12 @@ public final class Manifest {
         commit = other.path("commit").asString("");
     }
 
-    /** The sentences kept, each once. */
+    /** Returns the notes, without duplicates. */
     List<String> notes() {
         return List.copyOf(notes);
     }
 
-    /** Writes the manifest as it stands, whole or not at all. */
+    /** Writes the manifest atomically. */
     void write(String status, int cells, double seconds) throws IOException {
         Scenario scenario = sweep.base();
         Map<String, Object> document = new LinkedHashMap<>();
@@ -157,7 +157,7 @@ public final class Manifest {
                 .toList();
     }
 
-    /** What was understood of each data file. */
+    /** Describes how each data file was read. */
     private List<Map<String, Object>> data(Sweep sweep) {
         List<Map<String, Object>> files = new ArrayList<>();
         for (FileSummary file : sweep.data()) {
@@ -188,7 +188,7 @@ public final class Manifest {
         return files;
     }
 
-    /** Tells networks apart by their settings; the contents of data files have hashes of their own. */
+    /** Returns the settings that identify the network. Data files are identified separately, by their hashes. */
     private static Map<String, String> network(Scenario scenario) {
         Map<String, String> settings = new LinkedHashMap<>();
         scenario.settings().stream()
@@ -204,7 +204,7 @@ public final class Manifest {
         return settings;
     }
 
-    /** The operating system's name of the processor; empty if it has none. */
+    /** Returns the processor's model name, or an empty string if the operating system does not report one. */
     private static String processor() {
         try (Stream<String> lines = Files.lines(Path.of("/proc/cpuinfo"), StandardCharsets.UTF_8)) {
             return lines.filter(line -> line.startsWith("model name"))
@@ -217,9 +217,9 @@ public final class Manifest {
     }
 
     /**
-     * What the run in a folder was asked to do.
+     * Reads the specification of the run in a folder.
      *
-     * @throws UserError if its manifest lacks it
+     * @throws UserError if the manifest does not contain one
      */
     public static RunSpec spec(Path directory) {
         JsonNode manifest = new ResultFolder(directory).manifest();

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Notes on a finished run that follow from its measures. */
+/** Derives notes for the user from the measures of a finished run. */
 final class MeasureNotes {
     private MeasureNotes() {}
 
@@ -28,7 +28,10 @@ final class MeasureNotes {
         return notes;
     }
 
-    /** Returns a sentence for each of the user's own policies that lost links to the ring, for the setting where it lost most. */
+    /**
+     * Returns a note for each user policy whose links were partly replaced by the connectivity ring, citing the
+     * setting with the most replacements.
+     */
     private static List<String> ring(List<MeasureSummary.Row> rows) {
         Map<String, MeasureSummary.Row> worst = new LinkedHashMap<>();
         rows.stream()

@@ -14,16 +14,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The comparison that a scenario describes, for programs that embed the simulator: it writes no files and prints nothing. */
+/** Runs a scenario from Java code, without writing files or printing anything. */
 public final class PolicyComparison {
     private PolicyComparison() {}
 
     /**
-     * Runs every cell on all processors and sums up the seeds, a row for each policy in each setting.
+     * Runs every cell on all processors and returns one summary row, over all seeds, for each policy and setting.
      *
      * @param scenario a YAML file
-     * @param overrides {@code key=value} each, as after {@code --set} of the command
-     * @throws InvalidConfigException if the scenario has mistakes; the message lists them for people
+     * @param overrides each {@code key=value}, as for the option {@code --set}
+     * @throws InvalidConfigException if the scenario has errors; the message lists them
      * @throws IllegalStateException if a cell cannot be run
      */
     public static List<Summary.Row> run(Path scenario, String... overrides) {

@@ -16,9 +16,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Tries a policy of the user's own on random problems: whether its answers are legal and the same again, and how fast it is. */
+/**
+ * Tests a user's policy on random problems: checks that its answers are legal and repeatable, and measures its speed.
+ */
 public final class PolicyTrial {
-    /** Number of problems. */
+    /** The number of random problems that {@link #decide} poses. */
     public static final int PROBLEMS = 200;
 
     private static final int MOST_PEERS = 20;
@@ -30,7 +32,11 @@ public final class PolicyTrial {
 
     private final Supplier<WiringPolicy> policies;
 
-    /** @param policies makes the policy anew, as for each cell; closed after use if it can be */
+    /**
+     * Creates a trial.
+     *
+     * @param policies supplies new instances of the policy; each is closed after use if it is {@code AutoCloseable}
+     */
     public PolicyTrial(Supplier<WiringPolicy> policies) {
         this.policies = policies;
     }
@@ -63,7 +69,10 @@ public final class PolicyTrial {
         }
     }
 
-    /** Returns the answer to a problem that is asked again with the memory of its first decision. */
+    /**
+     * Returns the policy's answer to a problem. A policy with memory is asked a second time, with the memory of its
+     * first decision.
+     */
     private static Wiring secondAnswer(WiringPolicy policy, WiringProblem problem) {
         Wiring first = policy.choose(problem);
         Memory memory = policy.remember(problem, first);
@@ -84,7 +93,7 @@ public final class PolicyTrial {
                 memory));
     }
 
-    /** Decisions in a second of one core's time, for 5 links each, in an overlay that this policy wires. */
+    /** Measures the decisions per CPU second, with 5 links per peer, in an overlay that the policy wires itself. */
     public double rate(int peers) {
         WiringPolicy policy = policies.get();
         try {
@@ -102,7 +111,7 @@ public final class PolicyTrial {
             int degree = policy.degree(LINKS, peers);
             int turn = 0;
             double used = 0;
-            // The first round warms both sides up, and tells them the whole overlay.
+            // The first round warms up the JVM and the script, and sends the whole overlay to the script.
             for (int round = 0; round < 2; round++) {
                 Map<Long, Double> before = scripts();
                 double here = Stopwatch.threadCpuSeconds();
@@ -136,7 +145,7 @@ public final class PolicyTrial {
         }
     }
 
-    /** What the processes of scripts have used of a core, by their number. */
+    /** Returns the CPU seconds used by each descendant process, by process id. */
     private static Map<Long, Double> scripts() {
         return ProcessHandle.current()
                 .descendants()
@@ -149,7 +158,7 @@ public final class PolicyTrial {
                                 / 1e9));
     }
 
-    /** How much more they have used since; one that has ended was idle. */
+    /** Returns the CPU seconds used between two readings. A process that has ended counts as idle. */
     private static double grown(Map<Long, Double> before, Map<Long, Double> now) {
         return now.entrySet().stream()
                 .mapToDouble(each -> each.getValue() - before.getOrDefault(each.getKey(), 0.0))
@@ -166,7 +175,10 @@ public final class PolicyTrial {
         }
     }
 
-    /** A random problem: some peers absent, some links unknown, some degrees larger than the overlay. */
+    /**
+     * Generates a random problem, which may have absent peers, unknown link costs, or a degree larger than the
+     * overlay.
+     */
     private static WiringProblem problem(WiringPolicy policy, int number) {
         SplitMix64 random = new SplitMix64(number);
         int peers = 2 + random.nextInt(MOST_PEERS);

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** The programs of a run, copied into the folder {@code programs} of its results, so that it can be repeated after an edit. */
+/** Copies the user's programs into the result folder, so that a run can be repeated after the originals are edited. */
 public final class ProgramCopies {
-    /** Its folder within that of a run. */
+    /** The name of the subfolder that contains the copies. */
     public static final String FOLDER = "programs";
 
     private ProgramCopies() {}
@@ -48,7 +48,7 @@ public final class ProgramCopies {
         return entries;
     }
 
-    /** Where a file is relative to the program, if it is below its folder; otherwise its name. */
+    /** Returns a file's path relative to the program's folder, or only its name if it is outside that folder. */
     private static Path beside(Path program, Path file) {
         Path folder = program.getParent();
         Path name = file.getFileName();
@@ -65,11 +65,11 @@ public final class ProgramCopies {
                 Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
             }
         } catch (NoSuchFileException e) {
-            // A merge knows programs of other machines by their manifest alone.
+            // In a merge, the programs of other machines may be known only from their manifests.
         }
     }
 
-    /** The programs of the run in a folder, as copied there. */
+    /** Returns the programs of the run in a folder, with the paths of their copies. */
     public static List<KeptProgram> of(Path directory) {
         List<KeptProgram> programs = new ArrayList<>();
         for (JsonNode entry : new ResultFolder(directory).manifest().path("programs")) {

@@ -14,13 +14,14 @@ import me.tongfei.progressbar.ProgressBarStyle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a run is, on standard error: a bar with the time left on a terminal, otherwise a plain line every ten seconds, nothing
- * when quiet. Of simulations under way it tells how fast they are and what they carry, of games the epoch and the turn. Safe for use by many threads.
+ * Shows the progress of a run on standard error: a bar with the remaining time on a terminal, otherwise a line every
+ * ten seconds, and nothing in quiet mode. Includes the speed of running simulations and the epoch and turn of running
+ * games. Thread-safe.
  */
 public final class Progress implements AutoCloseable {
     private static final double LINE_SECONDS = 10;
     private static final double BAR_SECONDS = 0.5;
-    /** The bar counts cells in this many parts. */
+    /** The number of steps of the progress bar per cell. */
     private static final int PARTS = 1000;
 
     private final PrintWriter err;
@@ -35,10 +36,11 @@ public final class Progress implements AutoCloseable {
     private long shown;
 
     /**
-     * Nothing done yet.
+     * Creates the display with no cell done.
      *
-     * @param timeLeft knows the cells that will be run
-     * @param columns width of the terminal, 0 if there is none. The bar's own way to find it would take Ctrl-C away from this program.
+     * @param timeLeft estimates the remaining time
+     * @param columns the terminal width, or 0 without a terminal. The bar's own detection would take over the handling
+     *     of Ctrl-C.
      */
     Progress(PrintWriter err, int total, TimeLeft timeLeft, boolean quiet, int columns) {
         this.err = err;
@@ -59,30 +61,30 @@ public final class Progress implements AutoCloseable {
         this.nextSeconds = bar == null ? LINE_SECONDS : 0;
     }
 
-    /** That many cells are done. */
+    /** Sets the number of finished cells. */
     synchronized void done(int cells) {
         done = cells;
         step();
         tell();
     }
 
-    /** A cell has been run on another machine. */
+    /** Records the run time of a cell that ran on another machine. */
     void ranElsewhere(Cell cell, double seconds) {
         timeLeft.ran(cell, seconds);
     }
 
-    /** A cell begins, on this machine. */
+    /** Records that a cell has started on this machine. */
     void began(Cell cell) {
         timeLeft.began(cell, watch.seconds());
     }
 
-    /** A cell is done, stopped or failed. */
+    /** Records that a cell has finished, stopped or failed. */
     synchronized void ended(Cell cell) {
         timeLeft.ended(cell, watch.seconds());
         underway.ended(cell.index());
     }
 
-    /** The simulation of a cell has come to its present time. */
+    /** Records the progress of a cell's simulation. */
     synchronized void simulated(Cell cell, Simulator simulator, long durationMicros) {
         if (!quiet) {
             timeLeft.at(cell, (double) simulator.nowMicros() / durationMicros);
@@ -91,12 +93,12 @@ public final class Progress implements AutoCloseable {
         }
     }
 
-    /** Whether {@link #played} would print anything now; quick. */
+    /** Returns whether {@link #played} would print anything now. Takes no lock. */
     boolean due() {
         return !quiet && watch.seconds() >= nextSeconds;
     }
 
-    /** The game of a cell has come so far. */
+    /** Records the progress of a cell's game. */
     synchronized void played(Cell cell, GameProgress progress) {
         if (!quiet) {
             timeLeft.at(cell, progress.share());
@@ -105,7 +107,7 @@ public final class Progress implements AutoCloseable {
         }
     }
 
-    /** A line of its own. */
+    /** Prints a message on a separate line, except in quiet mode. */
     synchronized void say(String line) {
         if (!quiet) {
             err.println(line);
@@ -136,7 +138,7 @@ public final class Progress implements AutoCloseable {
         err.flush();
     }
 
-    /** Moves the bar, never back: a cell at its end is not counted for the moment its results take. */
+    /** Advances the bar. It never moves back, although a cell is briefly uncounted between its end and its result. */
     private void step() {
         if (bar != null) {
             shown = Math.max(shown, Math.round((done + timeLeft.parts()) * PARTS));
@@ -144,13 +146,15 @@ public final class Progress implements AutoCloseable {
         }
     }
 
-    /** Seconds; by the cells that are done where nothing is known of single cells, as they are run elsewhere. */
+    /**
+     * Estimates the remaining seconds. Without times of single cells, extrapolates from the number of finished cells.
+     */
     private double left(double now) {
         double seconds = timeLeft.seconds(now);
         return Double.isNaN(seconds) && done > 0 ? now / done * (total - done) : seconds;
     }
 
-    /** For the bar, which asks on a thread of its own. */
+    /** Returns the remaining time. Called by the progress bar's thread. */
     private synchronized Optional<Duration> remaining() {
         double seconds = left(watch.seconds());
         return Double.isNaN(seconds) ? Optional.empty() : Optional.of(Duration.ofSeconds(Math.round(seconds)));

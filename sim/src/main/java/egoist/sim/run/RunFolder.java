@@ -34,9 +34,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The folder of one run: opened before the first cell, complete up to the last finished one at any time. */
+/** The result folder of one run. It is opened before the first cell and always contains every cell finished so far. */
 public final class RunFolder implements AutoCloseable {
-    /** Checkpoints that a message names. */
+    /** The maximum number of checkpoint files that a message lists. */
     private static final int MOST_NAMED = 3;
 
     private static final Set<String> OURS = Set.of(CellStore.FOLDER, Manifest.FILE + ".tmp");
@@ -65,7 +65,7 @@ public final class RunFolder implements AutoCloseable {
         store.sweepUp();
     }
 
-    /** Makes the folder, or takes over one that holds an earlier run; never one with other things in it. */
+    /** Creates the folder, or reuses that of an earlier run. Rejects a folder with other contents. */
     public static RunFolder open(Path directory, RunSpec spec, Sweep sweep, CellKeys keys) throws IOException {
         if (directory.toString().isBlank()) {
             throw new UserError("--out is empty; give a folder");
@@ -87,14 +87,14 @@ public final class RunFolder implements AutoCloseable {
         return new RunFolder(directory, sweep.axes(), keys, manifest);
     }
 
-    /** What another build of Egoist keeps in a folder for itself, in words; empty if there is nothing. */
+    /** Describes the cells and checkpoints that another build of Egoist left in a folder; empty if there are none. */
     public static String keptByAnotherBuild(Path directory, CellKeys keys) throws IOException {
         Path cells = directory.resolve(CellStore.FOLDER);
         JsonNode manifest;
         try {
             manifest = new ResultFolder(directory).manifest();
         } catch (InvalidResultsException e) {
-            return ""; // a broken manifest is written anew
+            return ""; // A damaged manifest will be overwritten.
         }
         if (manifest.path("build").asString("").equals(keys.build()) || !Files.isDirectory(cells)) {
             return "";
@@ -128,7 +128,7 @@ public final class RunFolder implements AutoCloseable {
         return names.size() > MOST_NAMED ? first + ", ..." : first;
     }
 
-    /** What went wrong with a file, in words. */
+    /** Returns the cause of an I/O failure as a phrase for an error message. */
     public static String reason(Exception exception) {
         Throwable cause = exception instanceof UncheckedIOException && exception.getCause() != null
                 ? exception.getCause()
@@ -145,22 +145,22 @@ public final class RunFolder implements AutoCloseable {
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }
 
-    /** What a reader of the results should know about the worlds. */
+    /** Returns the notes for readers of the results. */
     public List<String> notes() {
         return manifest.notes();
     }
 
-    /** Keeps copies of the programs that the cells are run with. */
+    /** Copies the user's programs into the folder. */
     public void keep(List<KeptProgram> programs) throws IOException {
         manifest.programs(programs);
     }
 
-    /** Tells the manifest where the cells are run. */
+    /** Records in the manifest where the cells are run. */
     public void ranOn(String place) {
         manifest.engine(place);
     }
 
-    /** Tells the manifest that the cells come from another run. */
+    /** Records in the manifest that the cells come from another run. */
     public void takenFrom(ResultFolder other) {
         manifest.ranBy(other);
     }
@@ -174,7 +174,7 @@ public final class RunFolder implements AutoCloseable {
         return directory;
     }
 
-    /** What was measured beside costs by the cells finished so far. */
+    /** Summarizes the additional measures (those of {@code measures.csv}) of the cells finished so far. */
     public List<MeasureSummary.Row> measures(String reference) {
         return MeasureSummary.of(finished, reference);
     }
@@ -183,7 +183,7 @@ public final class RunFolder implements AutoCloseable {
         return store;
     }
 
-    /** Number of cells with a result. */
+    /** Returns the number of cells with a result. */
     public int finished() {
         return finished.size();
     }
@@ -192,12 +192,15 @@ public final class RunFolder implements AutoCloseable {
         return failures;
     }
 
-    /** How many of the cells an earlier run left finished. */
+    /** Returns how many of the given cells an earlier run has finished. */
     public int known(List<Cell> cells) {
         return (int) cells.stream().filter(cell -> store.has(keys.key(cell))).count();
     }
 
-    /** Begins the files anew; the listener writes every result as it comes, and before the first of a world where its peers sit. */
+    /**
+     * Restarts the result files and returns a listener that appends each result. The peers' locations are written
+     * before the first result of each world.
+     */
     public ExperimentRunner.Listener begin(IntConsumer done, Runnable onFailure) throws IOException {
         files.close();
         files = new ResultFiles(directory, axes);
@@ -242,12 +245,12 @@ public final class RunFolder implements AutoCloseable {
         files.write(cell, record.rows());
     }
 
-    /** The summary of the finished cells. */
+    /** Summarizes the finished cells. */
     public List<Summary.Row> summary(String reference) {
         return Summary.of(finished, reference);
     }
 
-    /** Writes the summary, the manifest's last word and the report. */
+    /** Writes the summary, the final manifest and the report. */
     public void finish(String reference, List<Summary.Row> rows, double seconds, boolean interrupted)
             throws IOException {
         files.writeSummary(rows);

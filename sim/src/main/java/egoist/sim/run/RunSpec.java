@@ -16,16 +16,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run is asked to do, as far as its results depend on it; the manifest keeps it.
+ * The inputs that determine the results of a run. The manifest stores them.
  *
- * @param file the scenario's file; paths in it are relative to its folder
- * @param text of the scenario
- * @param overrides as after {@code --set}
- * @param directory relative paths in overrides are relative to it
- * @param only condition on the cells to run, empty for all
- * @param shard the part of the cells to run, null for all
- * @param untilCi half width of the 95 % interval of every mean cost to reach, as a share of the mean; 0 to run the scenario's seeds
- * @param mostSeeds where {@code untilCi} gives up
+ * @param file the scenario file; paths in the scenario are relative to its folder
+ * @param text the text of the scenario
+ * @param overrides the values of {@code --set}
+ * @param directory the base of relative paths in overrides
+ * @param only a condition that selects the cells to run; empty for all
+ * @param shard the part of the cells to run; null for all
+ * @param untilCi the target half width of the 95 % confidence interval of every mean cost, as a share of the mean; 0
+ *     to run the scenario's number of seeds
+ * @param mostSeeds the maximum number of seeds for {@code untilCi}
  */
 public record RunSpec(
         Path file,
@@ -42,17 +43,21 @@ public record RunSpec(
         overrides = List.copyOf(overrides);
     }
 
-    /** Reads the scenario with everything it names, and programs as far as the user has allowed them. */
+    /** Reads the scenario and the files that it names. Starts only programs that the user has allowed. */
     public Checked<Sweep> sweep() {
         return sweep(OwnPrograms.allowed());
     }
 
-    /** @param programs opens the programs of the user's own that the scenario names */
+    /**
+     * Reads the scenario and the files that it names.
+     *
+     * @param programs loads the user's programs
+     */
     public Checked<Sweep> sweep(OwnPrograms programs) {
         return new ScenarioReader(ScenarioRegistries.standard(), programs).readSweep(file, text, overrides, directory);
     }
 
-    /** The cells of the sweep before they are divided into parts. */
+    /** Returns the cells that {@code --only} selects, before sharding. */
     List<Cell> all(Grid grid, Map<Grid.Setting, Integer> seeds) {
         Condition condition = condition();
         List<Cell> cells = grid.cells(seeds);
@@ -69,7 +74,7 @@ public record RunSpec(
         return Grid.renumbered(chosen);
     }
 
-    /** The existing values of the names in a condition: {@code k 2, 4 and policy k-random}. */
+    /** Lists the values that the cells have for the names in a condition: {@code k 2, 4 and policy k-random}. */
     private static String values(Condition condition, List<Cell> cells) {
         return condition.names().stream()
                 .map(name -> name + " "
@@ -81,7 +86,7 @@ public record RunSpec(
                 .collect(Collectors.joining(" and "));
     }
 
-    /** The cells to run, numbered from 0. */
+    /** Returns the cells to run, numbered from 0. */
     public List<Cell> cells(Grid grid, Map<Grid.Setting, Integer> seeds) {
         List<Cell> cells = all(grid, seeds);
         return shard == null ? cells : Grid.renumbered(shard.of(cells));

@@ -15,9 +15,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Shows how simulations go on, and keeps checkpoints beside the finished cells, under the cell's key. */
+/** Reports the progress of running cells, and schedules their checkpoints, which are stored under the cell's key. */
 public final class RunWatch implements CellWatch {
-    /** Of games that is enough, of which there may be a hundred thousand turns a second on each of many threads. */
+    /**
+     * The interval between progress reports of a game. A game may play 100,000 turns per second, too many to report
+     * each.
+     */
     private static final double GAME_SECONDS = 0.2;
 
     private final Progress progress;
@@ -27,10 +30,14 @@ public final class RunWatch implements CellWatch {
     private final PrintWriter err;
     private final double everySeconds;
     private final Stopwatch watch = new Stopwatch();
-    /** When each cell is to be saved next. */
+    /** The time of each cell's next checkpoint, by cell index. */
     private final Map<Integer, Double> dueSeconds = new ConcurrentHashMap<>();
 
-    /** @param everySeconds of real time from one checkpoint of a cell to the next; 0 for none */
+    /**
+     * Creates the watch.
+     *
+     * @param everySeconds the real time between checkpoints of a cell; 0 for none
+     */
     RunWatch(Progress progress, Speed speed, CellStore store, CellKeys keys, PrintWriter err, double everySeconds) {
         this.progress = progress;
         this.speed = speed;
@@ -55,7 +62,7 @@ public final class RunWatch implements CellWatch {
         progress.ended(cell);
     }
 
-    /** Reports the progress of games, as often as a terminal shows it. */
+    /** Returns a watch that reports a game's progress at a limited rate. */
     @Override
     public GameWatch game(Cell cell) {
         return new GameWatch() {

@@ -9,18 +9,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * {@code --until-ci}: how many seeds a setting needs for the intervals of the mean costs of all its policies to be as narrow as
- * asked. All policies of a setting get the same seeds, 0, 1, 2 and so on, so that ratios stay paired; how many follows from the
- * results alone, never from time.
+ * Decides, for {@code --until-ci}, how many seeds a setting needs until the confidence intervals of all its policies'
+ * mean costs are narrow enough. All policies of a setting get the same seeds (0, 1, 2, ...), so ratios stay paired.
+ * The number depends only on results, never on time.
  *
- * @param target half width of the 95 % interval as a share of the mean
- * @param most seeds at most
+ * @param target the half width of the 95 % interval as a share of the mean
+ * @param most the maximum number of seeds
  */
 public record SeedsUntil(double target, int most) {
-    /** From fewer seeds an interval is too often narrow by chance: it covers the mean in 91 to 92 % of runs, not 95 %. */
+    /**
+     * With fewer seeds an interval is too often narrow by chance: it covers the mean in 91 to 92 % of runs, not 95 %.
+     */
     private static final int MIN_SEEDS = 5;
 
-    /** Seeds by setting for the next round; the same as before where nothing is to be added. */
+    /**
+     * Returns the number of seeds of each setting for the next round; equal to {@code seeds} if no setting needs more.
+     */
     Map<Grid.Setting, Integer> next(Grid grid, List<Summary.Row> rows, Map<Grid.Setting, Integer> seeds) {
         Map<Grid.Setting, Integer> next = new HashMap<>(seeds);
         for (Summary.Row row : rows) {
@@ -40,7 +44,10 @@ public record SeedsUntil(double target, int most) {
         return scenario.seeds();
     }
 
-    /** Grows with the square of the missing precision, at most twofold in one round. */
+    /**
+     * Returns the number of seeds to use next. It grows with the square of the interval's width relative to the
+     * target, at most twofold per round.
+     */
     private int wanted(Interval cost, int now) {
         if (now < MIN_SEEDS) {
             return Math.min(most, MIN_SEEDS);
@@ -53,7 +60,7 @@ public record SeedsUntil(double target, int most) {
         return Math.min(most, Math.max(now + 1, (int) estimate));
     }
 
-    /** Whether an interval is as narrow as asked. */
+    /** Returns whether a confidence interval meets the target. */
     boolean narrow(Interval cost) {
         return cost.count() > 1 && (cost.halfWidth() == 0 || cost.halfWidth() <= target * Math.abs(cost.mean()));
     }

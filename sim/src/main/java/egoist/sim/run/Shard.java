@@ -7,14 +7,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A part of a sweep for one machine of several: every {@code count}-th cell from the {@code index}-th on.
+ * The part of a sweep that one of several machines runs: every {@code count}-th cell, starting with the
+ * {@code index}-th.
  *
  * @param index from 1 to {@code count}
  */
 public record Shard(int index, int count) {
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,6})/([0-9]{1,6})");
 
-    /** Reads {@code 3/16}. */
+    /** Parses text like {@code 3/16}. */
     public static Shard parse(String text) {
         Matcher matcher = TEXT.matcher(text.strip());
         int index = matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
@@ -29,7 +30,7 @@ public record Shard(int index, int count) {
         return cells.stream().filter(cell -> cell.index() % count == index - 1).toList();
     }
 
-    /** {@code 3/16}. */
+    /** Returns text like {@code 3/16}. */
     @Override
     public String toString() {
         return index + "/" + count;

@@ -12,12 +12,12 @@ import java.util.stream.Stream;
 /**
  * The scenarios that come with Egoist.
  *
- * @param home where Egoist is: a checkout or an installation, with a folder {@code scenarios}
+ * @param home the checkout or installation directory, which contains the folder {@code scenarios}
  */
 public record ShippedScenarios(Path home) {
     private static final String SUFFIX = ".yaml";
 
-    /** Those beside the launcher that started this program. */
+    /** Returns the scenarios of the installation that this program was started from. */
     public static ShippedScenarios here() {
         return new ShippedScenarios(Path.of(System.getProperty("egoist.home", ".")));
     }
@@ -26,7 +26,7 @@ public record ShippedScenarios(Path home) {
         return home.resolve("scenarios");
     }
 
-    /** Their files, by name. */
+    /** Returns the scenario files, sorted by name. */
     public List<Path> files() {
         try (Stream<Path> files = Files.list(folder())) {
             return files.filter(path -> path.toString().endsWith(SUFFIX))
@@ -37,7 +37,7 @@ public record ShippedScenarios(Path home) {
         }
     }
 
-    /** Their names, without folder and suffix. */
+    /** Returns the scenario names, without folder and suffix. */
     public List<String> names() {
         return files().stream()
                 .map(file -> String.valueOf(file.getFileName()))
@@ -45,7 +45,10 @@ public record ShippedScenarios(Path home) {
                 .toList();
     }
 
-    /** The scenario that a command names: a file of the user, else a shipped one by its path there or its name alone. */
+    /**
+     * Resolves a command's scenario argument: to the user's file if it exists, otherwise to a shipped scenario with
+     * that path or name.
+     */
     public Path find(Path given) {
         if (given.isAbsolute() || (Files.exists(given) && !Files.isDirectory(given))) {
             return given;

@@ -5,13 +5,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * How many messages simulations delivered and how long that took them, without what it takes to look at them. Safe for use by
- * many threads, each simulation on its own.
+ * Measures the messages delivered per second by all simulations, excluding the time spent on observations.
+ * Thread-safe; each simulation must report from its own thread.
  */
 public final class Speed {
     private static final double MILLION = 1e6;
 
-    /** What there was when the clock of a simulation was last read. */
+    /** A simulation's message count and clocks at its last report. */
     private record Mark(long messages, double wallSeconds, double cpuSeconds) {}
 
     private final Stopwatch watch = new Stopwatch();
@@ -20,7 +20,7 @@ public final class Speed {
     private double wallSeconds;
     private double cpuSeconds;
 
-    /** A simulation has delivered so many messages since its beginning; called on its thread. */
+    /** Records the total number of messages that a simulation has delivered. Called on the simulation's thread. */
     synchronized void advanced(int cell, long delivered) {
         Mark before = marks.get(cell);
         Mark now = new Mark(delivered, watch.seconds(), Stopwatch.threadCpuSeconds());
@@ -32,7 +32,7 @@ public final class Speed {
         marks.put(cell, now);
     }
 
-    /** What has passed since the simulation last advanced was not its own time. */
+    /** Excludes the time since the simulation's last report from the measurement. */
     synchronized void paused(int cell) {
         Mark before = marks.get(cell);
         if (before != null) {
@@ -40,7 +40,7 @@ public final class Speed {
         }
     }
 
-    /** In words; empty if no message was delivered. */
+    /** Formats the speed; returns an empty string if no message was delivered. */
     public synchronized String text() {
         if (messages == 0 || wallSeconds <= 0 || cpuSeconds <= 0) {
             return "";

@@ -2,7 +2,7 @@ package egoist.sim.run;
 
 import java.lang.management.ManagementFactory;
 
-/** Time for people: progress, estimates, the manifest. The only place in the simulator that looks at a clock. */
+/** Measures real time for progress, estimates and the manifest. No other class of the simulator reads a clock. */
 public final class Stopwatch {
     private final long startNanos = System.nanoTime();
 
@@ -10,12 +10,12 @@ public final class Stopwatch {
         return (System.nanoTime() - startNanos) / 1e9;
     }
 
-    /** CPU time the calling thread has taken so far. */
+    /** Returns the CPU time that the calling thread has used. */
     static double threadCpuSeconds() {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1e9;
     }
 
-    /** {@code 0.8 s}, {@code 42 s}, {@code 3 min 20 s}, {@code 2 h 5 min}. */
+    /** Formats a duration like {@code 0.8 s}, {@code 42 s}, {@code 3 min 20 s} or {@code 2 h 5 min}. */
     public static String text(double seconds) {
         if (seconds < 9.95) {
             return Math.round(seconds * 10) / 10.0 + " s";

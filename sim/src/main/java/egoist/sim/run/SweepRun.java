@@ -10,7 +10,10 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 
-/** One run of a sweep into a folder: one round of cells, or with {@code --until-ci} as many as the intervals need. */
+/**
+ * Runs a sweep into a result folder. There is one round of cells, or with {@code --until-ci} as many rounds as the
+ * confidence intervals need.
+ */
 public final class SweepRun {
     private final RunSpec spec;
     private final Grid grid;
@@ -27,8 +30,10 @@ public final class SweepRun {
     private final Speed speed = new Speed();
 
     /**
-     * @param failFast whether the first cell that fails ends the run
-     * @param checkpointSeconds from one checkpoint of a simulation to the next, of real time; 0 for none
+     * Prepares the run.
+     *
+     * @param failFast whether the first failed cell ends the run
+     * @param checkpointSeconds the real time between checkpoints of a simulation; 0 for none
      */
     public SweepRun(
             RunSpec spec,
@@ -51,32 +56,32 @@ public final class SweepRun {
         this.checkpointSeconds = checkpointSeconds;
     }
 
-    /** The cells of the last round. */
+    /** Returns the cells of the last round. */
     public List<Cell> cells() {
         return cells;
     }
 
-    /** The summary of the last round. */
+    /** Returns the summary of the last round. */
     public List<Summary.Row> rows() {
         return rows;
     }
 
-    /** Label of the policy that ratios are to. */
+    /** Returns the label of the policy that cost ratios refer to. */
     public String reference() {
         return grid.scenarios().values().iterator().next().reference();
     }
 
-    /** How fast simulations went. */
+    /** Returns the measured speed of the simulations. */
     public Speed speed() {
         return speed;
     }
 
-    /** Whether every cell of the last round was run, with or without success. */
+    /** Returns whether every cell of the last round was run, successfully or not. */
     public boolean complete() {
         return complete;
     }
 
-    /** Runs all rounds; returns early if it was interrupted. */
+    /** Runs all rounds; returns early if interrupted. */
     public void run(Interruption interruption) throws IOException {
         SeedsUntil until = new SeedsUntil(spec.untilCi(), spec.mostSeeds());
         Map<Grid.Setting, Integer> seeds = Map.of();

@@ -8,7 +8,7 @@ import egoist.sim.store.StoredRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Runs cells on threads of this process: the default. */
+/** The default engine, which runs cells on threads of this process. */
 public final class ThreadPoolEngine implements Engine {
     private final int threads;
     private volatile ExperimentRunner runner;
@@ -48,7 +48,7 @@ public final class ThreadPoolEngine implements Engine {
         return pool.run(work.cells(), work.twins(), run, listener);
     }
 
-    /** Keeps how long cells took that were not in the store. */
+    /** Wraps {@code run} so that it records the run time of each newly computed cell. */
     private static CellRun timed(CellRun run, Work work) {
         return (cell, stopping) -> {
             String key = work.keys().key(cell);

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How long the rest of a run is likely to take: cells under way by how far they are, those that wait as long as their like, finished
- * or under way. Times are seconds since the run began. Safe for use by many threads.
+ * Estimates the remaining time of a run. Running cells are extrapolated from their progress, and waiting cells from
+ * similar cells that are running or finished. Times are in seconds since the start of the run. Thread-safe.
  */
 public final class TimeLeft {
-    /** A cell that has done less than this of its work foretells nothing. */
+    /** The share of its work that a cell must have done before its progress is extrapolated. */
     private static final double TELLING = 0.002;
 
     private final Grid grid;
@@ -24,7 +24,10 @@ public final class TimeLeft {
     private final Map<Cell, Course> underway = new LinkedHashMap<>();
     private final Map<Cell, Double> took = new LinkedHashMap<>();
 
-    /** Of one cell, since it began or went on from a checkpoint, when it had done the first share. */
+    /**
+     * The progress of a running cell: its start time, the share of work done then (above 0 after a checkpoint), and
+     * the share done now.
+     */
     private static final class Course {
         final double since;
         double first = -1;
@@ -34,17 +37,17 @@ public final class TimeLeft {
             this.since = since;
         }
 
-        /** Seconds for the whole cell. */
+        /** Extrapolates the seconds that the whole cell takes. */
         double whole(double now) {
             return (now - since) / (share - first);
         }
     }
 
     /**
-     * Nothing done yet.
+     * Creates an estimate with no cell started.
      *
-     * @param toRun cells that will be run, each once
-     * @param atOnce how many run at the same time
+     * @param toRun the cells that will be run, without duplicates
+     * @param atOnce how many cells run concurrently
      */
     public TimeLeft(Grid grid, Collection<Cell> toRun, int atOnce) {
         this.grid = grid;
@@ -52,7 +55,7 @@ public final class TimeLeft {
         this.waiting = new LinkedHashSet<>(toRun);
     }
 
-    /** A cell is done that was never seen under way. */
+    /** Records the run time of a finished cell whose start was not reported. */
     public synchronized void ran(Cell cell, double seconds) {
         waiting.remove(cell);
         took.put(cell, seconds);
@@ -63,7 +66,7 @@ public final class TimeLeft {
         underway.put(cell, new Course(now));
     }
 
-    /** A cell under way has done that share of its work, from 0 to 1. */
+    /** Records the share of its work, from 0 to 1, that a running cell has done. */
     public synchronized void at(Cell cell, double share) {
         Course course = underway.get(cell);
         if (course != null) {
@@ -79,12 +82,12 @@ public final class TimeLeft {
         }
     }
 
-    /** How many of the cells under way are done, in parts. */
+    /** Returns the sum of the completed shares of all running cells. */
     public synchronized double parts() {
         return underway.values().stream().mapToDouble(course -> course.share).sum();
     }
 
-    /** Seconds to the end; NaN without a basis for an estimate. */
+    /** Returns the estimated remaining seconds, or NaN if there is no basis for an estimate yet. */
     public synchronized double seconds(double now) {
         Map<Cell, Double> known = new LinkedHashMap<>(took);
         double longest = 0;

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** The simulations and games under way: how far each has come, and how fast they all go. */
+/** Tracks the progress and the combined speed of the running simulations and games. */
 public final class Underway {
     private static final double MICROS_PER_SECOND = 1e6;
 
@@ -16,25 +16,25 @@ public final class Underway {
     private long events;
     private long virtualMicros;
 
-    /** Of one simulation, as it was last seen. */
+    /** The last reported state of one simulation. */
     private record State(long micros, long durationMicros, long events, long pendingEvents, int liveMessages) {
         double share() {
             return (double) micros / durationMicros;
         }
     }
 
-    /** A game has come so far. */
+    /** Records the progress of a game. */
     void played(int cell, GameProgress progress) {
         games.put(cell, progress);
     }
 
-    /** A cell is under way no more. */
+    /** Removes a cell that is no longer running. */
     void ended(int cell) {
         states.remove(cell);
         games.remove(cell);
     }
 
-    /** A simulation has come to its present time. */
+    /** Records the progress of a simulation. */
     void advanced(int cell, Simulator simulator, long durationMicros, double nowSeconds) {
         State now = new State(
                 simulator.nowMicros(),
@@ -53,7 +53,7 @@ public final class Underway {
         }
     }
 
-    /** The speeds since the last call, as text; empty if no simulation runs. */
+    /** Formats the progress and the speeds since the last call; returns an empty string if nothing is running. */
     String text(double nowSeconds) {
         String speed = speed("%s events/s, %s virtual s/s, %s events pending, %s messages live", nowSeconds);
         String simulations = speed.isEmpty()
@@ -74,7 +74,10 @@ public final class Underway {
         return simulations + (simulations.isEmpty() || played.isEmpty() ? "" : "; ") + played;
     }
 
-    /** The same behind a bar, for terminals of 80 columns: {@code 1.2M ev/s, 3.3 s/s, 12k pending, 800 live}. */
+    /**
+     * Formats the speeds briefly, to fit beside the bar in 80 columns: {@code 1.2M ev/s, 3.3 s/s, 12k pending, 800
+     * live}.
+     */
     String brief(double nowSeconds) {
         String speed = speed("%s ev/s, %s s/s, %s pending, %s live", nowSeconds);
         return speed.isEmpty() && !games.isEmpty() ? first().brief() : speed;
@@ -84,7 +87,10 @@ public final class Underway {
         return games.values().iterator().next();
     }
 
-    /** Events and virtual seconds per second since the last call, pending events, and live messages. */
+    /**
+     * Formats the events and virtual seconds per second since the last call, the pending events and the messages in
+     * flight.
+     */
     private String speed(String format, double nowSeconds) {
         double seconds = nowSeconds - fromSeconds;
         if (states.isEmpty() || seconds <= 0) {

@@ -4,14 +4,17 @@ import egoist.protocol.parameter.Parameters;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the engines of mode protocol make of a scenario: which events the quick one cannot spare, and what takes it long. */
+/**
+ * Produces notes on the speed of a scenario in mode protocol: which parts cannot use the fast path, and which policy
+ * is slow.
+ */
 public final class Engines {
-    /** From so many peers on a sample of candidates is worth what it costs. */
+    /** The number of peers above which sampling the candidates is recommended. */
     private static final int MANY_PEERS = 2000;
 
     private Engines() {}
 
-    /** Which parts of the scenario run on the plain engine, as the end of a sentence; empty if none does. */
+    /** Returns a phrase that names the parts of the scenario that run on the plain engine; empty if there are none. */
     public static String plain(Scenario scenario) {
         if (!scenario.simulated()) {
             return "";
@@ -39,7 +42,7 @@ public final class Engines {
         return parts.isEmpty() ? "" : "plain engine for " + String.join(" and ", parts);
     }
 
-    /** A sentence if plain best response has to look at thousands of peers, or none. */
+    /** Returns a note that recommends sampling if unsampled best response is simulated with thousands of peers. */
     public static List<String> notes(Scenario scenario) {
         boolean many = scenario.peers().stream().anyMatch(peers -> peers > MANY_PEERS);
         boolean all =

@@ -9,9 +9,9 @@ import egoist.sim.fault.PeerSet;
 import java.util.Collections;
 import java.util.List;
 
-/** What the {@code faults:} of a scenario must satisfy beside each other and with the rest of it. */
+/** Checks the {@code faults:} of a scenario against its mode, duration and number of peers. */
 final class FaultChecks {
-    /** Parameters of faults that name peers. */
+    /** The fault parameters whose values are sets of peers. */
     private static final List<String> PEER_SETS = List.of("peers", "to");
 
     private final Section scenario;

@@ -8,7 +8,7 @@ import egoist.protocol.parameter.Parameters;
 import egoist.sim.engine.FloodWorkload;
 import java.util.List;
 
-/** What a scenario with {@code workload: flood} may not ask for. */
+/** Rejects the settings that conflict with {@code workload: flood}. */
 final class FloodChecks {
     private final Section scenario;
     private final List<Problem> problems;

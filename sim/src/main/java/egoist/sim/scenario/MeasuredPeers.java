@@ -10,21 +10,21 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Makes a number of {@code peers: all} and {@code peers: at most 50}: a measured network knows how many nodes it has. Degrees
- * that so few peers cannot have are left out then, as the network is only known when its file is.
+ * Resolves {@code peers: all} and {@code peers: at most 50} to a number, using the size of the measured network.
+ * Values of k that are too large for that number are dropped, since the scenario's author could not know it.
  */
 final class MeasuredPeers {
     static final String ALL = "all";
 
-    /** The words that may stand for a number of peers. */
+    /** Matches the phrases that are allowed instead of a number of peers. */
     static final String WORDS = "all|at most [1-9][0-9]{0,6}";
 
-    /** Where the numbers are from, as {@code config show} and messages say it. */
+    /** The origin that {@code config show} and messages report for the resolved numbers. */
     static final String ORIGIN = "the measured network";
 
     private MeasuredPeers() {}
 
-    /** Only a measured network has a number of nodes of its own. */
+    /** Returns an error if the number of peers must come from the network, but the network is not a measured one. */
     static List<Problem> problems(Section scenario, ScenarioRegistries registries) {
         if (!scenario.section("network").sound("latency")
                 || !latency(scenario, registries).data().isEmpty()) {
@@ -41,7 +41,10 @@ final class MeasuredPeers {
         return NetworkChecks.latency(scenario.section("network"), registries);
     }
 
-    /** The settings that take the word's place in a scenario without {@link #problems}. */
+    /**
+     * Returns overrides with the resolved {@code peers} and, if needed, {@code k}. The scenario must have no
+     * {@link #problems}.
+     */
     static List<GivenSetting> numbers(Section scenario, ScenarioRegistries registries) {
         String word = String.valueOf(scenario.word("peers"));
         LatencyModel latency = latency(scenario, registries);

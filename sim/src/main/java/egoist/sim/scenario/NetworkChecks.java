@@ -11,11 +11,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Rules that concern several keys of the {@code network} block. */
+/** Checks rules that involve several keys of the {@code network} block. */
 final class NetworkChecks {
     private NetworkChecks() {}
 
-    /** Returns the latency model, which must be sound, restricted to the nodes that have measured bandwidths. */
+    /**
+     * Returns the latency model, restricted to the nodes that have measured bandwidths. Its settings must be valid.
+     */
     static LatencyModel latency(Section network, ScenarioRegistries registries) {
         LatencyModel latency = network.made("latency", registries.latencies(), LatencyModel.class);
         return network.sound("bandwidth")
@@ -24,7 +26,10 @@ final class NetworkChecks {
                 : latency;
     }
 
-    /** A {@code file} overrides a data set that was named before it. In any other order the data set would be ignored silently. */
+    /**
+     * Rejects {@code file} together with {@code data}, unless the file overrides an earlier data set. Otherwise the
+     * data set would be ignored silently.
+     */
     static void fileOrData(Section network, List<Problem> problems) {
         Map<String, Setting> settings = new HashMap<>();
         network.settings().forEach(setting -> settings.put(setting.path(), setting));

@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A file of preferences in the plain form that the protocol module takes, which reads no files itself. A single column becomes a
- * single row, and named columns are put in the order of the named rows.
+ * A table of preference weights, read here because the protocol module does no I/O. A single column becomes a single
+ * row, and named columns are sorted into the order of the named rows.
  *
- * @param rows the weights; a cell without a number is 0
- * @param names one for each column; empty if the file has none
+ * @param rows the weights; an entry without a number is 0
+ * @param names the name of each column; empty if the file has none
  */
 record NumberRows(Path file, List<double[]> rows, List<String> names) {
     private static final long MAX_NUMBERS = 40_000_000;
@@ -32,7 +32,11 @@ record NumberRows(Path file, List<double[]> rows, List<String> names) {
                 .toList();
     }
 
-    /** @throws egoist.sim.data.DataException if the file is missing, too large, or not a table of weights */
+    /**
+     * Reads a table of weights.
+     *
+     * @throws egoist.sim.data.DataException if the file is missing, too large, or not a table of weights
+     */
     static NumberRows read(Path file) {
         List<double[]> rows = new ArrayList<>();
         List<String> header = List.of();

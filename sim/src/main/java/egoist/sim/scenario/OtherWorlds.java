@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Warns of links and weights that refer to peer ids while each seed places the peers anew. */
+/** Warns about files of links or weights that refer to peer ids although each seed places the peers differently. */
 public final class OtherWorlds {
     private OtherWorlds() {}
 
-    /** Returns a sentence for each such file. */
+    /** Returns a warning for each file of links or weights that is affected. */
     public static List<String> notes(Scenario scenario) {
         return Stream.concat(links(scenario).stream(), weights(scenario).stream())
                 .toList();
@@ -49,7 +49,7 @@ public final class OtherWorlds {
                 .toList();
     }
 
-    /** The delays from the first peer stand for the world. */
+    /** Returns the delays from peer 0, which serve as a fingerprint of a seed's placement. */
     private static List<Integer> delays(Scenario scenario, int seed) {
         int peers = scenario.peers().get(0);
         Placement placement = placement(scenario, seed);

@@ -4,11 +4,11 @@ import egoist.protocol.parameter.Durations;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Measured series that are shorter than a run, and so begin again within it. */
+/** Warns about measured time series that are shorter than the run and therefore repeat. */
 public final class Repeats {
     private Repeats() {}
 
-    /** A sentence on each of them. */
+    /** Returns a warning for each series of delays or loads that repeats. */
     public static List<String> notes(Scenario scenario) {
         long micros = scenario.simulated()
                 ? scenario.timing().durationMicros()

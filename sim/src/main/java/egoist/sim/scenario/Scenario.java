@@ -20,34 +20,36 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * One experiment, checked and complete: the settings of a scenario file with overrides and defaults, and the objects they name.
+ * A validated experiment: the settings of a scenario file with overrides and defaults applied, and the objects that
+ * they name.
  *
- * @param name for reports: that of the file unless it holds another
+ * @param name the name in reports; the file name by default
  * @param assertions conditions that the results must meet
- * @param simulated whether every message is simulated (mode protocol) or peers play the wiring game (mode game)
- * @param floods whether peers announce fixed links, the load that simulators are compared by, instead of wiring themselves
- * @param peers numbers of peers n, each at least 2
- * @param degrees numbers of links k, each at least 1
- * @param metrics link costs
- * @param policies to compare, with distinct labels
- * @param preference weights of targets
- * @param penalty M, the cost of an unreachable target, in thousandths of the metric's unit; 0 for n times the costliest link
- * @param seeds worlds each combination is run in, at least 1
- * @param seed source of all chance in the scenario
- * @param network models under the overlay
+ * @param simulated true if every message is simulated (mode protocol), false if peers play the wiring game (mode game)
+ * @param floods whether peers announce fixed links, as a benchmark, instead of choosing links
+ * @param peers the numbers of peers n, each at least 2
+ * @param degrees the numbers of links k, each at least 1
+ * @param metrics the measures of link cost
+ * @param policies the policies to compare, with distinct labels
+ * @param preference the weights of targets
+ * @param penalty M, the cost of an unreachable target, in thousandths of the metric's unit; 0 for n times the most
+ *     expensive link
+ * @param seeds the number of replications of each combination, at least 1
+ * @param seed the seed of all random numbers
+ * @param network the models of the underlying network
  * @param game the {@code game:} block, for mode game
  * @param protocol the {@code protocol:} block
- * @param timing of mode protocol
- * @param quick whether mode protocol spares events that change nothing
- * @param churn sessions of peers in mode protocol
- * @param faults of mode protocol, stacked
- * @param misbehaviour of peers
- * @param applications that the final wirings are tried for
- * @param axes further settings that take several values; {@link Sweep} has a scenario for each combination
- * @param where condition for combinations to be run
- * @param files absolute paths of the data files, without those of policies
- * @param data what was understood of the data files
- * @param text the file without overrides
+ * @param timing the virtual times of mode protocol
+ * @param quick whether mode protocol skips events that change nothing
+ * @param churn the model of peer sessions in mode protocol
+ * @param faults the faults to inject in mode protocol; all of them apply
+ * @param misbehaviour which peers lie or refuse to forward, and how
+ * @param applications the applications to evaluate on the final wirings
+ * @param axes other settings with several values; {@link Sweep} has a scenario for each combination
+ * @param where the condition that selects the combinations to run
+ * @param files the absolute paths of the data files, except those of policies
+ * @param data how each data file was read
+ * @param text the text of the file, without overrides
  * @param settings every effective value and its origin
  */
 public record Scenario(
@@ -80,27 +82,27 @@ public record Scenario(
         String text,
         List<Setting> settings) {
 
-    /** An entry of a registry and the object made from it. */
+    /** A selected registry entry and the object created from it. */
     public record Chosen<T>(Selection selection, T made) {
-        /** The name in the registry. */
+        /** Returns the name in the registry. */
         public String name() {
             return selection.name();
         }
 
-        /** The name in tables. */
+        /** Returns the label used in tables. */
         public String label() {
             return selection.label();
         }
     }
 
     /**
-     * Virtual times of a run of the protocol.
+     * The virtual times of a run in mode protocol.
      *
-     * @param durationMicros of the run
-     * @param warmupMicros from the start, without measurements
-     * @param sampleMicros from one observation to the next
-     * @param joinOverMicros in which the first peers join
-     * @param decisionMicros from the start of a decision to its wiring
+     * @param durationMicros the length of the run
+     * @param warmupMicros the initial period without measurements
+     * @param sampleMicros the time between observations
+     * @param joinOverMicros the period during which the initial peers join
+     * @param decisionMicros the time that a peer takes to choose a wiring
      */
     public record Timing(
             long durationMicros, long warmupMicros, long sampleMicros, long joinOverMicros, long decisionMicros) {}
@@ -119,12 +121,12 @@ public record Scenario(
         settings = List.copyOf(settings);
     }
 
-    /** The same with other objects for its policies. */
+    /** Returns a copy with other policy objects. */
     public Scenario with(List<Chosen<WiringPolicy>> others) {
         return with(others, preference);
     }
 
-    /** The same with other objects for its policies and preferences. */
+    /** Returns a copy with other policy objects and preferences. */
     public Scenario with(List<Chosen<WiringPolicy>> others, Preference weights) {
         return new Scenario(
                 name,
@@ -157,7 +159,10 @@ public record Scenario(
                 settings);
     }
 
-    /** Label of the policy that ratios refer to: the first best response listed; empty if there is none. */
+    /**
+     * Returns the label of the policy that ratios refer to: the first best response listed, or an empty string if
+     * there is none.
+     */
     public String reference() {
         for (String name : List.of("best-response", "epsilon-best-response", "best-response-one-swap")) {
             for (Chosen<WiringPolicy> policy : policies) {

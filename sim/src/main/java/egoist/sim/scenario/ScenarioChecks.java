@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a scenario's settings must satisfy together. */
+/** Checks the rules that involve several settings of a scenario. */
 final class ScenarioChecks {
     private static final int LONGEST_LABEL = 60;
     private static final Pattern QUOTED = Pattern.compile("'([a-z-]+)'");
@@ -82,7 +82,7 @@ final class ScenarioChecks {
         }
     }
 
-    /** Checks that every policy supports each n and k; reports the first refusal of each. */
+    /** Checks that every policy supports each n and k, and reports the first error of each policy. */
     private void sizes(Section scenario, List<Problem> problems) {
         if (!scenario.sound("k") || !scenario.sound("peers") || !scenario.sound("policies")) {
             return;
@@ -261,7 +261,10 @@ final class ScenarioChecks {
         }
     }
 
-    /** The refusal of the block's owner, reported at the first key in its message. */
+    /**
+     * Validates a block by passing it to {@code owner}. An error is reported at the first explicitly set key that its
+     * message quotes.
+     */
     private static void block(Section scenario, String key, Consumer<Parameters> owner, List<Problem> problems) {
         if (!scenario.sound(key)) {
             return;

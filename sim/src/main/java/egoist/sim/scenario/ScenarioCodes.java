@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The kinds of mistakes only a scenario can have, {@code E100} and up; and all kinds together, for {@code explain}. */
+/** The error codes specific to scenarios, {@code E100} and up, and the list of all codes for {@code explain}. */
 public final class ScenarioCodes {
     static final Code TOO_MANY_LINKS = new Code("E101", "more links than there are peers to link to", """
         A peer can link to every other peer once, so k is at most the number of peers minus one. In a grid, the
@@ -134,13 +134,13 @@ public final class ScenarioCodes {
         in quotes.\
         """);
 
-    /** For runs: the selection leaves nothing to run. */
+    /** The error code for a selection that leaves no cell to run. */
     public static final Code NOTHING_LEFT = new Code("E113", "no combination is left", """
         No combination of axes, n, k, metric and policy satisfies both 'where' and --only, or --shard selects an empty
         part of a sweep that has fewer cells than parts.\
         """);
 
-    /** What other configurations say of files, with the forms of measured networks. */
+    /** The general code for an unusable file, with the formats of measured networks added to its explanation. */
     public static final Code DATA = new Code(
             ConfigCodes.FILE.id(),
             ConfigCodes.FILE.title(),
@@ -166,7 +166,7 @@ public final class ScenarioCodes {
             """).toString();
     }
 
-    /** Every code a scenario can meet, by id. */
+    /** Returns every error code that a scenario can cause. */
     public static List<Code> all() {
         List<Code> all = new ArrayList<>(ConfigCodes.all());
         all.replaceAll(code -> code.id().equals(DATA.id()) ? DATA : code);
@@ -191,7 +191,7 @@ public final class ScenarioCodes {
         return List.copyOf(all);
     }
 
-    /** The code of that id, in upper or lower case. */
+    /** Returns the code with the given id, ignoring case. */
     public static Optional<Code> find(String id) {
         return all().stream().filter(code -> code.id().equalsIgnoreCase(id)).findFirst();
     }

@@ -16,18 +16,25 @@ import egoist.sim.program.OwnPrograms;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Everything a scenario file may hold, described once: for the checks, the JSON Schema, the template and the documentation. */
+/**
+ * Describes all keys of a scenario file. Validation, the JSON Schema, the template and the documentation are derived
+ * from this description.
+ */
 public final class ScenarioFormat {
     private static final int MOST_PEERS = 100_000;
 
     private ScenarioFormat() {}
 
-    /** The format for texts about it; no program is ever started. */
+    /** Returns the format for generating documentation; it never starts a user's program. */
     public static Format of(ScenarioRegistries registries) {
         return of(registries, OwnPrograms.none());
     }
 
-    /** @param programs opens the programs of the user's own that a scenario names */
+    /**
+     * Returns the format for reading scenarios.
+     *
+     * @param programs loads the user's programs that a scenario names
+     */
     public static Format of(ScenarioRegistries registries, OwnPrograms programs) {
         return new Format(
                 "scenario",
@@ -42,7 +49,7 @@ public final class ScenarioFormat {
         return new Shape.Block(keys);
     }
 
-    /** What is compared, and on how many worlds. */
+    /** Returns the keys that define what is compared, and with how many seeds. */
     private static List<Key> compared(ScenarioRegistries registries, OwnPrograms programs) {
         Shape.Selected policy = new Shape.Selected(
                 registries.policies(),
@@ -122,7 +129,7 @@ public final class ScenarioFormat {
                                 + " loss < 0.1 or k = 2")));
     }
 
-    /** The world it is compared in, and for how long. */
+    /** Returns the keys that define the simulated environment and the timing. */
     private static List<Key> circumstances(ScenarioRegistries registries, OwnPrograms programs) {
         return List.of(
                 Key.block("network", network(registries, programs), "the underlying network"),

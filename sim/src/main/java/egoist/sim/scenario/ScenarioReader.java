@@ -33,12 +33,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Reads scenario files: a {@link Scenario} that can be run, or every mistake in it. */
+/** Reads a scenario file and returns either a runnable {@link Scenario} or all errors in the file. */
 public final class ScenarioReader {
     private final ScenarioRegistries registries;
     private final ConfigReader reader;
 
-    /** A reader of scenarios that choose from everything the product has, and from programs the user has allowed. */
+    /** Creates a reader with all built-in policies and models, and the programs that the user has allowed. */
     public ScenarioReader() {
         this(ScenarioRegistries.standard());
     }
@@ -47,7 +47,11 @@ public final class ScenarioReader {
         this(registries, OwnPrograms.allowed());
     }
 
-    /** @param programs opens the programs of the user's own that a scenario names */
+    /**
+     * Creates a reader.
+     *
+     * @param programs loads the user's programs that a scenario names
+     */
     public ScenarioReader(ScenarioRegistries registries, OwnPrograms programs) {
         this.registries = registries;
         Format format = ScenarioFormat.of(registries, programs);
@@ -62,7 +66,7 @@ public final class ScenarioReader {
     /**
      * Reads a scenario file and the data files it names.
      *
-     * @param overrides {@code key.path=value} each, in order; the last for a key counts
+     * @param overrides each {@code key.path=value}; the last one for a key wins
      */
     public Checked<Scenario> read(Path file, List<String> overrides) {
         Checked<Source> source = Source.read(file);
@@ -84,18 +88,18 @@ public final class ScenarioReader {
     }
 
     /**
-     * The same from a text that is in memory; paths in it are relative to where {@code file} is.
+     * Reads a sweep from text. Paths in the text are relative to the folder of {@code file}.
      *
-     * @param directory relative paths in overrides are relative to it
+     * @param directory the base of relative paths in overrides
      */
     public Checked<Sweep> readSweep(Path file, String text, List<String> overrides, Path directory) {
         return readSweep(file, text, overrides, directory, UnaryOperator.identity());
     }
 
     /**
-     * The same for files that may have moved since the scenario was written.
+     * Reads a sweep from text whose input files may have moved.
      *
-     * @param relocation maps the absolute path that the scenario or an override names to the present one
+     * @param relocation maps an absolute path that the scenario or an override names to the file's current path
      */
     public Checked<Sweep> readSweep(
             Path file, String text, List<String> overrides, Path directory, UnaryOperator<Path> relocation) {
@@ -127,7 +131,10 @@ public final class ScenarioReader {
                 : Checked.failed(List.copyOf(problems.values()));
     }
 
-    /** The scenario as it stands; at the first point of its sweep if it lacks what only an axis gives, such as a data file. */
+    /**
+     * Reads the scenario without applying its axes. If a required value, such as a data file, comes only from an axis,
+     * uses the first point of the sweep.
+     */
     private Checked<Scenario> base(Path file, Source source, List<GivenSetting> over) {
         Checked<Scenario> base = read(file, source, over);
         List<Axis> axes = base.value() == null ? reader.axes(source, over, "sweep") : List.of();
@@ -160,7 +167,7 @@ public final class ScenarioReader {
         return problems.isEmpty() ? Checked.of(scenario) : Checked.failed(problems);
     }
 
-    /** Finds assertions on policies that the scenario does not run. */
+    /** Reports assertions about policies that the scenario does not run. */
     private static void strangers(Scenario scenario, Section section, List<Problem> problems) {
         List<String> labels =
                 scenario.policies().stream().map(Scenario.Chosen::label).toList();
@@ -232,7 +239,10 @@ public final class ScenarioReader {
         return preference;
     }
 
-    /** The data files and the programs that make the world; those of policies and metrics concern their cells alone. */
+    /**
+     * Returns the data files and programs that affect every cell. Those of policies and metrics affect only their own
+     * cells.
+     */
     private static List<Path> files(Section section) {
         List<Path> files = new ArrayList<>(section.filesWithout("policies"));
         for (Selection model : List.of(section.section("network").selection("latency"), section.selection("churn"))) {

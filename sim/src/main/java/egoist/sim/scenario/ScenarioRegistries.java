@@ -25,7 +25,10 @@ import egoist.sim.network.LoadModels;
 import egoist.sim.wiring.FixedWirings;
 import java.util.List;
 
-/** The registries a scenario chooses from. What is registered is in the schema, the checks and the documentation. */
+/**
+ * The registries of everything that a scenario can name. Each entry appears in the schema, the checks and the
+ * documentation.
+ */
 public record ScenarioRegistries(
         Registry<WiringPolicy> policies,
         Registry<Metric> metrics,
@@ -38,12 +41,12 @@ public record ScenarioRegistries(
         Registry<Fault> faults,
         Registry<Application> applications) {
 
-    /** Everything the product has. */
+    /** Returns the built-in registries, with the user's cache of public data sets. */
     public static ScenarioRegistries standard() {
         return standard(DataSets.ofUser());
     }
 
-    /** The same with the data sets that scenarios can name. */
+    /** Returns the built-in registries, with the given public data sets. */
     public static ScenarioRegistries standard(DataSets sets) {
         return new ScenarioRegistries(
                 FixedWirings.besides(WiringPolicies.registry()),
@@ -58,7 +61,7 @@ public record ScenarioRegistries(
                 Applications.registry());
     }
 
-    /** All of them, in the order of the documentation. */
+    /** Returns all registries, in the order of the documentation. */
     public List<Registry<?>> all() {
         return List.of(
                 policies, metrics, preferences, latencies, jitters, loads, bandwidths, churns, faults, applications);

@@ -6,20 +6,20 @@ import egoist.config.Template;
 import java.util.List;
 import java.util.Map;
 
-/** Texts about scenarios that follow from their description: the JSON Schema, a template to start from, a list of all keys. */
+/** Generates the JSON Schema, the template and the key reference from {@link ScenarioFormat}. */
 public final class ScenarioSchema {
     private ScenarioSchema() {}
 
-    /** The JSON Schema (draft 2020-12) that {@code scenarios/scenario.schema.json} is a copy of. */
+    /** Returns the JSON Schema (draft 2020-12); {@code scenarios/scenario.schema.json} is a copy. */
     public static String json() {
         return standard().schemaText();
     }
 
     /**
-     * A commented scenario to start from, which runs as it is.
+     * Returns a commented scenario that runs without changes.
      *
-     * @param name of the scenario
-     * @param schema address or path of the JSON Schema, for editors; relative to where the scenario will be
+     * @param name the name of the scenario
+     * @param schema the URL of the JSON Schema, or its path relative to the new scenario
      */
     public static String template(String name, String schema) {
         return Template.text(
@@ -43,7 +43,7 @@ public final class ScenarioSchema {
                         "[k-random, k-closest, best-response, full-mesh]"));
     }
 
-    /** Every key, and every entry of every registry, as Markdown tables. */
+    /** Returns Markdown tables of every key and every registry entry. */
     public static String keys() {
         return KeyListing.markdown(standard());
     }

@@ -10,22 +10,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A scenario with the values of its axes put in.
+ * A scenario expanded into one scenario per <em>point</em>, that is, per combination of axis values.
  *
- * @param base the scenario as it stands in the file
- * @param scenarios for each combination of values, the last axis changing fastest; one where there are no axes
+ * @param base the scenario before the axes are applied
+ * @param scenarios the scenario at each point, with the last axis changing fastest; a single entry if there are no
+ *     axes
  */
 public record Sweep(Scenario base, Map<Point, Scenario> scenarios) {
     public Sweep {
         scenarios = Collections.unmodifiableMap(new LinkedHashMap<>(scenarios));
     }
 
-    /** The names of the axes. */
+    /** Returns the names of the axes. */
     public List<String> axes() {
         return base.axes().stream().map(Axis::name).toList();
     }
 
-    /** What was understood of the data files of all points, each file once. */
+    /** Returns how the data files of all points were read, once per file. */
     public List<FileSummary> data() {
         return scenarios.values().stream()
                 .flatMap(scenario -> scenario.data().stream())
@@ -33,7 +34,7 @@ public record Sweep(Scenario base, Map<Point, Scenario> scenarios) {
                 .toList();
     }
 
-    /** The first value on each axis. */
+    /** Returns the point that has the first value of each axis. */
     static Point first(List<Axis> axes) {
         Map<String, String> values = new LinkedHashMap<>();
         axes.forEach(axis -> values.put(axis.name(), axis.values().get(0)));

@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What the axes of a sweep and the condition on them must satisfy. */
+/** Validates the axes of a sweep and its {@code where} condition. */
 final class SweepChecks {
     private static final long MOST_POINTS = 10_000;
 
-    /** Settings that take several values without an axis, or have no effect on a simulation. */
+    /** Keys that cannot be axes, because they accept several values directly or do not affect the simulation. */
     private static final Set<String> NOT_SWEPT =
             Set.of("name", "description", "assert", "peers", "k", "metric", "seeds", "policies", "sweep", "where");
 
-    /** The columns that result files have anyway. */
+    /** The standard columns of the result files, which an axis name must not repeat. */
     private static final Set<String> COLUMNS = Set.of(
             "policy",
             "k",

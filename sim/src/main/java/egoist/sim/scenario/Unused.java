@@ -40,7 +40,7 @@ public final class Unused {
         return notes(scenario, List.of(scenario));
     }
 
-    /** The same for a sweep. A setting that has an effect at some point of the sweep counts as used. */
+    /** Returns the notes for a sweep. A setting that has an effect at any point of the sweep counts as used. */
     public static List<String> notes(Sweep sweep) {
         return notes(sweep.base(), sweep.scenarios().values());
     }

@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The rules that say which keys have no effect in one scenario. {@code EverySettingTest} checks them against real runs. */
+/**
+ * Determines which keys have no effect in a scenario. {@code EverySettingTest} checks these rules against real runs.
+ */
 final class UnusedRules {
     private static final Set<String> BUILT_IN_METRICS = Set.of("delay", "load", "bandwidth");
 
@@ -21,11 +23,11 @@ final class UnusedRules {
     private final List<Rule> rules = new ArrayList<>();
 
     /**
-     * Keys without effect.
+     * A set of keys that have no effect.
      *
-     * @param subject what does not use them, as the subject of a sentence
+     * @param subject the part of the run that ignores them, as the subject of a sentence
      * @param advice what to set instead; may be empty
-     * @param whole whether they have no effect on the whole run, rather than on one of its parts
+     * @param whole whether the whole run ignores them, rather than one of its parts
      */
     record Rule(Pattern keys, String subject, String advice, boolean whole) {}
 
@@ -185,7 +187,9 @@ final class UnusedRules {
         return value.equals(values.get(key));
     }
 
-    /** A user's own metric may depend on delay, load and bandwidth. */
+    /**
+     * Returns whether the scenario may use a built-in metric. A user's metric may depend on delay, load and bandwidth.
+     */
     private boolean hasMetric(String name) {
         return scenario.metrics().stream()
                 .anyMatch(metric -> metric.name().equals(name) || !BUILT_IN_METRICS.contains(metric.name()));

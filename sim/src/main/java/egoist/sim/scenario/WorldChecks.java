@@ -25,17 +25,17 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Whether measured loads, bandwidths, sessions and preferences have what every world of a run asks of them. Which rows those are depends on the
- * seeds, so each world's peers are placed as in the run.
+ * Checks that the measured loads, bandwidths, sessions and preferences cover every world of a run. The rows that a
+ * world needs depend on its seed, so the check places the peers as the run will.
  */
 final class WorldChecks {
-    /** Of more places than that a message names none. */
+    /** The maximum number of places to list in a message; with more, none is listed. */
     private static final int MOST_LISTED = 12;
 
     private final Scenario scenario;
     private final SeedStreams seeds;
 
-    /** Tries the call of a model that a world makes. */
+    /** Calls a model as a world of the given size and seed would. */
     private interface Trial {
         void of(int peers, SeedStreams replication);
     }
@@ -45,7 +45,11 @@ final class WorldChecks {
         this.seeds = new SeedStreams(scenario.seed());
     }
 
-    /** @param section the scenario's text, where mistakes are shown */
+    /**
+     * Returns the errors found.
+     *
+     * @param section the parsed scenario, which gives the position of each error
+     */
     List<Problem> problems(Section section, ScenarioRegistries registries) {
         List<Problem> problems = new ArrayList<>();
         Network network = scenario.network();
@@ -92,7 +96,10 @@ final class WorldChecks {
         return problems;
     }
 
-    /** Whether there are such regions and places; a region may be without peers, as a few may all sit elsewhere. */
+    /**
+     * Checks that the regions and places named in {@code uplinks} exist. A region may have no peers, since a small
+     * sample can miss it.
+     */
     private void uplinks(Set<String> named, Section section, int application, List<Problem> problems) {
         if (named.isEmpty()) {
             return;
@@ -129,7 +136,7 @@ final class WorldChecks {
         }
     }
 
-    /** Whether a file has links that the peers of every world can have. */
+    /** Checks that a file of fixed wirings has valid links for every world. */
     private void wirings(FixedWirings wirings, Section section, int policy, List<Problem> problems) {
         try {
             for (int peers : scenario.peers()) {

@@ -18,14 +18,16 @@ import java.util.zip.ZipFile;
 import org.apache.commons.math3.distribution.TDistribution;
 import org.jgrapht.Graph;
 
-/** Which build of the program this is: a hash of the code that results depend on, the same in a jar and out of it. */
+/**
+ * Identifies the build by a hash of the code that results depend on. A jar and a class directory give the same hash.
+ */
 public final class Build {
     private static final Pattern COUNTS = Pattern.compile(
             "(egoist/(protocol|sim)/(?!cli/|run/|spark/|report/[a-z]+/)|org/jgrapht/|org/apache/commons/math3/).*\\.class");
 
     private Build() {}
 
-    /** The hash, in hexadecimal digits. */
+    /** Returns the hash in hexadecimal. */
     public static String fingerprint() throws IOException {
         Map<String, Long> checksums = new TreeMap<>();
         for (Class<?> part : List.of(Experiment.class, Peer.class, Graph.class, TDistribution.class)) {

@@ -26,8 +26,9 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A {@link CellRecord} as bytes: CSV in gzip, whose checksum shows damage. The first field of a line names its kind.
- * Figures are written exactly, as hexadecimal numbers. A record does not name its cell, so that cells with the same outcome share it.
+ * Encodes a {@link CellRecord} as gzipped CSV; the gzip checksum detects damage. The first field of each line gives
+ * its type. Figures are written exactly, as hexadecimal floating-point numbers. A record does not name its cell, so
+ * cells with the same outcome can share it.
  *
  * <p>This is version 2, of commit fe06bc0. {@link FirstCellFormat} reads version 1.
  */
@@ -38,7 +39,7 @@ public final class CellCodec {
 
     private CellCodec() {}
 
-    /** The bytes of a record. */
+    /** Encodes a record in the current version. */
     public static byte[] encode(CellRecord record) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (CsvWriter out = CsvWriter.builder()
@@ -69,16 +70,20 @@ public final class CellCodec {
     }
 
     /**
-     * The record in some bytes.
+     * Decodes a record of any supported version.
      *
-     * @param cell whose record it is
-     * @throws IOException if they are damaged or of another format
+     * @param cell the cell that the record belongs to
+     * @throws IOException if the bytes are damaged or in an unknown format
      */
     public static CellRecord decode(byte[] bytes, Cell cell) throws IOException {
         return decode(bytes, cell, ResultColumn.ALL);
     }
 
-    /** @param figures to read; others are left out */
+    /**
+     * Decodes a record with only some of its figures.
+     *
+     * @param figures the figures to read
+     */
     static CellRecord decode(byte[] bytes, Cell cell, List<ResultColumn> figures) throws IOException {
         try (InputStream in = new BufferedInputStream(new GZIPInputStream(new ByteArrayInputStream(bytes)))) {
             in.mark(1);

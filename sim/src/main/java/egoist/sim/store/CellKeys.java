@@ -18,11 +18,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The key of a cell: a hash of everything its outcome follows from, that is the settings of its point, its policy, metric, n,
- * links and seed, the contents of the data files, and the build. Labels and other cells are no part of it.
+ * Computes the <em>key</em> of a cell: a hash of everything that determines its outcome. That is the settings at its
+ * point of the sweep, its policy, metric, n, number of links and seed, the contents of the data files, and the build.
+ * Labels and other cells do not affect the key.
  */
 public final class CellKeys {
-    /** Settings that choose the cells and have no effect within one. */
+    /** Matches the settings that select cells but have no effect within a cell. */
     private static final Pattern OTHERS =
             Pattern.compile("(name|description|assert|peers|k|metric|policies|seeds|sweep|where)([.\\[].*)?");
 
@@ -37,12 +38,12 @@ public final class CellKeys {
         this.data = data;
     }
 
-    /** The keys of a sweep; reads its data files and the program once. */
+    /** Prepares the keys of a sweep; reads its data files and Egoist's classes once. */
     public static CellKeys of(Sweep sweep, Grid grid) throws IOException {
         return of(sweep, grid, Build.fingerprint());
     }
 
-    /** The keys that another build gives the cells, as long as it knows the same settings. */
+    /** Prepares the keys that another build would compute, provided that it has the same set of settings. */
     public static CellKeys of(Sweep sweep, Grid grid, String build) throws IOException {
         List<Path> files = new ArrayList<>();
         List<Path> ofPolicies = new ArrayList<>();
@@ -60,12 +61,12 @@ public final class CellKeys {
         return keys;
     }
 
-    /** The fingerprint of the build. */
+    /** Returns the fingerprint of the build. */
     public String build() {
         return build;
     }
 
-    /** Hashes of the data files, by absolute path. */
+    /** Returns the hashes of the data files, by absolute path. */
     public Map<String, String> data() {
         Map<String, String> texts = new LinkedHashMap<>();
         data.hashes().forEach((file, hash) -> texts.put(file.toString(), hash));
@@ -82,7 +83,7 @@ public final class CellKeys {
         return text.toString();
     }
 
-    /** The key, 40 hexadecimal digits. */
+    /** Returns a cell's key as 40 hexadecimal digits. */
     public String key(Cell cell) {
         Scenario scenario = grid.scenario(cell);
         String text = shared.get(cell.point()) + tried(scenario, cell) + "policy "
@@ -92,7 +93,7 @@ public final class CellKeys {
         return Hash.of(text).substring(0, 40);
     }
 
-    /** Newcomers try every policy of the scenario, with k links each. */
+    /** Returns the part of the key for newcomers, which try every policy of the scenario with k links each. */
     private String tried(Scenario scenario, Cell cell) {
         if (scenario.game().newcomers() == 0) {
             return "";
@@ -104,8 +105,8 @@ public final class CellKeys {
     }
 
     /**
-     * A program or file counts by its content, not by its name: an edit runs the cells of that policy or metric anew, and no
-     * others.
+     * Returns the part of the key for a policy or metric. Programs and files count by content, not by name, so an edit
+     * invalidates only the cells that use them.
      */
     private String given(Scenario.Chosen<?> chosen) {
         Program program = chosen.selection().program();

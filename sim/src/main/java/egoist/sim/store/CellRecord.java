@@ -13,11 +13,11 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that is kept of a finished cell, enough to write its part of every file.
+ * The stored result of a finished cell, sufficient to write its rows of every result file.
  *
- * @param figures the replication without its detail
- * @param places rows of {@code peers.csv} for its world
- * @param notes remarks about its world
+ * @param figures the replication without its time series and other detail
+ * @param places the rows of {@code peers.csv} for its world
+ * @param notes notes for the user about its world
  */
 public record CellRecord(Replication figures, CellRows rows, List<List<String>> places, List<String> notes) {
     public CellRecord {
@@ -25,16 +25,16 @@ public record CellRecord(Replication figures, CellRows rows, List<List<String>> 
         notes = List.copyOf(notes);
     }
 
-    /** Runs a cell; null if it was stopped. */
+    /** Runs a cell and returns its record, or null if it was stopped. */
     public static @Nullable CellRecord run(Experiment experiment, Cell cell, BooleanSupplier stopped) {
         return experiment.run(
                 cell, stopped, (replication, world) -> of(replication, world, experiment.popularity(cell)));
     }
 
     /**
-     * What is kept of a replication and the world it was run in.
+     * Creates the record of a replication and the world that it ran in.
      *
-     * @param popularity how much the others care for each peer on average, empty where all are cared for alike
+     * @param popularity the mean weight that other peers give to each peer; empty if all weights are equal
      */
     private static CellRecord of(Replication replication, World world, double[] popularity) {
         return new CellRecord(
@@ -53,7 +53,7 @@ public record CellRecord(Replication figures, CellRows rows, List<List<String>> 
         return notes;
     }
 
-    /** A world's places in the form the result files want. */
+    /** Adapts a world to the interface from which {@code peers.csv} is written. */
     private record WorldPlaces(World world, int[] rows, double[] popularities) implements ResultFiles.PeerPlaces {
         @Override
         public int peers() {

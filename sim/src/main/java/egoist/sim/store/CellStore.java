@@ -12,11 +12,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
- * The finished cells of a folder, one file each, named by the cell's {@link CellKeys key}. A file appears whole or not at all,
- * whatever kills the process or fills the disk; one that was damaged later counts as missing. Safe for use by many threads.
+ * Stores the finished cells of a result folder, one file each, named by the cell's {@link CellKeys key}. Files are
+ * written atomically, even if the process is killed or the disk is full. A file that is damaged later counts as
+ * missing. Thread-safe.
  */
 public final class CellStore {
-    /** Its folder within that of a run. */
+    /** The name of the store's subfolder in a result folder. */
     public static final String FOLDER = "cells";
 
     private final Path directory;
@@ -27,29 +28,29 @@ public final class CellStore {
         this.times = new CellTimes(directory);
     }
 
-    /** The store in the folder of a run, made if there is none. */
+    /** Opens the store of a result folder, creating it if necessary. */
     public static CellStore in(Path runFolder) throws IOException {
         Path directory = runFolder.resolve(FOLDER);
         Files.createDirectories(directory);
         return new CellStore(directory);
     }
 
-    /** The store in the folder of a run to look into; nothing is made, and without a folder nothing is in it. */
+    /** Opens the store of a result folder for reading, without creating it. A missing store is empty. */
     public static CellStore existing(Path runFolder) {
         return new CellStore(runFolder.resolve(FOLDER));
     }
 
-    /** How long its cells took. */
+    /** Returns the recorded run times of the cells. */
     public CellTimes times() {
         return times;
     }
 
-    /** Whether there is a file for this key. */
+    /** Returns whether there is a file for this key. */
     public boolean has(String key) {
         return Files.exists(file(key));
     }
 
-    /** What is kept of a cell, unless it is missing or damaged. */
+    /** Reads the record of a cell; returns empty if it is missing or damaged. */
     public Optional<CellRecord> read(String key, Cell cell) throws IOException {
         byte[] bytes;
         try {
@@ -64,7 +65,7 @@ public final class CellStore {
         }
     }
 
-    /** Keeps a cell: written to another name, forced to the disk, then renamed. */
+    /** Stores a cell atomically: writes a temporary file, forces it to disk, then renames it. */
     public void write(String key, byte[] bytes) throws IOException {
         Path half = Files.createTempFile(directory, key, ".tmp");
         try {
@@ -82,18 +83,18 @@ public final class CellStore {
         }
     }
 
-    /** Where a cell that is not finished may keep checkpoints; they go when it is stored or forgotten. */
+    /** Returns the checkpoint path of an unfinished cell. The file is deleted when the cell is stored or forgotten. */
     public Path checkpoint(String key) {
         return directory.resolve(key + ".checkpoint");
     }
 
-    /** Forgets a cell. */
+    /** Deletes a cell's record and checkpoint. */
     public void forget(String key) throws IOException {
         Files.deleteIfExists(file(key));
         Files.deleteIfExists(checkpoint(key));
     }
 
-    /** Removes the unfinished files of a killed process. */
+    /** Deletes the temporary files that a killed process left behind. */
     public void sweepUp() throws IOException {
         try (var files = Files.newDirectoryStream(directory, "*.tmp")) {
             for (Path half : files) {

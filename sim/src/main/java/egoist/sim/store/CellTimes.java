@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How long finished cells took, {@code KEY SECONDS} a line beside them: for estimates, never for results. Lines are only added; what
- * a killed process left half written is passed over. Safe for use by many threads.
+ * Records the run times of finished cells as {@code KEY SECONDS} lines, for time estimates only. The file is
+ * append-only, and incomplete lines left by a killed process are ignored. Thread-safe.
  */
 public final class CellTimes {
     private static final String FILE = "times.txt";
@@ -25,7 +25,7 @@ public final class CellTimes {
         this.file = directory.resolve(FILE);
     }
 
-    /** Keeps the time of a cell. */
+    /** Appends the run time of a cell. */
     public synchronized void add(String key, double seconds) throws IOException {
         long millis = Math.max(0, Math.round(seconds * 1000));
         String line = "\n" + key + " " + millis / 1000 + "."
@@ -33,7 +33,7 @@ public final class CellTimes {
         Files.writeString(file, line, StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
-    /** Seconds by key, the latest of each; empty where none were kept. */
+    /** Returns the latest run time in seconds for each key; empty if none were recorded. */
     public Map<String, Double> read() {
         Map<String, Double> seconds = new HashMap<>();
         try {
@@ -46,7 +46,7 @@ public final class CellTimes {
         } catch (NoSuchFileException e) {
             return Map.of();
         } catch (IOException e) {
-            return Map.of(); // an estimate is worth no refusal
+            return Map.of(); // The times only improve an estimate, so an unreadable file must not fail the run.
         }
         return seconds;
     }

@@ -12,13 +12,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The data files a sweep is made with and the hashes of their contents. Of a file with a number in its name all that differ
- * only in numbers count, because it may be the first of a series; of a folder all that is in it.
+ * The content hashes of a sweep's data files. A file with a number in its name may start a series, so all files whose
+ * names differ only in numbers are included. A folder includes all its files.
  *
- * @param hashes by absolute path
+ * @param hashes the hashes by absolute path
  */
 public record DataFiles(Map<Path, String> hashes) {
-    /** Reads the files once. */
+    /** Hashes the files and their series, reading each file once. */
     public static DataFiles of(Collection<Path> files) throws IOException {
         Map<Path, String> hashes = new TreeMap<>();
         for (Path file : files) {
@@ -31,7 +31,7 @@ public record DataFiles(Map<Path, String> hashes) {
         return new DataFiles(hashes);
     }
 
-    /** These and the files of policies, each by itself. */
+    /** Returns a copy that also has the hashes of the given policy files, without their series. */
     DataFiles with(Collection<Path> alone) throws IOException {
         Map<Path, String> more = new TreeMap<>(hashes);
         for (Path file : alone) {
@@ -65,12 +65,12 @@ public record DataFiles(Map<Path, String> hashes) {
         return name.replaceAll("[0-9]+", "#");
     }
 
-    /** The hash of one of the files. */
+    /** Returns the hash of one of the files. */
     String hash(Path file) {
         return Objects.requireNonNull(hashes.get(file), "a file of the sweep");
     }
 
-    /** The hashes of some of the files and their series, as one text. */
+    /** Returns the names and hashes of the given files and their series, one per line. */
     String text(Collection<Path> files) throws IOException {
         StringBuilder text = new StringBuilder();
         for (Path file : files) {

@@ -22,9 +22,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The cells that another build of Egoist left in the folder of a complete run. Their keys follow from all settings that build knew
- * and cannot be computed again, so a cell is found by the fingerprint and cost in its line of {@code runs.csv}. Cells may share both
- * and still differ, as when an axis changes only what is measured on the final overlay; the rows of the other CSV files decide then.
+ * Finds the stored cells of a complete run that another build of Egoist made. Their keys depend on that build's set of
+ * settings and cannot be recomputed, so a cell is found by the fingerprint and cost in its line of {@code runs.csv}.
+ * Two cells can share both and still differ, for example if an axis changes only what is measured on the final
+ * overlay. The rows of the other CSV files then decide.
  */
 public final class FinishedCells {
     private final Path folder;
@@ -35,7 +36,11 @@ public final class FinishedCells {
     /** For each CSV file read so far, the hash code of each cell's rows. */
     private final Map<String, Map<List<String>, Integer>> written = new HashMap<>();
 
-    /** @param any some cell, to read the records with */
+    /**
+     * Indexes the stored cells of a result folder.
+     *
+     * @param any an arbitrary cell, needed only to decode the records
+     */
     public FinishedCells(Path runFolder, Cell any) throws IOException {
         ResultFolder results = ResultFolder.open(runFolder);
         this.folder = runFolder;
@@ -66,7 +71,10 @@ public final class FinishedCells {
         return traceHash + " " + Numbers.text(cost);
     }
 
-    /** Returns the record of the cell whose line is the {@code position}-th, from 0; empty if that line is another cell's. */
+    /**
+     * Returns the record for line {@code position} (from 0) of {@code runs.csv}; empty if that line belongs to another
+     * cell.
+     */
     public Optional<CellRecord> read(int position, Cell cell) throws IOException {
         if (position >= runs.size()) {
             return Optional.empty();
@@ -92,7 +100,10 @@ public final class FinishedCells {
         return Optional.ofNullable(best);
     }
 
-    /** Counts the CSV files in which the rows of a cell are those of a record. Not all need to be: long files are cut off. */
+    /**
+     * Counts the CSV files in which a cell's rows equal those of a record. Long files are truncated, so not all need
+     * to match.
+     */
     private int agreement(CellRecord record, Cell cell) throws IOException {
         List<String> identity = new ArrayList<>(
                 List.of(cell.label(), "" + cell.degree(), "" + cell.peers(), cell.metric(), "" + cell.seed()));
@@ -105,7 +116,10 @@ public final class FinishedCells {
         return agreement;
     }
 
-    /** Returns {@link List#hashCode} of each cell's rows without the columns that identify the cell, by those columns. */
+    /**
+     * Returns the {@link List#hashCode} of each cell's rows in a CSV file. The columns that identify the cell form the
+     * key and are not hashed.
+     */
     private Map<List<String>, Integer> written(String name) throws IOException {
         Map<List<String>, Integer> hashes = written.get(name);
         if (hashes != null) {

@@ -14,7 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads cells of version 1, that of commit 915b121: numbers in network order, and texts in UTF-8 behind their length. */
+/** Reads cell files of version 1, that of commit 915b121: big-endian numbers and length-prefixed UTF-8 strings. */
 final class FirstCellFormat {
     static final int VERSION = 1;
     private static final int MOST_BYTES = 1 << 28;
@@ -31,7 +31,11 @@ final class FirstCellFormat {
 
     private FirstCellFormat() {}
 
-    /** @param bytes behind the version, unpacked */
+    /**
+     * Decodes a record.
+     *
+     * @param bytes the decompressed bytes after the version byte
+     */
     static CellRecord decode(InputStream bytes, Cell cell) throws IOException {
         DataInputStream in = new DataInputStream(bytes);
         List<Double> values = new ArrayList<>();

@@ -11,16 +11,16 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
-/** SHA-256, in hexadecimal digits. */
+/** Computes SHA-256 hashes in hexadecimal. */
 public final class Hash {
     private Hash() {}
 
-    /** Of a text. */
+    /** Hashes the UTF-8 bytes of a string. */
     public static String of(String text) {
         return Sha256.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Of the content of a file. */
+    /** Hashes the contents of a file. */
     public static String of(Path file) throws IOException {
         MessageDigest digest = Sha256.digest();
         try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs cells that are not in the store yet and puts them there; of the others it only reads the figures. */
+/** Returns a cell's figures from the store, after running and storing the cell if it is missing. */
 public final class StoredRun implements CellRun {
     private final Experiment experiment;
     private final CellStore store;

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Links from a file, which every peer keeps: an overlay found by other means, to be compared with policies. What the registry makes
- * only holds the file; {@link #in} has the links of one world.
+ * A policy that keeps fixed links from a file, so that an overlay built by other means can be compared with policies.
+ * The instance from the registry only holds the file; {@link #in} selects the links for one world.
  */
 public final class FixedWirings implements WiringPolicy {
     private static final List<Parameter> PARAMETERS = List.of(
@@ -42,7 +42,7 @@ public final class FixedWirings implements WiringPolicy {
         this.wirings = wirings;
     }
 
-    /** The policies and this one, in a registry of their own. */
+    /** Returns a new registry with the given policies and this one. */
     public static Registry<WiringPolicy> besides(Registry<WiringPolicy> policies) {
         Registry<WiringPolicy> all = new Registry<>(policies.kind());
         policies.entries()
@@ -59,22 +59,22 @@ public final class FixedWirings implements WiringPolicy {
     }
 
     /**
-     * What the links are wanted for; a file that tells several settings apart has those of this one.
+     * The setting for which links are requested. It selects the rows of a file that covers several settings.
      *
      * @param degree k
-     * @param names of the places of all peers; empty where unknown
+     * @param names the name of each peer's place; an empty string if unknown
      */
     public record Wanted(String metric, int degree, int seed, List<String> names) {
-        /** The values of the columns after the policy. */
+        /** Returns the values that the file's columns metric, n, k and seed must have. */
         private List<String> values() {
             return List.of(metric, Integer.toString(names.size()), Integer.toString(degree), Integer.toString(seed));
         }
     }
 
     /**
-     * The policy of one world.
+     * Returns the policy with the links for one world.
      *
-     * @throws DataException if the file has no links for it, or others than its peers can have
+     * @throws DataException if the file has no links for it, or links that its peers cannot have
      */
     public FixedWirings in(Wanted wanted) {
         List<List<Integer>> targets = new ArrayList<>();
@@ -115,7 +115,7 @@ public final class FixedWirings implements WiringPolicy {
         return new FixedWirings(links, of, all);
     }
 
-    /** Whether the file names peers by their numbers, and does not tell seeds apart. */
+    /** Returns whether the file identifies peers by number and has no seed column. */
     public boolean sameNumbersForAllSeeds() {
         return !links.columns().contains("seed")
                 && links.links().values().stream()
@@ -123,7 +123,7 @@ public final class FixedWirings implements WiringPolicy {
                         .allMatch(link -> link.from().matches("[0-9]+"));
     }
 
-    /** The links of the file that are of this setting. */
+    /** Returns the links of the file that belong to the requested setting. */
     private List<Ends> chosen(Wanted wanted) {
         Map<List<String>, List<Ends>> left = links.links();
         List<String> values = wanted.values();
@@ -160,7 +160,7 @@ public final class FixedWirings implements WiringPolicy {
         return of.keySet().stream().map(key -> key.get(column)).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** A peer by its number, or by the name of its place. */
+    /** Returns the id of the peer with the given number or place name. */
     private static int peer(String called, Ends link, List<String> names) {
         if (called.matches("[0-9]{1,9}") && Integer.parseInt(called) < names.size()) {
             return Integer.parseInt(called);
