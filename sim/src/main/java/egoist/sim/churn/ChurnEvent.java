@@ -1,14 +1,17 @@
 package egoist.sim.churn;
 
-/** One peer coming or going at one moment of virtual time. An event that does not fit the peer's state changes nothing. */
+/**
+ * A peer joining or departing at a moment of virtual time. An event that does not match the peer's state has no
+ * effect.
+ */
 public record ChurnEvent(long atMicros, int peer, Kind kind) {
-    /** What happens. */
+    /** The type of event. */
     public enum Kind {
-        /** An absent peer starts a new life under its old id. */
+        /** An absent peer starts a new incarnation with its previous id. */
         JOIN,
         /** A present peer announces its departure and leaves. */
         LEAVE,
-        /** A present peer goes without a word. */
+        /** A present peer stops without notifying the others. */
         CRASH
     }
 }

@@ -4,15 +4,15 @@ import egoist.sim.data.FileSummary;
 import egoist.sim.random.SeedStreams;
 import java.util.List;
 
-/** A law by which peers come and go; every policy of a replication meets the same events. */
+/** Generates the joins and departures of peers. All policies in a replication get the same events. */
 public interface ChurnModel {
     /**
-     * All joins and departures before {@code untilMicros} among peers 0 to {@code peers - 1}, in order of time. All peers are
+     * Returns all events before {@code untilMicros} for peers 0 to {@code peers - 1}, sorted by time. All peers are
      * present at the start, except those whose first event is a join.
      */
     List<ChurnEvent> events(int peers, long untilMicros, SeedStreams seeds);
 
-    /** What was understood of the file it read; empty if there is none. */
+    /** Returns the summary of the model's data file; empty if it has none. */
     default List<FileSummary> data() {
         return List.of();
     }

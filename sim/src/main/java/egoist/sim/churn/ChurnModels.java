@@ -46,7 +46,7 @@ public final class ChurnModels {
 
     private ChurnModels() {}
 
-    /** A fresh registry of all churn models; the default comes first. */
+    /** Returns a new registry of all churn models, with the default first. */
     public static Registry<ChurnModel> registry() {
         return new Registry<ChurnModel>("churn model")
                 .add("none", "all peers stay", List.of(), parameters -> (peers, until, seeds) -> List.of())
@@ -86,9 +86,9 @@ public final class ChurnModels {
     }
 
     /**
-     * What is understood of a file of sessions.
+     * Reads a file of sessions and returns its summary.
      *
-     * @throws egoist.sim.data.DataException if it is none
+     * @throws egoist.sim.data.DataException if the file is not a valid trace
      */
     public static FileSummary summary(Path file) {
         return TraceFile.read(file).summary();

@@ -4,22 +4,22 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * How much coming and going there is, as the paper counts it (EGOIST, CoNEXT 2008, section 4.4): each event that turns the set of
- * present peers U into U' counts |U xor U'| / max(|U|, |U'|), and their sum is divided by the time observed. At 50 peers, 0.01
- * per second is one event every two seconds.
+ * The churn rate as the paper defines it (EGOIST, CoNEXT 2008, section 4.4). An event that changes the set of present
+ * peers from U to U' contributes |U xor U'| / max(|U|, |U'|), and the sum is divided by the observed time. With 50
+ * peers, a rate of 0.01 per second is one event every two seconds.
  *
  * @param perSecond the churn rate
- * @param meanPresent peers present, on average over the time observed
- * @param joins events that brought a peer
- * @param departures events that took one
+ * @param meanPresent the time-averaged number of present peers
+ * @param joins the number of joins
+ * @param departures the number of departures
  */
 public record ChurnRate(double perSecond, double meanPresent, int joins, int departures) {
     /**
-     * The churn rate between two moments.
+     * Computes the churn rate over an interval.
      *
-     * @param events of a {@link ChurnModel}, in order of time
-     * @param peers number of ids
-     * @throws IllegalArgumentException if no time lies between the moments
+     * @param events the events of a {@link ChurnModel}, sorted by time
+     * @param peers the number of peer ids
+     * @throws IllegalArgumentException if the interval is empty
      */
     public static ChurnRate of(List<ChurnEvent> events, int peers, long fromMicros, long untilMicros) {
         if (untilMicros <= fromMicros) {
@@ -54,7 +54,7 @@ public record ChurnRate(double perSecond, double meanPresent, int joins, int dep
         return new ChurnRate(sum / (span / 1e6), peerMicros / span, joins, departures);
     }
 
-    /** All are present at the start, except those whose first event is a join. */
+    /** Returns the peers that are present at the start: all except those whose first event is a join. */
     private static BitSet atStart(List<ChurnEvent> events, int peers) {
         BitSet present = new BitSet(peers);
         present.set(0, peers);

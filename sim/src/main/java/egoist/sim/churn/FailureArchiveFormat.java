@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Events of the Failure Trace Archive ({@code event_trace.tab}): from when to when, in Unix time, a node was available (type 1) or
- * was not (any other). Nodes were watched at different times; before and after, each goes on as while it was, over and over, so
- * that what happened to several at once still does.
+ * The Failure Trace Archive's {@code event_trace.tab}. Each row is an interval in Unix time during which a node was
+ * available (type 1) or unavailable (any other type). Nodes were observed during different periods. Each node's period
+ * repeats before and after itself, which keeps simultaneous failures simultaneous.
  */
 final class FailureArchiveFormat {
     private static final String[] NODE = {"node_id", "node_name", "resource_id"};
@@ -62,7 +62,7 @@ final class FailureArchiveFormat {
         return new SessionTrace(file, "Failure Trace Archive", read, begin, true);
     }
 
-    /** Turns the time a node was watched so that what happened at a moment of the trace stays there. */
+    /** Adds a node, rotating its sessions so that they keep their time in the trace when its period repeats. */
     private static void node(List<Event> events, long begin, List<SessionTrace.Node> into) {
         long first = events.get(0).start;
         long span = events.stream().mapToLong(Event::stop).max().orElse(first) - first;

@@ -7,19 +7,19 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Each peer alternates, independently of all others, between being there for a session and being away for an absence. The
- * churn rate as the paper counts it ({@link ChurnRate}) is 2 / mean session per second.
+ * Each peer alternates between sessions and absences, independently of the others. The {@link ChurnRate} is 2 divided
+ * by the mean session length in seconds.
  *
- * @param sessions lengths of sessions
- * @param absences lengths of absences
- * @param crashes share of the departures that happen without a word, 0 to 1
- * @param beginMicros earliest departure
+ * @param sessions the distribution of session lengths
+ * @param absences the distribution of absence lengths
+ * @param crashes the share of departures that are crashes, 0 to 1
+ * @param beginMicros the time before which no peer departs
  */
 record OnOffChurn(Lengths sessions, Lengths absences, double crashes, long beginMicros) implements ChurnModel {
-    /** A distribution of lengths of time. */
+    /** A distribution of durations. */
     @FunctionalInterface
     interface Lengths {
-        /** A draw in microseconds, from one uniform number in (0, 1]. */
+        /** Maps a uniform random number in (0, 1] to a duration in microseconds. */
         double micros(double uniform);
     }
 
@@ -43,7 +43,10 @@ record OnOffChurn(Lengths sessions, Lengths absences, double crashes, long begin
         return events;
     }
 
-    /** At least a millisecond, so that a peer never comes and goes at one moment; at most some 30,000 years. */
+    /**
+     * Draws a duration of at least 1 ms, so that a peer never joins and departs at the same moment, and at most about
+     * 30,000 years.
+     */
     private static long draw(Lengths lengths, SplitMix64 random) {
         return (long) Math.max(1_000, Math.min(1e18, lengths.micros(1 - random.nextDouble())));
     }

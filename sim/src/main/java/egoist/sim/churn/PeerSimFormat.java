@@ -9,9 +9,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line a node, as PeerSim has it: its name, when it was first seen, 1 if it was up then, its time zone, and then the lengths in
- * ms of what it was by turns, up or down. Each node's trace begins when it was first seen. The order of the second and third field
- * tells the two spellings apart: {@code user,start_s,first_online,...} with a header, {@code user first_online start_ms ...} without.
+ * PeerSim's session trace, with one row for each node: its name, when it was first seen, 1 if it was up at that time,
+ * its time zone, and then the lengths in ms of its alternating up and down periods. Each node's trace starts when it
+ * was first seen. With a header the columns are {@code user,start_s,first_online,...}; without one they are
+ * {@code user first_online start_ms ...}.
  */
 final class PeerSimFormat {
     private static final int LENGTHS_FROM = 4;
@@ -22,7 +23,7 @@ final class PeerSimFormat {
         return row.text(0).equalsIgnoreCase("user") && row.column("first_online") == 2;
     }
 
-    /** Whether a line without a header is a node of PeerSim. */
+    /** Returns whether a row has the layout of a node in the variant without a header. */
     static boolean isNode(Table.Row row) {
         return row.size() > LENGTHS_FROM
                 && row.text(1).matches("[01]")

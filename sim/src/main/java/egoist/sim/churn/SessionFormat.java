@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One line a session: {@code node,up_s,down_s}, in seconds from the beginning of the trace or in Unix time. Sessions of no length
- * do not count, and one without an end lasts as long as the trace, which ends with the last session.
+ * A table with one row for each session: {@code node,up_s,down_s}, in seconds from the start of the trace, in Unix
+ * time, or as dates. Sessions of zero length are ignored. A session without an end lasts until the latest time in the
+ * file.
  */
 final class SessionFormat {
     private static final String[] NODE = {"node", "node_id", "host", "peer", "user", "id", "name"};

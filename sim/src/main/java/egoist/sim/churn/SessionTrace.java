@@ -9,20 +9,23 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * When measured nodes were up.
+ * The periods during which measured nodes were up.
  *
- * @param form the kind of the file, for messages
- * @param nodes one for each node of the file, in its order
- * @param beginMicros Unix time of the beginning of the trace; 0 if the file has none
- * @param joinsEnds whether the summary counts the last and the first session of a node as one if they touch the ends of the trace
+ * @param form the name of the file's format
+ * @param nodes in the order of the file
+ * @param beginMicros the Unix time at which the trace starts; 0 if its times are relative
+ * @param joinsEnds whether the summary counts the last and the first session of a node as one if they touch the ends
+ *     of the trace
  */
 record SessionTrace(Path file, String form, List<Node> nodes, long beginMicros, boolean joinsEnds) {
-    /** The time of the trace that a scenario means, who may count from its beginning or in Unix time as the file does. */
+    /**
+     * Converts a scenario's time, which is either relative or in Unix time, to the time since the start of the trace.
+     */
     long since(long micros) {
         return beginMicros > 0 && micros >= beginMicros ? micros - beginMicros : micros;
     }
 
-    /** What was understood: how many nodes, how long their sessions are, and how much of the time they are present. */
+    /** Returns the number of nodes, the lengths of their sessions, and the share of time that they are present. */
     FileSummary summary() {
         List<Double> lengths = new ArrayList<>();
         double up = 0;
@@ -41,14 +44,17 @@ record SessionTrace(Path file, String form, List<Node> nodes, long beginMicros, 
     }
 
     /**
-     * One node.
+     * The sessions of one node.
      *
-     * @param upMicros when each of its sessions began, ascending; none for a node that was never up
-     * @param downMicros when each ended, after its beginning and before the next begins
-     * @param spanMicros how long it was observed, from 0; at least the end of its last session
+     * @param upMicros the start of each session, ascending; empty for a node that was never up
+     * @param downMicros the end of each session, no later than the start of the next
+     * @param spanMicros how long the node was observed; at least the end of its last session
      */
     record Node(long[] upMicros, long[] downMicros, long spanMicros) {
-        /** Lengths of its sessions. As a trace begins again at its end, a session at the end goes on at the beginning. */
+        /**
+         * Returns the session lengths. With {@code joinEnds}, a session that reaches the end of the trace continues
+         * into one at its start.
+         */
         List<Long> lengths(boolean joinEnds) {
             List<Long> lengths = new ArrayList<>();
             int last = upMicros.length - 1;
@@ -61,7 +67,7 @@ record SessionTrace(Path file, String form, List<Node> nodes, long beginMicros, 
             return lengths;
         }
 
-        /** Whether it was seen both up and down. */
+        /** Returns whether the node was observed both up and down. */
         boolean changes() {
             return upMicros.length > 1 || upMicros[0] > 0 || downMicros[0] < spanMicros;
         }

@@ -12,7 +12,10 @@ import java.time.temporal.ChronoField;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Times in a column of a trace: numbers in the unit of its name, or dates. */
+/**
+ * Parses the times in one column of a trace: dates, or numbers in the unit that the heading specifies (seconds by
+ * default).
+ */
 final class TimeColumn {
     private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d.*");
 
@@ -22,17 +25,19 @@ final class TimeColumn {
 
     private static final double MAX_MICROS = 1e18;
 
-    /** Times later than this after 1970, in 1985, count from 1970. */
+    /** Larger times (after 1985) are read as Unix time. */
     private static final long UNIX_MICROS = 500_000_000_000_000L;
 
-    /** Seconds of Unix time have ten digits, milliseconds thirteen. */
+    /** Unix time has ten digits in seconds and thirteen in milliseconds. */
     private static final double MILLIS_FROM = 1e11;
 
     private final int column;
     private final double micros;
     private final boolean said;
 
-    /** @param header whose cell may end in a unit, as {@code up_s} and {@code start_ms} do */
+    /**
+     * @param header the header row, whose cell may end in a unit, as in {@code up_s} or {@code start_ms}
+     */
     TimeColumn(Table.Row header, int column) {
         this.column = column;
         String name = header.text(column);
@@ -41,7 +46,7 @@ final class TimeColumn {
         this.micros = said && unit != null ? unit.factor() : Unit.SECONDS.factor();
     }
 
-    /** Microseconds of a line's time. */
+    /** Returns a row's time in microseconds. */
     long of(Table.Row row) {
         String text = row.text(column);
         if (DATE.matcher(text).matches()) {
@@ -81,7 +86,7 @@ final class TimeColumn {
         }
     }
 
-    /** A length of time, or one since the beginning of the trace. */
+    /** Converts a duration or a relative time to microseconds and checks its range. */
     static long micros(Table.Row row, int column, double number, double unitMicros) {
         if (Double.isNaN(number)) {
             throw row.wrong("'" + row.text(column) + "' is not a length of time");
@@ -92,7 +97,7 @@ final class TimeColumn {
         return Math.round(number * unitMicros);
     }
 
-    /** What to take from all times, of which this is the earliest: nothing, unless they count from 1970. */
+    /** Returns the start of the trace: the earliest time if that is Unix time, otherwise 0. */
     static long beginning(long earliest) {
         return earliest >= UNIX_MICROS ? earliest : 0;
     }

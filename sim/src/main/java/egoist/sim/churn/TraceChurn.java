@@ -8,19 +8,20 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Peers come and go as measured nodes did, with time compressed to raise churn as the paper does (EGOIST, CoNEXT 2008, section
- * 4.4). Each replication draws its nodes anew among those that are up at some time of the run. A trace that is used up begins again.
+ * Replays the sessions of measured nodes, with time compressed to raise the churn as in the paper (EGOIST, CoNEXT
+ * 2008, section 4.4). Each replication draws its own nodes from those that are up at some time during the run. The
+ * trace repeats when it ends.
  *
- * @param changingOnly whether nodes that were never seen to change are left out
- * @param fromMicros time of the trace at which the run begins
- * @param compression seconds of the trace that pass in a second
- * @param crashes share of the departures that happen without a word, 0 to 1
- * @param beginMicros virtual time at which the trace begins to pass; until then everyone is as at its beginning
+ * @param changingOnly whether nodes that were always up are left out
+ * @param fromMicros the trace time at which the run starts
+ * @param compression the seconds of trace time that pass in one second of virtual time
+ * @param crashes the share of departures that are crashes, 0 to 1
+ * @param beginMicros the virtual time at which the replay starts; until then, all peers keep their initial state
  */
 record TraceChurn(
         SessionTrace trace, boolean changingOnly, long fromMicros, double compression, double crashes, long beginMicros)
         implements ChurnModel {
-    /** Sessions and absences shorter than this do not happen. */
+    /** Shorter sessions and absences are skipped. */
     private static final long SHORTEST_MICROS = 1_000;
 
     @Override
@@ -53,7 +54,7 @@ record TraceChurn(
         return List.of(trace.summary());
     }
 
-    /** Goes through the sessions of one node from the beginning of the run on, round after round. */
+    /** Adds the events of one peer, repeating its node's sessions until the run ends. */
     private void live(int peer, SessionTrace.Node node, long untilMicros, SplitMix64 random, List<ChurnEvent> events) {
         long upSince = Long.MIN_VALUE;
         long downSince = Long.MIN_VALUE;
@@ -91,7 +92,7 @@ record TraceChurn(
         }
     }
 
-    /** When, in time of the trace, the node is first up from the beginning of the run on. */
+    /** Returns the trace time at which the node's first session of the run starts. */
     private long firstSession(SessionTrace.Node node) {
         long round = fromMicros / node.spanMicros();
         for (int i = 0; i < node.upMicros().length; i++) {

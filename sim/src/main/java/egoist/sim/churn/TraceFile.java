@@ -7,18 +7,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Reads measured sessions from a table in any usual spelling, in one of these forms:
+ * Reads measured sessions from a table in one of these formats:
  *
  * <ul>
- *   <li>{@code node,up_s,down_s,...}: one line a session; see {@link SessionFormat}.
- *   <li>{@code user,start_s,first_online,tz_hours,...}, and the same without a header as PeerSim has it: one line a node; see
- *       {@link PeerSimFormat}.
- *   <li>{@code event_trace.tab} of the Failure Trace Archive: one line for each time a node was available or not; see {@link
- *       FailureArchiveFormat}.
+ *   <li>{@code node,up_s,down_s}, with one row for each session; see {@link SessionFormat}.
+ *   <li>PeerSim's trace, with one row for each node; see {@link PeerSimFormat}.
+ *   <li>The Failure Trace Archive's {@code event_trace.tab}; see {@link FailureArchiveFormat}.
  * </ul>
  */
 final class TraceFile {
-    /** Titles there may be above the header. */
+    /** The most rows above the header. */
     private static final int MOST_TITLES = 20;
 
     /** Estimates of the heap that a trace needs while it is read and summarized. */
@@ -28,7 +26,9 @@ final class TraceFile {
 
     private TraceFile() {}
 
-    /** @throws DataException naming the file, the line and the mistake, if it is no trace */
+    /**
+     * @throws DataException if the file is not a valid trace
+     */
     static SessionTrace read(Path file) {
         DataFile data = DataFile.of(file);
         if (data.isFolder()) {

@@ -3,18 +3,17 @@ package egoist.sim.data;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number as people write it, with its unit where it carries one: {@code 42}, {@code 58.01ms}, {@code 118555 us}, {@code
- * 100Mbps}.
+ * A number with an optional unit, such as {@code 42}, {@code 58.01ms}, {@code 118555 us} or {@code 100Mbps}.
  *
- * @param number NaN if the text is no number, or one with something behind it that is no unit
+ * @param number NaN if the text is not a number, or if the number is followed by something other than a unit
  */
 public record Amount(double number, @Nullable Unit unit) {
     private static final Amount NONE = new Amount(Double.NaN, null);
 
-    /** Longest text that is looked at; no number people write is longer. */
+    /** Longer texts are not parsed. */
     private static final int LONGEST = 64;
 
-    /** What a text says; never throws. */
+    /** Parses a text. Never throws. */
     public static Amount of(String text) {
         String plain = text.strip();
         if (plain.length() > LONGEST) {
@@ -39,7 +38,7 @@ public record Amount(double number, @Nullable Unit unit) {
         }
     }
 
-    /** Digits, signs, points, and the e of an exponent, which a digit or a sign follows. */
+    /** Returns whether a character is a digit, a sign, a point, or an "e" that starts an exponent. */
     private static boolean belongsToNumber(String text, int at) {
         char character = text.charAt(at);
         if ((character >= '0' && character <= '9') || character == '.' || character == '-' || character == '+') {

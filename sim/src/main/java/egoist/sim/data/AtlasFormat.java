@@ -1,6 +1,6 @@
 package egoist.sim.data;
 
-/** Ping results of RIPE Atlas as its API answers: an array, one result a line, or an object around them. */
+/** Ping results from the RIPE Atlas API: an array, one result on each line, or an object that wraps them. */
 final class AtlasFormat implements Form {
     @Override
     public String id() {

@@ -11,14 +11,14 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * The ping results of RIPE Atlas in a JSON text, whatever is around them: an array of results, one result a line, or an object
- * with the results, and at times the probes with their places, in lists called {@code results}.
+ * Collects the ping results of RIPE Atlas from JSON. An enclosing object may also list the probes with their
+ * locations.
  *
- * <p>A result says which probe measured ({@code prb_id}), which address it has, and which address it measured. A probe that is
- * itself measured, as anchors are, is found by its address.
+ * <p>A result has the id of the measuring probe ({@code prb_id}), that probe's address and the target's address. A
+ * target that is itself a probe, as anchors are, is identified by its address.
  */
 final class AtlasResults {
-    /** One result: round trips in ms, negative where all packets were lost. */
+    /** One result. Round trips are in ms, and negative if all packets were lost. */
     private record Ping(long probe, String target, double average, double minimum) {}
 
     private static final int BYTES_PER_RESULT = 300;
@@ -35,7 +35,7 @@ final class AtlasResults {
         this.file = file;
     }
 
-    /** The fields of the object at hand that matter here. */
+    /** The scalar fields and the location of the current JSON object. */
     private static final class Fields {
         private final Map<String, String> texts = new HashMap<>();
         private double[] place = {Double.NaN, Double.NaN};
@@ -55,7 +55,7 @@ final class AtlasResults {
         }
     }
 
-    /** Takes a value of which the parser has the first token. */
+    /** Collects the results in the JSON value that starts at the parser's current token. */
     void take(JsonParser parser) {
         if (parser.currentToken() == JsonToken.START_ARRAY) {
             while (parser.nextToken() != JsonToken.END_ARRAY) {
@@ -89,7 +89,7 @@ final class AtlasResults {
         }
     }
 
-    /** Latitude and longitude of a point in GeoJSON, which has them the other way round. */
+    /** Returns the latitude and longitude of a GeoJSON point, which lists the longitude first. */
     private static double[] place(JsonParser parser) {
         double[] found = new double[2];
         int count = 0;
@@ -124,7 +124,6 @@ final class AtlasResults {
         }
     }
 
-    /** Puts all results into pairs. */
     void addTo(PairValues pairs, Wanted wanted) {
         if (pings.isEmpty()) {
             throw DataException.in(

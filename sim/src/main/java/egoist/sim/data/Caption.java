@@ -5,10 +5,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the words above a table say about its numbers, such as {@code # round trips in ms}.
+ * The unit and kind of delay that the text above a table specifies, as in {@code # round trips in ms}.
  *
- * @param unit null if they say none
- * @param kind null if they say neither
+ * @param unit null if the text names none
+ * @param kind null if the text specifies neither one-way nor round-trip delays
  */
 record Caption(@Nullable Unit unit, @Nullable Kind kind) {
     private static final Pattern WORD =
@@ -34,7 +34,10 @@ record Caption(@Nullable Unit unit, @Nullable Kind kind) {
         return new Caption(null, kind);
     }
 
-    /** "Us" and "s" are words too, and a time of 60 seconds may be how long somebody measured. */
+    /**
+     * Returns whether a word is meant as the unit. "us", "s" and "seconds" also occur in prose, so they count only
+     * after "in" or punctuation.
+     */
     private static boolean isMeant(String before, String word) {
         boolean plain = word.length() > 2 ? !word.startsWith("sec") : word.equals("ms") || word.startsWith("\u00b5");
         return plain || before.startsWith("in") || before.matches(".*[(\\[_:=].*");

@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.io.Reader;
 
 /**
- * The cells of a text table, one after the other, in bounded memory whatever the file holds. Blanks around a cell do not count,
- * nor do empty lines; a cell in quotes may hold anything. Lines end in LF, CR LF or CR.
+ * Streams the cells of a text table in bounded memory. Spaces around a cell, empty lines and comments are skipped. A
+ * quoted cell may contain any character. Lines end in LF, CR LF or CR.
  */
 final class CellReader implements Closeable {
-    /** Longest cell; no number and no name is longer. */
+    /** The limit is far above the length of any number or name. */
     static final int MAX_CELL_LENGTH = 512;
 
     private static final int ROOM = 1 << 16;
@@ -31,7 +31,10 @@ final class CellReader implements Closeable {
     private final char decimal;
     private final char[] characters = new char[ROOM + 1];
 
-    /** What is read of {@link #characters}: from here on, to there; a mark that ends every cell stands behind it. */
+    /**
+     * The unread part of {@link #characters} runs from {@code at} to {@code end}. A sentinel follows it, so that
+     * scanning needs no bounds check.
+     */
     private int at;
 
     private int end;
@@ -64,7 +67,7 @@ final class CellReader implements Closeable {
         }
     }
 
-    /** Goes to the next line that is not empty and no comment; false at the end of the file. */
+    /** Advances to the next line that is neither empty nor a comment; returns false at the end of the file. */
     boolean nextRow() {
         if (!rowDone) {
             throw new IllegalStateException("cells left in line " + line);
@@ -88,7 +91,7 @@ final class CellReader implements Closeable {
         }
     }
 
-    /** Goes to the next cell of the line; false when there is none left. */
+    /** Advances to the next cell of the row; returns false if there is none. */
     boolean nextCell() {
         if (rowDone) {
             return false;
@@ -110,7 +113,7 @@ final class CellReader implements Closeable {
         return true;
     }
 
-    /** Most cells are a few digits and a point: their value is known when their end is found. */
+    /** Finds the end of a cell. Most cells are plain decimals, which are parsed in the same pass. */
     private void scan() {
         char[] text = characters;
         int in = at;
@@ -173,7 +176,7 @@ final class CellReader implements Closeable {
                 || (next == END && at == end && atEnd());
     }
 
-    /** A cell in quotes; a quote within it is written twice. */
+    /** Reads a quoted cell, in which a doubled quote stands for one. */
     private void quote() {
         char closing = characters[at] == '"' ? '"' : '\u201d';
         int out = ++at;
@@ -212,7 +215,7 @@ final class CellReader implements Closeable {
         close(next);
     }
 
-    /** Passes what stands behind a cell. */
+    /** Skips the separator or line ending after a cell. */
     private void close(char next) {
         if (next == separator) {
             at++;
@@ -226,7 +229,7 @@ final class CellReader implements Closeable {
         }
         if (next == '\n' || next == '\r') {
             rowDone = true;
-            // The text of the cell stays where it is until the next one is asked for.
+            // The cell's text stays in the buffer until the next cell is requested.
             endLine();
         } else if (next == END && at == end && atEnd()) {
             rowDone = true;
@@ -273,7 +276,7 @@ final class CellReader implements Closeable {
         }
     }
 
-    /** The letter so many places on. */
+    /** Returns the character at this distance after the current position, refilling the buffer if necessary. */
     private char character(int ahead) {
         if (at + ahead >= end && !ended) {
             fill();
@@ -281,7 +284,7 @@ final class CellReader implements Closeable {
         return at + ahead >= end ? END : characters[at + ahead];
     }
 
-    /** Whether all is read; reads on if need be. */
+    /** Returns whether the input is exhausted, refilling the buffer if necessary. */
     private boolean atEnd() {
         if (at == end && !ended) {
             fill();
@@ -289,7 +292,7 @@ final class CellReader implements Closeable {
         return at == end;
     }
 
-    /** Moves what is left, from the current cell on, to the front and reads on. */
+    /** Moves the current cell and the unread characters to the front of the buffer, and fills the rest. */
     private void fill() {
         int keep = Math.min(from, at);
         if (keep == 0 && end == ROOM) {
@@ -313,32 +316,32 @@ final class CellReader implements Closeable {
         characters[end] = END;
     }
 
-    /** The number in the cell if it is written in digits and a point alone; else NaN. */
+    /** Returns the cell's number if it consists only of digits and a decimal separator, otherwise NaN. */
     double plainNumber() {
         return plain;
     }
 
-    /** The cell as text, without blanks around it and without its quotes. */
+    /** Returns the cell's text without surrounding spaces and quotes. */
     String text() {
         return new String(characters, from, to - from);
     }
 
-    /** Number of the cell within its line, from 0. */
+    /** Returns the position of the cell in its row, from 0. */
     int index() {
         return index;
     }
 
-    /** Line the cell stands in, from 1. */
+    /** Returns the line on which the cell starts, from 1. */
     int line() {
         return cellLine;
     }
 
-    /** Column the cell begins in, from 1. */
+    /** Returns the character position at which the cell starts, from 1. */
     int column() {
         return column;
     }
 
-    /** An error about the current cell: {@code file:line:column: field 5: ...}. */
+    /** Returns an error about the current cell: {@code file:line:column: field 5: ...}. */
     DataException error(String what) {
         return DataException.at(file.path(), cellLine, column, "field " + (index + 1) + ": " + what);
     }

@@ -3,8 +3,8 @@ package egoist.sim.data;
 import java.nio.file.Path;
 
 /**
- * A data file that cannot be used. The message is written for the person who gave the file: it names the file, the line and
- * column where there is one, what was found, what is allowed, and the setting that mends it.
+ * Thrown when a data file cannot be used. The message is for the user: it names the file, the line and column if
+ * known, what was found, what is allowed, and the setting that resolves the problem.
  */
 public final class DataException extends IllegalArgumentException {
     public DataException(String message) {
@@ -15,12 +15,12 @@ public final class DataException extends IllegalArgumentException {
         super(message, cause);
     }
 
-    /** An error about a whole file: {@code file: what}. */
+    /** Creates an error about a whole file: {@code file: what}. */
     public static DataException in(Path file, String what) {
         return new DataException(file + ": " + what);
     }
 
-    /** An error at a place in a text: {@code file:line:column: what}, both counted from 1. */
+    /** Creates an error at a position in a text: {@code file:line:column: what}, both counted from 1. */
     public static DataException at(Path file, int line, int column, String what) {
         return new DataException(file + ":" + line + ":" + column + ": " + what);
     }

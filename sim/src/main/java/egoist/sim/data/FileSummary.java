@@ -4,14 +4,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What was understood of one file. */
+/** A data file and the summary of how it was read. */
 public record FileSummary(Path file, Understood understood) {
     private static final int MOST_WARNINGS = 10;
 
-    /**
-     * What was understood of files that follow each other in time, as of the first of them. Warnings of the others that it does not
-     * have are kept too.
-     */
+    /** Reduces the summaries of a series of snapshots to that of the first, with the distinct warnings of all. */
     public static List<FileSummary> series(List<FileSummary> all) {
         if (all.size() < 2) {
             return all;
@@ -41,7 +38,7 @@ public record FileSummary(Path file, Understood understood) {
                         read.choices())));
     }
 
-    /** One line for people: {@code rtt.csv: matrix, 40 nodes, ...}. */
+    /** Returns the summary as one line: {@code rtt.csv: matrix, 40 nodes, ...}. */
     public String line() {
         Path name = file.getFileName();
         return (name == null ? file : name) + ": " + understood.line();

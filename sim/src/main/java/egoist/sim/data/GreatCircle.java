@@ -4,12 +4,12 @@ package egoist.sim.data;
 public final class GreatCircle {
     private static final double EARTH_RADIUS_KM = 6371.0;
 
-    /** Light in fibre covers two thirds of 299,792 km/s: microseconds per kilometre. */
+    /** The delay of light in fibre, where it travels at two thirds of 299,792 km/s. */
     public static final double MICROS_PER_KM = 1.5e6 / 299_792.458;
 
     private GreatCircle() {}
 
-    /** Kilometres between two places given in degrees (haversine formula). */
+    /** Returns the distance between two locations given in degrees, by the haversine formula. */
     public static double kilometres(double latitude, double longitude, double toLatitude, double toLongitude) {
         double a = StrictMath.toRadians(latitude);
         double b = StrictMath.toRadians(toLatitude);

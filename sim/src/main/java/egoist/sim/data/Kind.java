@@ -1,9 +1,9 @@
 package egoist.sim.data;
 
-/** What a delay counts. */
+/** Whether delays are one-way or round-trip. */
 public enum Kind {
-    /** There and back; half of it is the delay of one message. */
+    /** The time to a node and back. Half of it is the delay of one message. */
     ROUND_TRIP,
-    /** From one node to the other. */
+    /** The time from one node to another. */
     ONE_WAY
 }

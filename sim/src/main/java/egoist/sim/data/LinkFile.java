@@ -13,14 +13,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Links between peers as a file has them, without their costs: a table with a line for each link, such as {@code wirings.csv} of a
- * run, or a graph in GraphML.
+ * The links between peers in a file, without costs. The file is a table with one row for each link, such as a run's
+ * {@code wirings.csv}, or a graph in GraphML.
  *
- * @param links by what the table says they are of; for a graph, and a table that says nothing, one entry
- * @param columns those of {@link #SETTING} that the table has
+ * @param links grouped by the values of the {@link #SETTING} columns; a graph, or a table without these columns, has
+ *     one group
+ * @param columns the {@link #SETTING} columns that the table has
  */
 public record LinkFile(Path file, Map<List<String>, List<Ends>> links, List<String> columns) {
-    /** Columns that say what a link is of, in the order of the keys; empty where a table has no such column. */
+    /**
+     * The columns that identify a link's run, in the order of the keys of {@code links}. A key has an empty string for
+     * an absent column.
+     */
     public static final List<String> SETTING = List.of("policy", "metric", "n", "k", "seed");
 
     private static final Set<String> FROM = Set.of("peer", "from", "source", "src");
@@ -29,12 +33,12 @@ public record LinkFile(Path file, Map<List<String>, List<Ends>> links, List<Stri
     private static final int BYTES_PER_LINK = 250;
 
     /**
-     * A link.
+     * The two ends of a link.
      *
-     * @param place where the file has it, for messages
-     * @param from number or name of the peer that has it
-     * @param to number or name of the other
-     * @param bothWays whether it leads back as well
+     * @param place the file and line, for error messages
+     * @param from the number or name of the peer that owns the link
+     * @param to the number or name of its neighbour
+     * @param bothWays whether the link is used in both directions
      */
     public record Ends(String place, String from, String to, boolean bothWays) {
         private Ends(String place, String from, String to) {
@@ -42,7 +46,9 @@ public record LinkFile(Path file, Map<List<String>, List<Ends>> links, List<Stri
         }
     }
 
-    /** @throws DataException naming the file, the line and the mistake, if there are no links in it */
+    /**
+     * @throws DataException if the file is malformed or has no links
+     */
     public static LinkFile read(Path path) {
         DataFile file = DataFile.of(path);
         if (file.isFolder()) {
@@ -114,7 +120,7 @@ public record LinkFile(Path file, Map<List<String>, List<Ends>> links, List<Stri
         return links;
     }
 
-    /** Nodes go by their labels where each has one of its own, else by their ids. */
+    /** Reads GraphML. Nodes are identified by their labels if all have a unique one, otherwise by their ids. */
     private static LinkFile graph(DataFile file) {
         Map<String, String> labels = new HashMap<>();
         Set<String> nodes = new HashSet<>();

@@ -8,18 +8,18 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A page in Markdown with several tables, as cloud providers publish the delays between their regions: one matrix cut into tables
- * of some receivers each, or the newest measurements first and older ones below. Tables count as long as each has nodes of those
- * before and no pair of theirs.
+ * A Markdown page with tables, as cloud providers publish the delays between their regions. The tables are either
+ * slices of one matrix, or the newest measurements followed by older ones. A later table is used if it shares a node
+ * with the earlier ones and repeats none of their pairs.
  */
 final class MarkdownFormat implements Form {
     private static final int MAX_LENGTH = 16_000_000;
     private static final int MAX_CELLS = 1_000_000;
     private static final Pattern RULE = Pattern.compile("(?m)^[ \\t]*+\\|?[ \\t]*+:?-{2,}+:?[ \\t]*+\\|[-:| \\t]*+$");
 
-    /** A table: its header, then its lines. */
+    /** One table: its header and its rows. */
     private record Part(List<String> receivers, List<List<String>> lines) {
-        /** A column of zeros belongs to a region that is not measured. */
+        /** Returns whether a column has no positive value, which marks a region that was not measured. */
         private boolean isZero(int column) {
             return lines.stream()
                     .noneMatch(line ->
@@ -134,7 +134,7 @@ final class MarkdownFormat implements Form {
         return parts;
     }
 
-    /** The cells of a line, without what makes them bold, code or links. */
+    /** Splits a line into cells and removes the markup for bold text, code and links. */
     private static List<String> cells(String line) {
         String inner = line.strip().replaceFirst("^\\|", "").replaceFirst("\\|$", "");
         return Arrays.stream(inner.split("\\|", -1))

@@ -9,17 +9,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which rows and columns of a table are values and which are names, seen from its shape. The result is one matrix, or several
- * of the same nodes one below the other.
+ * Separates the values of a matrix from the names around them, based on the table's shape. The result is one matrix,
+ * or a stack of matrices of the same nodes.
  *
- * @param names one for each node; empty where the table has none
- * @param source where the names are from, as in {@link Understood#names}
- * @param matrices as {@link ValueScale} gives them, what is odd having been checked
- * @param notes what a reader should know of the shape
+ * @param names one for each node; empty if the table has none
+ * @param source where the names came from, as in {@link Understood#names}
+ * @param matrices the values as {@link ValueScale} produces them
  */
 record MatrixLayout(
         List<String> names, String source, List<int[][]> matrices, List<String> notes, List<String> warnings) {
-    /** How many rows above, and columns before and after the values, are none. */
+    /** The number of rows above the values, and of columns before and after them, that hold no values. */
     private record Cut(int above, int before, int after) {}
 
     private static final String BOTH_AXES = "first row and column";
@@ -36,7 +35,9 @@ record MatrixLayout(
             new Cut(1, 1, 0),
             new Cut(1, 1, 1));
 
-    /** @throws DataException if the values are no square */
+    /**
+     * @throws DataException if the values cannot be arranged as a square
+     */
     static MatrixLayout of(DataFile file, MatrixRows table, Wanted wanted, boolean stacked) {
         List<int[]> rows = table.rows;
         if (rows.isEmpty()) {
@@ -70,7 +71,7 @@ record MatrixLayout(
         return named(file, table, cut, width - cut.before - cut.after);
     }
 
-    /** A triangle whose rows end, or begin, at the diagonal is the half of a matrix. */
+    /** Pads a triangular table, whose rows start or end at the diagonal, to a square. */
     private static void fillTriangle(List<int[]> rows) {
         int size = rows.size();
         int first = rows.get(0).length;
@@ -141,7 +142,7 @@ record MatrixLayout(
         return width > 1 && height > 1 && (height == width || (stacked && height % width == 0));
     }
 
-    /** Numbers of nodes are whole and all different; the corner may be anything. */
+    /** Returns whether the cells after the corner could be node ids: whole numbers that are all different. */
     private static boolean isNames(List<String> cells) {
         HashSet<String> seen = new HashSet<>();
         for (int i = 0; i < cells.size(); i++) {
@@ -154,8 +155,8 @@ record MatrixLayout(
     }
 
     /**
-     * Whether the values, once numbers are taken for names, have their smallest on the diagonal. A matrix that lost a line has them
-     * beside it.
+     * Returns whether most rows have their smallest value on the diagonal after this cut. This distinguishes a matrix
+     * with numeric names from one that has lost a row.
      */
     private static boolean isDiagonal(MatrixRows table, Cut cut) {
         int size = table.rows.get(0).length - cut.before - cut.after;
@@ -178,7 +179,7 @@ record MatrixLayout(
         return cells.stream().allMatch(String::isEmpty);
     }
 
-    /** Whether separators end the lines, or remarks. */
+    /** Returns whether the last column has no numbers, as with trailing separators or remarks. */
     private static boolean lastIsNone(List<int[]> rows) {
         return rows.stream()
                 .allMatch(row -> row[row.length - 1] == ValueScale.MISSING || row[row.length - 1] == ValueScale.TEXT);
@@ -275,7 +276,7 @@ record MatrixLayout(
         return new MatrixLayout(List.copyOf(names), source, matrices, List.of(), List.of());
     }
 
-    /** Names that stand behind the numbers; none if the last column has remarks or nothing. */
+    /** Returns the node names in the last column, or an empty list if that column holds remarks or nothing. */
     private static List<String> behind(MatrixRows table, int column) {
         List<String> last = table.badCells.stream()
                 .filter(cell -> cell.column() == column)

@@ -3,21 +3,26 @@ package egoist.sim.data;
 import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 
-/** What values a matrix holds between different nodes, counted in one pass over it and a second for the median. */
+/**
+ * Counts and ranks the values of a matrix whose diagonal is marked as missing. The median is found with a two-level
+ * histogram, which avoids sorting 25 million values.
+ */
 final class MatrixStatistics {
-    /** The high bits of values are counted first, then the low ones of the median's. */
+    /**
+     * The first pass counts values by their high bits. A second pass counts the low bits within the median's bucket.
+     */
     private static final int LOW_BITS = 10;
 
     private final int[][] values;
-    /** Only bandwidths beyond 67 Gbit/s have more. */
+    /** The histogram of the high bits. It grows only for bandwidths above 67 Gbit/s. */
     private long[] high = new long[(PathAlgebra.MAX_LINK_COST >>> LOW_BITS) + 1];
 
-    /** How often each value of one of those occurs, kept for the other middle value. */
+    /** The histogram of the low bits within the bucket {@code counted}, cached for the second middle value. */
     private final long[] low = new long[1 << LOW_BITS];
 
     private int counted = -1;
 
-    /** Smallest value above 0; 0 if there is none. */
+    /** The smallest value above 0; 0 if there is none. */
     final int smallest;
 
     final int largest;
@@ -25,7 +30,7 @@ final class MatrixStatistics {
     /** How often the largest value occurs. */
     final long largestCount;
 
-    /** The largest value but that one; 0 if there is none. */
+    /** The second largest distinct value; 0 if there is none. */
     final int secondLargest;
 
     final long zeros;
@@ -72,12 +77,12 @@ final class MatrixStatistics {
         measured = (long) values.length * (values.length - 1) - nothing;
     }
 
-    /** Share of ordered pairs without a value. */
+    /** Returns the share of ordered pairs without a value. */
     double missingShare() {
         return (double) missing / (missing + measured);
     }
 
-    /** The middle value, the mean of the two middle ones; NaN if nothing is measured. */
+    /** Returns the median, or NaN if nothing was measured. */
     double median() {
         if (measured == 0) {
             return Double.NaN;
@@ -114,7 +119,7 @@ final class MatrixStatistics {
         counted = bucket;
     }
 
-    /** As people say it: round trips in ms, Mbit/s, or per cent. */
+    /** Returns the spread in display units: round trips in ms, Mbit/s, or per cent. */
     Spread spread(Quantity quantity) {
         double scale = quantity.displayFactor();
         return measured == 0

@@ -5,15 +5,16 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * A measured network, whatever form it was written in. Immutable once made; the values are not copied.
+ * A measured network, independent of its file format. The arrays are not copied and must not be modified.
  *
  * @param nodes one for each row
- * @param values from row to column, one-way microseconds or kbit/s, 1 to {@link Quantity#max}; {@link
- *     PathAlgebra#NO_LINK} for what was not measured and on the diagonal
- * @param diagonal for each row the value from its node to itself, such as the delay within a region; 0 where there is none
+ * @param values from row to column, in one-way microseconds or kbit/s and at least 1; {@link PathAlgebra#NO_LINK} for
+ *     unmeasured pairs and on the diagonal
+ * @param diagonal for each row, the value from its node to itself, such as the delay within a region; 0 if there is
+ *     none
  */
 public record Measurements(List<Node> nodes, int[][] values, Understood understood, int[] diagonal) {
-    /** Most nodes of one network: 100 MB as integers. */
+    /** The most nodes in one network. Their matrix takes 100 MB. */
     public static final int MAX_NODES = 5_000;
 
     public Measurements {
@@ -23,7 +24,7 @@ public record Measurements(List<Node> nodes, int[][] values, Understood understo
         }
     }
 
-    /** A network without values on its diagonal. */
+    /** Creates a network without values on its diagonal. */
     public Measurements(List<Node> nodes, int[][] values, Understood understood) {
         this(nodes, values, understood, new int[values.length]);
     }

@@ -3,7 +3,7 @@ package egoist.sim.data;
 import java.util.Locale;
 import java.util.Set;
 
-/** How people write that something was not measured. Any negative number says so too. */
+/** The words and symbols that mean "not measured". Negative numbers have the same meaning. */
 final class MissingValues {
     private static final Set<String> WORDS = Set.of(
             "",

@@ -1,19 +1,19 @@
 package egoist.sim.data;
 
 /**
- * A measured node.
+ * A node of a measured network.
  *
- * @param name as the file has it; empty where it has none
- * @param latitude degrees, north positive; NaN where unknown
- * @param longitude degrees, east positive; NaN where unknown
+ * @param name as written in the file; empty if it has none
+ * @param latitude degrees, north positive; NaN if unknown
+ * @param longitude degrees, east positive; NaN if unknown
  */
 public record Node(String name, double latitude, double longitude) {
-    /** A node of which only the name is known. */
+    /** Creates a node without a location. */
     public static Node named(String name) {
         return new Node(name, Double.NaN, Double.NaN);
     }
 
-    /** Whether it can be drawn on a map. */
+    /** Returns whether the latitude and longitude are known. */
     public boolean located() {
         return !Double.isNaN(latitude) && !Double.isNaN(longitude);
     }

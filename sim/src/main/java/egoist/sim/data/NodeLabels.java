@@ -8,22 +8,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names and places of a network's nodes from a table beside its file. That has a header; column {@code index} is the number of the
- * row from 0, the first other column the name; {@code lat} and {@code lon}, where present, the place.
+ * Reads the names and locations of a network's nodes from a table beside its file. The table has a header. The column
+ * {@code index} is the row of the matrix from 0, another column is the name, and the optional {@code lat} and
+ * {@code lon} are the location.
  *
- * <p>The labels of {@code a-b-c.csv.gz} stand in {@code a-b-c.nodes.csv}. Files of several quantities of the same nodes share
- * theirs: {@code a-b.nodes.csv} or {@code a.nodes.csv} is taken too, if it has as many lines as the network has nodes.
+ * <p>The labels of {@code a-b-c.csv.gz} are in {@code a-b-c.nodes.csv}. Several files about the same nodes can share
+ * {@code a-b.nodes.csv} or {@code a.nodes.csv}, which is used if it has a row for every node.
  */
 final class NodeLabels {
     private static final Node NONE = Node.named("");
     private static final String INDEX = "index";
 
-    /** Lines there may be above the names of the columns. */
+    /** The most rows above the header. */
     private static final int MOST_TITLES = 10;
 
     private NodeLabels() {}
 
-    /** The network with the names that stand beside its file; those within it count where there are none. */
+    /** Returns the network with the labels beside its file. Nodes without a label keep their names. */
     static Measurements apply(DataFile file, Measurements read) {
         Path name = file.path().getFileName();
         String stem = name == null ? "" : name.toString().replaceFirst("(?i)(\\.(csv|tsv|txt))?(\\.gz)?$", "");
@@ -51,10 +52,9 @@ final class NodeLabels {
     }
 
     /**
-     * The nodes by their rows.
+     * Returns the labels by row, or null if they belong to another network.
      *
-     * @param own whether the labels can only be meant for this network
-     * @return null if they are those of another
+     * @param own whether the file's name matches this network exactly, which makes a mismatch an error
      */
     private static @Nullable List<Node> read(Path labels, int rows, boolean own) {
         List<Node> nodes = new ArrayList<>(Collections.nCopies(rows, NONE));
@@ -100,7 +100,10 @@ final class NodeLabels {
         }
     }
 
-    /** The column of names: one that is called so, or the first that is no number of the row and no place. */
+    /**
+     * Returns the column of names: one with a heading such as "name", or else the first that is neither the index nor
+     * a coordinate.
+     */
     private static int name(Table.Row header, int index, int latitude, int longitude) {
         int called = header.column("name", "label", "site", "city", "host", "node");
         int column = 0;

@@ -3,12 +3,12 @@ package egoist.sim.data;
 import java.util.List;
 
 /**
- * Whether the first row and the first column of a table of numbers are the numbers of nodes. A matrix of whole, symmetric delays
- * looks much the same, so it takes more than equal numbers: a corner that no matrix has, or numbers that count up and would
- * contradict all others as delays.
+ * Decides whether the first row and column of a table of numbers are node ids. A symmetric matrix of whole numbers
+ * also has an equal first row and column. Further evidence is therefore required: an empty corner, or consecutive
+ * numbers that would violate the triangle inequality if they were delays.
  */
 final class NumericLabels {
-    /** Fewer nodes contradict nothing. */
+    /** Smaller tables have too few triangles for that test. */
     private static final int FEWEST = 4;
 
     private NumericLabels() {}
@@ -40,7 +40,10 @@ final class NumericLabels {
         return corner || (counts && size > FEWEST && contradicts(table.rows));
     }
 
-    /** Whether the first row, taken for delays, breaks the triangles it is part of more often than networks do. */
+    /**
+     * Returns whether the first row, read as delays, violates the triangle inequality more often than real networks
+     * do.
+     */
     private static boolean contradicts(List<int[]> rows) {
         int broken = 0;
         int all = 0;

@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A square array saved by NumPy ({@code .npy}), or a stack of them. The format is a mark, a version, the length of a header, the
- * header as a Python literal, and the numbers; the libraries that read it for Java bring a language's run-time library or are no
- * longer kept.
+ * A square array saved by NumPy ({@code .npy}), or a stack of such arrays. A file consists of a magic string, a
+ * version, the length of the header, the header as a Python literal, and the numbers. The Java libraries for this
+ * format are unmaintained or depend on another language's runtime.
  */
 final class NumpyFormat implements Form {
     private static final String MARK = "\u0093NUMPY";
@@ -26,7 +26,7 @@ final class NumpyFormat implements Form {
             Pattern.compile("'shape'\\s*:\\s*\\(((?:\\s*+\\d++L?+\\s*+,)*+(?:\\s*+\\d++L?+)?+\\s*+)\\)");
     private static final Pattern COLUMNS_FIRST = Pattern.compile("'fortran_order'\\s*:\\s*True");
 
-    /** How the numbers lie in the file. */
+    /** The shape and number type that the header declares. */
     private record Layout(int matrices, int size, boolean columnsFirst, char kind, int bytes, ByteOrder order) {}
 
     @Override
@@ -141,7 +141,7 @@ final class NumpyFormat implements Form {
                 type.group(1).equals(">") ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Reads one line after the other, so that no more memory is taken than the file fills. */
+    /** Reads one matrix. Rows are allocated as they are read, so that a false header cannot exhaust the heap. */
     private static double[][] numbers(Layout layout, DataInputStream input) throws IOException {
         double[][] numbers = new double[layout.size()][];
         byte[] line = new byte[layout.size() * layout.bytes()];
@@ -171,7 +171,7 @@ final class NumpyFormat implements Form {
         };
     }
 
-    /** A number of IEEE 754 in two bytes: sign, 5 bits of exponent, 10 of fraction. */
+    /** Decodes an IEEE 754 half-precision number: a sign, 5 bits of exponent and 10 bits of fraction. */
     private static double half(short bits) {
         int exponent = bits >> 10 & 0x1f;
         int fraction = bits & 0x3ff;

@@ -5,25 +5,25 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** Rows of a measured network that differ from the others in a way that a person should look at. */
+/** Finds the rows of a measured network that differ suspiciously from the others. */
 public final class OddRows {
-    /** Scenarios leave out nodes with more of their pairs missing, unless they say otherwise. */
+    /** By default, scenarios leave out nodes with a larger share of missing pairs. */
     private static final double FEW = 0.1;
 
     private static final double FAR = 3;
     private static final double UNEVEN = 0.5;
 
     /**
-     * One of them.
+     * A suspicious row.
      *
-     * @param row from 0
-     * @param what is odd, in words
+     * @param row the index, from 0
+     * @param what a description of the finding
      */
     public record Odd(int row, String name, String what) {}
 
     private OddRows() {}
 
-    /** All of them, in the order of the rows. */
+    /** Returns the suspicious rows in order. */
     public static List<Odd> of(Measurements network) {
         int[][] values = network.values();
         double usual = new MatrixStatistics(values).median();

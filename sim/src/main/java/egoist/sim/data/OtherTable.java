@@ -4,20 +4,20 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Tables that people have beside a measured network and that could be taken for one. */
+/** Tables that often accompany a measured network and could be mistaken for one. */
 public enum OtherTable {
-    /** When nodes were present. */
+    /** The sessions during which nodes were present. */
     SESSIONS(
             "records when nodes were present, so it is not a network; use it in a scenario as 'churn: {model: trace, file: ...}'"),
 
-    /** Names and places of nodes. */
+    /** The names and locations of nodes. */
     PLACES("lists names and places of nodes, but no measurements between them");
 
     private static final String BEGINNING = "up|up_m?s|start|start_m?s|begin|join|login|event_start(_time)?";
     private static final String END = "down|down_m?s|end|end_m?s|stop|leave|logout|event_(stop|end)(_time)?";
     private static final String PEERSIM = "\\S+[\\s,;][01][\\s,;]\\d{9,14}[\\s,;][+-]?\\d{1,2}[\\s,;].*";
 
-    /** Lines that are looked at; one longer than {@link #LONGEST} holds no names of columns. */
+    /** The number of lines examined. A file with a line longer than {@link #LONGEST} is a matrix. */
     private static final int LOOKED_AT = 20;
 
     private static final int LONGEST = 10_000;
@@ -28,7 +28,7 @@ public enum OtherTable {
         this.told = told;
     }
 
-    /** What a file is by the names of its columns; null if it may be a network. */
+    /** Classifies a file by its header; returns null if it may be a network. */
     public static @Nullable OtherTable of(DataFile file) {
         if (file.beginning().isBlank()) {
             return null;

@@ -11,13 +11,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * Writes a measured network in the plain form: n lines of n numbers with commas between them, round trips in ms or Mbit/s, {@code
- * nan} for what was not measured; the names of the nodes in a table of labels beside it.
+ * Writes a measured network in the plain format: n lines of n comma-separated numbers, which are round trips in ms or
+ * bandwidths in Mbit/s, with {@code nan} for unmeasured pairs. Node names go to a file of labels beside it.
  */
 public final class PlainForm {
     private PlainForm() {}
 
-    /** The labels of a matrix, which scenarios find by this name. */
+    /** Returns the path at which the reader looks for the labels of a matrix. */
     public static Path labels(Path file) {
         Path name = file.getFileName();
         return file.resolveSibling(String.valueOf(name).replaceFirst("(?i)\\.csv$", "") + ".nodes.csv");
@@ -27,7 +27,7 @@ public final class PlainForm {
      * Writes the matrix, and its labels if the nodes have names.
      *
      * @return the files written
-     * @throws java.nio.file.FileAlreadyExistsException if one of them exists; none is touched then
+     * @throws java.nio.file.FileAlreadyExistsException if one of the files exists, in which case neither is changed
      */
     public static List<Path> write(Measurements network, Quantity quantity, Path file) throws IOException {
         Path labels = labels(file);
@@ -69,7 +69,7 @@ public final class PlainForm {
         out.write('\n');
     }
 
-    /** All kept values have at most three decimals in the unit people are shown. */
+    /** Formats a value exactly. Stored values have at most three decimals in the display unit. */
     private static String number(int value, Quantity quantity) {
         long thousandths = Math.round(value * 1_000.0 / quantity.displayFactor());
         String text = Long.toString(thousandths / 1_000);

@@ -4,11 +4,11 @@ import egoist.protocol.metric.PathAlgebra;
 
 /** What the numbers of a file measure. */
 public enum Quantity {
-    /** Delays, kept as one-way microseconds. */
+    /** Delays, stored as one-way microseconds. */
     LATENCY(500, "ms"),
-    /** Bandwidths, kept as kbit/s. */
+    /** Bandwidths, stored as kbit/s. */
     BANDWIDTH(1_000, "Mbit/s"),
-    /** Loads of processors, kept as hundred-thousandths of one. */
+    /** Processor loads, stored as hundred-thousandths of one busy processor. */
     LOAD(1_000, "%");
 
     private final double shown;
@@ -19,22 +19,22 @@ public enum Quantity {
         this.unit = unit;
     }
 
-    /** The largest value that is kept. */
+    /** Returns the largest value that can be stored. */
     int max() {
         return this == BANDWIDTH ? PathAlgebra.MAX_WIDTH : PathAlgebra.MAX_LINK_COST;
     }
 
-    /** What people call the values. */
+    /** Returns the plural noun for messages. */
     String plural() {
         return this == LATENCY ? "delays" : this == BANDWIDTH ? "bandwidths" : "loads";
     }
 
-    /** What a kept value is divided by to be shown to people. */
+    /** Returns the divisor that converts a stored value to the display unit. */
     double displayFactor() {
         return shown;
     }
 
-    /** The unit people are shown; delays as round trips. */
+    /** Returns the display unit. Delays are displayed as round trips. */
     String unit() {
         return unit;
     }

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Names and places of numbered nodes, from a file beside that of the measurements: WonderNetwork ships {@code pings-...csv} with
- * {@code servers-...csv}, which has the columns {@code id}, {@code name}, {@code latitude} and {@code longitude}.
+ * The names and locations of numbered nodes, from a file beside the measurements. WonderNetwork publishes
+ * {@code pings-...csv} together with {@code servers-...csv}, which has the columns {@code id}, {@code name},
+ * {@code latitude} and {@code longitude}.
  */
 final class ServerNames {
     private static final ServerNames NONE = new ServerNames("", Map.of());
@@ -21,7 +22,7 @@ final class ServerNames {
         this.servers = servers;
     }
 
-    /** The servers of a file whose name has {@code pings} in it; none if there is no such companion. */
+    /** Returns the servers that accompany a file with {@code pings} in its name; empty if there is no such file. */
     static ServerNames beside(DataFile pings) {
         String name = pings.name();
         int at = name.indexOf("pings");
@@ -66,12 +67,12 @@ final class ServerNames {
         return servers.isEmpty();
     }
 
-    /** Where the names are from, as in {@link Understood#names}. */
+    /** Returns where the names came from, as in {@link Understood#names}. */
     String file() {
         return file;
     }
 
-    /** The node of an id, by its name where it is known. */
+    /** Adds the node with this id under its server's name, if that is known, and returns its index. */
     int node(PairValues pairs, String id) {
         Node server = servers.get(id);
         return server == null ? pairs.node(id) : pairs.node(server.name(), server.latitude(), server.longitude());

@@ -4,16 +4,16 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * Smallest, median and largest value of a network as people say them: round trips in ms, or Mbit/s. All NaN where nothing is
- * measured.
+ * The smallest, median and largest value of a network in display units, such as round trips in ms or Mbit/s. All three
+ * are NaN if nothing was measured.
  */
 public record Spread(double minimum, double median, double maximum, String unit) {
-    /** Of all values between different nodes. */
+    /** Returns the spread of a matrix. */
     static Spread of(int[][] values, Quantity quantity) {
         return new MatrixStatistics(values).spread(quantity);
     }
 
-    /** Of some values, which are already in the unit that people are shown. */
+    /** Returns the spread of values that are already in the display unit. */
     public static Spread of(double[] values, String unit) {
         double[] sorted = values.clone();
         Arrays.sort(sorted);
@@ -31,7 +31,7 @@ public record Spread(double minimum, double median, double maximum, String unit)
                 + number(median);
     }
 
-    /** Three digits that count, without an exponent. */
+    /** Formats a number with three significant digits and no exponent. */
     static String number(double value) {
         int digits = value == 0 ? 0 : Math.max(0, 2 - (int) Math.floor(Math.log10(Math.abs(value))));
         return String.format(Locale.ROOT, "%." + Math.min(digits, 6) + "f", value);

@@ -15,14 +15,14 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
- * Looks through a spreadsheet before the library reads it, which takes every number in it at its word: an archive that unpacks to
- * more than it should, a cell in column 300,000,000 and a text that is not there would each take all memory.
+ * Validates a workbook before the library reads it. The library trusts every size and index, so a zip bomb, a cell in
+ * column 300,000,000 or a reference to a missing shared string would exhaust the heap.
  */
 final class SpreadsheetCheck {
-    /** Most bytes of a spreadsheet, unpacked: some 6 million cells. */
+    /** The limit after decompression, which is about 6 million cells. */
     private static final long MAX_BYTES = 256L << 20;
 
-    /** Sheets of numbers shrink to a tenth or less; what shrinks to a two-hundredth holds nothing. */
+    /** Real sheets compress by a factor of about 10. */
     private static final long MAX_RATIO = 200;
 
     private static final int SMALL = 1 << 20;
@@ -40,7 +40,9 @@ final class SpreadsheetCheck {
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     }
 
-    /** @throws DataException if the library should not read it */
+    /**
+     * @throws DataException if the workbook is damaged or too large
+     */
     void check(byte[] bytes) {
         try (ZipFile zip = ZipFile.builder().setByteArray(bytes).get()) {
             if (zip.getEntry("[Content_Types].xml") == null) {
@@ -82,7 +84,7 @@ final class SpreadsheetCheck {
     }
 
     private void part(InputStream part) throws XMLStreamException, IOException {
-        // Given bytes, the parser would print what it thinks of their encoding.
+        // The parser gets characters, because with bytes it prints encoding errors to standard error.
         XMLStreamReader reader = factory.createXMLStreamReader(new TextDecoder(part));
         boolean shared = false;
         while (reader.hasNext()) {
@@ -115,7 +117,7 @@ final class SpreadsheetCheck {
         }
     }
 
-    /** A part that ends where the archive's list of contents says. */
+    /** A stream that fails if a zip entry is longer than the archive's directory declares. */
     private static final class Declared extends FilterInputStream {
         private long left;
 

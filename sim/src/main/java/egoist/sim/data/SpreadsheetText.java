@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Text in cells of CSV files that spreadsheets open. They would run a label like {@code =A1+1} as a formula; with an apostrophe before it
- * it is text to them, and here it reads back without. Numbers stay numbers.
+ * Escapes text in CSV files that may be opened in a spreadsheet. A spreadsheet would evaluate a label such as
+ * {@code =A1+1} as a formula; a leading apostrophe prevents that. Numbers are not escaped.
  */
 public final class SpreadsheetText {
     private static final Pattern NUMBER = Pattern.compile("[+-]([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][+-]?[0-9]+)?");
@@ -13,22 +13,22 @@ public final class SpreadsheetText {
 
     private SpreadsheetText() {}
 
-    /** The cells of a row as they are to be written. */
+    /** Escapes the cells of a row. */
     public static List<String> of(List<String> cells) {
         return cells.stream().map(SpreadsheetText::of).toList();
     }
 
-    /** A cell as it is to be written. */
+    /** Escapes a cell. */
     public static String of(String text) {
         return isFormula(text) ? "'" + text : text;
     }
 
-    /** The text that {@link #of(String)} made this cell of; cells written by others are taken as they are. */
+    /** Reverses {@link #of(String)}. Other cells are returned unchanged. */
     public static String read(String cell) {
         return cell.startsWith("'") && isFormula(cell) ? cell.substring(1) : cell;
     }
 
-    /** Apostrophes before it do not count, so that text which has some keeps them. */
+    /** Leading apostrophes are skipped, so that text which already starts with one is restored exactly. */
     private static boolean isFormula(String text) {
         int start = 0;
         while (start < text.length() && text.charAt(start) == '\'') {

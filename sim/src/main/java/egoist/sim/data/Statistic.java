@@ -1,6 +1,6 @@
 package egoist.sim.data;
 
-/** Which value stands for several measurements of one pair. */
+/** How several measurements of one pair are combined into one value. */
 public enum Statistic {
     MEDIAN,
     MINIMUM,

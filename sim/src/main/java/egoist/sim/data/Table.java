@@ -8,11 +8,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lines of any text table, one after the other: names of nodes, loads, sessions, pairs. It takes every separator, decimal
- * commas, quotes, titles and comments above the table, and every encoding.
+ * Streams the rows of a text table, such as node labels, loads, sessions or pairs. It detects the separator, the
+ * decimal separator and the encoding, and handles quotes, titles and comments.
  */
 public final class Table implements Closeable {
-    /** Most cells of a line. */
+    /** The most cells in a row. */
     private static final int MAX_CELLS = 1_000_000;
 
     private static final int MAX_ROW_LENGTH = 32_000_000;
@@ -27,7 +27,7 @@ public final class Table implements Closeable {
         this(file, file.dialect());
     }
 
-    /** A table whose lines differ in length, so that a short one above the others is no title. */
+    /** Opens a table whose rows differ in length, so that a short first row is not mistaken for a title. */
     public static Table ofUnevenLines(DataFile file) {
         TableDialect even = file.dialect();
         return new Table(file, even.withoutTitles());
@@ -39,12 +39,15 @@ public final class Table implements Closeable {
         this.reader = new CellReader(file, dialect);
     }
 
-    /** What the titles and comments above the table say; empty if there are none. */
+    /** Returns the titles and comments above the table and its corner cell; empty if there are none. */
     public String above() {
         return dialect.above();
     }
 
-    /** The next line that holds anything; null at the end. Only the latest line knows where its cells stand. */
+    /**
+     * Returns the next non-empty row, or null at the end. Errors report the right character position only for the
+     * latest row.
+     */
     public @Nullable Row next() {
         return next(MAX_CELLS);
     }
@@ -76,12 +79,12 @@ public final class Table implements Closeable {
         return new Row(line, cells);
     }
 
-    /** Whether the name of a line says that it sums up the others. */
+    /** Returns whether a row or column with this name summarizes the others. */
     static boolean isTotal(String name) {
         return name.length() < 12 && TOTALS.contains(name.toLowerCase(Locale.ROOT));
     }
 
-    /** An error about the whole file. */
+    /** Returns an error about the whole file. */
     public DataException wrong(String what) {
         return DataException.in(file.path(), what);
     }
@@ -91,7 +94,7 @@ public final class Table implements Closeable {
         reader.close();
     }
 
-    /** One line. */
+    /** One row of the table. */
     public final class Row {
         private final int line;
         private final List<String> cells;
@@ -101,7 +104,7 @@ public final class Table implements Closeable {
             this.cells = cells;
         }
 
-        /** Number of the line in the file, from 1. */
+        /** Returns the row's line number in the file, from 1. */
         public int line() {
             return line;
         }
@@ -114,12 +117,14 @@ public final class Table implements Closeable {
             return cells;
         }
 
-        /** A cell as text; empty where the line ends before it. */
+        /** Returns a cell's text; empty if the row is shorter. */
         public String text(int index) {
             return index < cells.size() ? cells.get(index) : "";
         }
 
-        /** A cell as a number of either sign; NaN where it says that there is none. */
+        /**
+         * Returns a cell's number, or NaN if the cell marks a missing value. A percentage is returned as a fraction.
+         */
         public double number(int index) {
             String text = text(index);
             if (MissingValues.contains(text)) {
@@ -135,12 +140,12 @@ public final class Table implements Closeable {
             return amount.number();
         }
 
-        /** A cell as a number with its unit, if it has one; none of both if it is no number. */
+        /** Returns a cell's number with its unit, if any. The number is NaN if the cell holds none. */
         public Amount amount(int index) {
             return Amount.of(ValueScale.normalize(text(index), dialect.decimal()));
         }
 
-        /** Whether it holds words and no number, as a line of names of columns does. */
+        /** Returns whether the row has words and no numbers, as a header does. */
         public boolean isHeader() {
             boolean words = false;
             for (int i = 0; i < cells.size(); i++) {
@@ -153,9 +158,9 @@ public final class Table implements Closeable {
         }
 
         /**
-         * Whether a line between the others says nothing of its own: blank fields, units, sums, the end of a quotation.
+         * Returns whether the row holds no data, such as a row of units or totals, or a Markdown code fence.
          *
-         * @param key the field that every other line has
+         * @param key a column that is filled in every row of data
          */
         public boolean isRemark(int key) {
             return text(0).startsWith("```")
@@ -164,7 +169,9 @@ public final class Table implements Closeable {
                             && cells.stream().noneMatch(cell -> Amount.of(cell).isNumber()));
         }
 
-        /** The column of a header that has one of these names, whatever its capitals and signs; -1 if none has. */
+        /**
+         * Returns the index of the column with one of these names in a header, ignoring case and punctuation, or -1.
+         */
         public int column(String... names) {
             for (String name : names) {
                 for (int i = 0; i < cells.size(); i++) {
@@ -177,7 +184,7 @@ public final class Table implements Closeable {
             return -1;
         }
 
-        /** An error about a cell of the latest line: {@code file:line:column: field 5: ...}. */
+        /** Returns an error about a cell of the latest row: {@code file:line:column: field 5: ...}. */
         public DataException wrong(int index, String what) {
             if (file.isConverted()) {
                 return wrong(what);
@@ -186,7 +193,7 @@ public final class Table implements Closeable {
             return DataException.at(file.path(), line, column, "field " + (index + 1) + ": " + what);
         }
 
-        /** An error about the whole line. */
+        /** Returns an error about the whole row. */
         public DataException wrong(String what) {
             return file.isConverted()
                     ? DataException.in(file.path(), "in the record " + Messages.list(cells, 6) + ": " + what)

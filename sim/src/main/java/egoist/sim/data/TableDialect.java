@@ -36,7 +36,7 @@ record TableDialect(
     private static final int ENOUGH = 1 << 15;
     private static final int SAMPLE = 10_000;
 
-    /** Numbers that another separator holds together, or pieces of numbers or fields. */
+    /** Matches a cell that indicates a wrong separator: several numbers in one cell, or a fragment of a field. */
     private static final Pattern TORN =
             Pattern.compile("[0-9.,eE+-]*[0-9][ \t]+[0-9.+-][0-9.,eE+ \t-]*|.*[0-9\"];[0-9\"].*|[,;].+|.+[,;]");
 
@@ -143,7 +143,7 @@ record TableDialect(
                 });
     }
 
-    /** Whether tabs only align the lines below a header whose names blanks separate. */
+    /** Returns whether the header is separated by spaces, so that the tabs below it only align columns. */
     private static boolean isAligned(List<String> lines) {
         return titles(lines, '\t') > 0 && titles(lines, ' ') == 0 && share(lines, ' ') > 0.9;
     }
@@ -159,7 +159,9 @@ record TableDialect(
                 .toList();
     }
 
-    /** Some lines from the beginning, a few of them if they are long; a line without end is cut off. */
+    /**
+     * Returns the first lines, fewer if they are long. An incomplete last line is dropped unless it is the only one.
+     */
     private static List<String> lines(String beginning) {
         List<String> lines = new ArrayList<>();
         int from = 0;
@@ -179,7 +181,10 @@ record TableDialect(
         return !line.isBlank() && !MissingValues.isComment(line);
     }
 
-    /** Cells of a line as far as a look needs them: quotes hold together what they enclose and go. */
+    /**
+     * Splits a line into cells and removes quotes. This is an approximation of {@link CellReader} that is good enough
+     * for detection.
+     */
     static List<String> split(String line, char separator) {
         List<String> cells = new ArrayList<>();
         StringBuilder cell = new StringBuilder();
@@ -203,7 +208,7 @@ record TableDialect(
         return cells;
     }
 
-    /** The width that most lines have; the larger of two equally frequent ones. */
+    /** Returns the most common number of cells in a row; ties go to the larger number. */
     private static int width(List<List<String>> table) {
         Map<Integer, Integer> widths = new HashMap<>();
         int best = 0;
@@ -215,7 +220,9 @@ record TableDialect(
         return best;
     }
 
-    /** Share of the lines below the titles that a separator cuts into equally many whole cells. */
+    /**
+     * Returns the share of lines below the titles that this separator splits into the usual number of plausible cells.
+     */
     private static double share(List<String> lines, char separator) {
         List<List<String>> table = lines.stream()
                 .filter(TableDialect::isData)
@@ -242,7 +249,7 @@ record TableDialect(
         return cell.length() > CellReader.MAX_CELL_LENGTH || TORN.matcher(cell).matches();
     }
 
-    /** Lines above the first that is about as wide as most. */
+    /** Returns the number of lines above the first one that has about the usual width. */
     private static int titles(List<String> lines, char separator) {
         int width = width(lines.stream()
                 .filter(TableDialect::isData)
@@ -259,7 +266,10 @@ record TableDialect(
         return 0;
     }
 
-    /** Whether commas are decimal ones or between thousands: 0,5 and 39,09 are the former, 1,234 beside 992 the latter. */
+    /**
+     * Returns the decimal separator. The commas in 0,5 and 39,09 are decimal; the comma in 1,234 beside 992 groups
+     * thousands.
+     */
     private static char decimal(List<String> lines, char separator) {
         if (separator == ',') {
             return '.';

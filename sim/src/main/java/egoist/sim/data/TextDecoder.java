@@ -5,11 +5,11 @@ import java.io.InputStream;
 import java.io.Reader;
 
 /**
- * Bytes to characters as people's programs write them: UTF-8 or UTF-16 with or without a byte order mark, and Windows-1252. What
- * is no UTF-8 is taken for Windows-1252 letter by letter, since a letter beyond ASCII alone is never valid UTF-8.
+ * Decodes UTF-8, UTF-16 and Windows-1252, with or without a byte order mark. A byte that is not valid UTF-8 is decoded
+ * as Windows-1252. This is safe because a single non-ASCII byte is never valid UTF-8.
  */
 final class TextDecoder extends Reader {
-    /** What Windows-1252 has at 0x80 to 0x9f; the five free places stay as they are. */
+    /** The characters of Windows-1252 from 0x80 to 0x9f. The five unassigned codes map to themselves. */
     private static final String WINDOWS =
             "\u20ac\u0081\u201a\u0192\u201e\u2026\u2020\u2021\u02c6\u2030\u0160\u2039\u0152\u008d\u017d\u008f"
                     + "\u0090\u2018\u2019\u201c\u201d\u2022\u2013\u2014\u02dc\u2122\u0161\u203a\u0153\u009d\u017e\u0178";
@@ -63,7 +63,7 @@ final class TextDecoder extends Reader {
         return zeros[1] * 4 > looked && zeros[0] == 0 ? Encoding.LITTLE_ENDIAN : Encoding.BYTES;
     }
 
-    /** Moves what is left to the front and reads on. */
+    /** Moves the unread bytes to the front of the buffer and fills the rest. */
     private void fill() throws IOException {
         System.arraycopy(bytes, at, bytes, 0, end - at);
         end -= at;
@@ -138,12 +138,12 @@ final class TextDecoder extends Reader {
         return out;
     }
 
-    /** Whether a letter was taken for one of Windows-1252. */
+    /** Returns whether any byte so far was decoded as Windows-1252. */
     boolean isWindows1252() {
         return windows;
     }
 
-    /** Bytes of the UTF-8 letter that begins here; 1 if none does. */
+    /** Returns the length of the UTF-8 sequence at this position, or 1 if there is no valid one. */
     private int sequence(int in) {
         int first = bytes[in] & 0xff;
         int size = first >= 0xc2 && first < 0xe0

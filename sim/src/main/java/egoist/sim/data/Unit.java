@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Units that delays, bandwidths and loads are written in. */
+/** The units of delays, bandwidths and loads. */
 public enum Unit {
     NANOSECONDS(Quantity.LATENCY, "ns", 0.001),
     MICROSECONDS(Quantity.LATENCY, "us", 1),
@@ -79,8 +79,8 @@ public enum Unit {
     }
 
     /**
-     * The unit a text spells ({@code ms}, {@code usec}, {@code Mbps}, {@code Gbit/s}, {@code KiB/s}, {@code Kibit}), or null. As
-     * everywhere in the field, {@code b} is a bit and {@code B} a byte; else capitals do not matter.
+     * Parses a unit such as {@code ms}, {@code usec}, {@code Mbps}, {@code Gbit/s}, {@code KiB/s} or {@code Kibit};
+     * returns null for any other text. Case is ignored, except that {@code b} is a bit and {@code B} a byte.
      */
     public static @Nullable Unit of(String text) {
         String plain = text.strip();
@@ -119,12 +119,12 @@ public enum Unit {
         return quantity;
     }
 
-    /** Microseconds, kbit/s, or hundred-thousandths of a processor, in one of this unit. */
+    /** Returns the size of this unit in microseconds, kbit/s, or hundred-thousandths of a processor. */
     public double factor() {
         return factor;
     }
 
-    /** As people write it, such as {@code Mbit/s}. */
+    /** Returns the usual symbol, such as {@code Mbit/s}. */
     @Override
     public String toString() {
         return text;

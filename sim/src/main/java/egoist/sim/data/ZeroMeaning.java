@@ -2,26 +2,25 @@ package egoist.sim.data;
 
 import java.util.Arrays;
 
-/** What zeros between different nodes stand for in a matrix of delays. */
+/** The meaning of zeros between different nodes in a matrix of delays. */
 enum ZeroMeaning {
-    /** Nothing was measured. */
+    /** The pair was not measured. */
     MISSING,
-    /** Less than the file's numbers can tell. */
+    /** The delay is below the file's resolution. */
     MEASURED,
     UNCLEAR;
 
-    /** More pairs tell nothing new. */
+    /** The number of pairs that are sampled. */
     private static final int LOOKED_AT = 400;
 
-    /** Two nodes without delay between them have nearly the same delays to all others. */
+    /** Two nodes with no delay between them differ by at most this share in their delays to other nodes. */
     private static final double ALIKE = 0.1;
 
     private static final double DIFFERENT = 0.2;
 
     /**
-     * Zeros are delays if others come down to them step by step, or if the nodes are at one place; else they are none.
-     *
-     * @param values 0 for a zero
+     * Classifies the zeros. They are measurements if other values are close to the file's resolution, or if the two
+     * nodes have similar delays to all others.
      */
     static ZeroMeaning of(int[][] values, MatrixStatistics statistics) {
         if (statistics.smallest == 0 || statistics.smallest <= 3L * step(values)) {
@@ -43,7 +42,7 @@ enum ZeroMeaning {
         return typical <= ALIKE ? MEASURED : typical >= DIFFERENT ? MISSING : UNCLEAR;
     }
 
-    /** The greatest common divisor: how finely the file tells values apart. */
+    /** Returns the file's resolution: the greatest common divisor of its values. */
     private static int step(int[][] values) {
         int step = 0;
         for (int[] row : values) {
@@ -61,7 +60,10 @@ enum ZeroMeaning {
         return b == 0 ? a : gcd(b, a % b);
     }
 
-    /** Median over all others of how much two nodes' delays to them differ, 0 to 1; 1 if nothing can be compared. */
+    /**
+     * Returns the median relative difference between two nodes' delays to the others, 0 to 1; 1 if they have no target
+     * in common.
+     */
     private static double apart(int[] first, int[] second) {
         double[] differences = new double[first.length];
         int count = 0;
