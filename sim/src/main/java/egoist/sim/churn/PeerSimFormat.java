@@ -38,7 +38,8 @@ final class PeerSimFormat {
         long bytes = 0;
         for (Table.Row row = first; row != null; row = table.next()) {
             if (row.size() <= LENGTHS_FROM || !row.text(state).matches("[01]")) {
-                throw row.wrong("a node is user,start_s,first_online,tz_hours and lengths in ms, first_online 0 or 1");
+                throw row.wrong(
+                        "a row must have user,start_s,first_online,tz_hours and then lengths in ms; first_online is 0 or 1");
             }
             bytes += TraceFile.BYTES_PER_NODE + TraceFile.BYTES_PER_SESSION * row.size() / 2;
             HeapLimit.require(file, bytes);
@@ -47,11 +48,12 @@ final class PeerSimFormat {
             long[] downs = new long[row.size()];
             int count = 0;
             long at = 0;
-            for (int turn = LENGTHS_FROM; turn < row.size(); turn++) {
-                if (row.text(turn).isEmpty()) {
+            for (int column = LENGTHS_FROM; column < row.size(); column++) {
+                if (row.text(column).isEmpty()) {
                     continue;
                 }
-                long end = at + TimeColumn.micros(row, turn, row.amount(turn).number(), 1_000);
+                long end =
+                        at + TimeColumn.micros(row, column, row.amount(column).number(), 1_000);
                 if (up && end > at) {
                     ups[count] = at;
                     downs[count++] = end;

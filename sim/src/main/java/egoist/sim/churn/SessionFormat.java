@@ -35,8 +35,9 @@ final class SessionFormat {
 
     static SessionTrace read(Path file, Table table, Table.Row header) {
         int name = header.column(NODE);
+        int start = header.column(UP);
         int end = header.column(DOWN);
-        TimeColumn up = new TimeColumn(header, header.column(UP));
+        TimeColumn up = new TimeColumn(header, start);
         TimeColumn down = new TimeColumn(header, end);
         Map<String, List<Session>> nodes = new LinkedHashMap<>();
         long earliest = Long.MAX_VALUE;
@@ -46,8 +47,8 @@ final class SessionFormat {
             if (row.isRemark(name)) {
                 continue;
             }
-            if (row.size() <= Math.max(name, header.column(UP))) {
-                throw row.wrong("a session is node,up_s,down_s, not '" + String.join(",", row.cells()) + "'");
+            if (row.size() <= Math.max(name, start)) {
+                throw row.wrong("a row must have node,up_s,down_s, not '" + String.join(",", row.cells()) + "'");
             }
             long from = up.of(row);
             boolean open = row.text(end).isEmpty() || row.text(end).equalsIgnoreCase("null");

@@ -33,7 +33,7 @@ final class TimeColumn {
 
     private final int column;
     private final double micros;
-    private final boolean said;
+    private final boolean unitInHeading;
 
     /**
      * @param header the header row, whose cell may end in a unit, as in {@code up_s} or {@code start_ms}
@@ -42,8 +42,8 @@ final class TimeColumn {
         this.column = column;
         String name = header.text(column);
         Unit unit = Unit.of(name.substring(name.lastIndexOf('_') + 1));
-        this.said = unit != null && unit.quantity() == Quantity.LATENCY;
-        this.micros = said && unit != null ? unit.factor() : Unit.SECONDS.factor();
+        this.unitInHeading = unit != null && unit.quantity() == Quantity.LATENCY;
+        this.micros = unitInHeading && unit != null ? unit.factor() : Unit.SECONDS.factor();
     }
 
     /** Returns a row's time in microseconds. */
@@ -65,7 +65,7 @@ final class TimeColumn {
                 row,
                 column,
                 amount.number(),
-                !said && amount.number() > MILLIS_FROM ? Unit.MILLISECONDS.factor() : micros);
+                !unitInHeading && amount.number() > MILLIS_FROM ? Unit.MILLISECONDS.factor() : micros);
     }
 
     /** Parses ISO 8601 and its common variants. A time without an offset is UTC. */

@@ -22,7 +22,7 @@ record TraceChurn(
         SessionTrace trace, boolean changingOnly, long fromMicros, double compression, double crashes, long beginMicros)
         implements ChurnModel {
     /** Shorter sessions and absences are skipped. */
-    private static final long SHORTEST_MICROS = 1_000;
+    private static final long MIN_PERIOD_MICROS = 1_000;
 
     @Override
     public List<ChurnEvent> events(int peers, long untilMicros, SeedStreams seeds) {
@@ -43,7 +43,7 @@ record TraceChurn(
             int chosen = peer + draw.nextInt(pool.size() - peer);
             SessionTrace.Node node = pool.get(chosen);
             pool.set(chosen, pool.get(peer));
-            live(peer, node, untilMicros, seeds.random("churn", peer), events);
+            addEvents(peer, node, untilMicros, seeds.random("churn", peer), events);
         }
         events.sort(Comparator.comparingLong(ChurnEvent::atMicros).thenComparingInt(ChurnEvent::peer));
         return events;
@@ -55,7 +55,8 @@ record TraceChurn(
     }
 
     /** Adds the events of one peer, repeating its node's sessions until the run ends. */
-    private void live(int peer, SessionTrace.Node node, long untilMicros, SplitMix64 random, List<ChurnEvent> events) {
+    private void addEvents(
+            int peer, SessionTrace.Node node, long untilMicros, SplitMix64 random, List<ChurnEvent> events) {
         long upSince = Long.MIN_VALUE;
         long downSince = Long.MIN_VALUE;
         for (long round = fromMicros / node.spanMicros(); ; round++) {
@@ -66,11 +67,11 @@ record TraceChurn(
                     depart(peer, upSince, downSince, untilMicros, random, events);
                     return;
                 }
-                if (down <= beginMicros || down - up < SHORTEST_MICROS) {
+                if (down <= beginMicros || down - up < MIN_PERIOD_MICROS) {
                     continue;
                 }
-                boolean goesOn = downSince != Long.MIN_VALUE && up - downSince < SHORTEST_MICROS;
-                if (!goesOn) {
+                boolean continues = downSince != Long.MIN_VALUE && up - downSince < MIN_PERIOD_MICROS;
+                if (!continues) {
                     depart(peer, upSince, downSince, untilMicros, random, events);
                     if (up > beginMicros) {
                         events.add(new ChurnEvent(up, peer, ChurnEvent.Kind.JOIN));

@@ -17,7 +17,7 @@ import java.util.List;
  */
 final class TraceFile {
     /** The most rows above the header. */
-    private static final int MOST_TITLES = 20;
+    private static final int MAX_TITLE_ROWS = 20;
 
     /** Estimates of the heap that a trace needs while it is read and summarized. */
     static final long BYTES_PER_SESSION = 100;
@@ -37,7 +37,7 @@ final class TraceFile {
         try (Table table = Table.ofUnevenLines(data)) {
             Table.Row first = table.next();
             Table.Row row = first;
-            for (int title = 0; row != null && title < MOST_TITLES; title++) {
+            for (int title = 0; row != null && title < MAX_TITLE_ROWS; title++) {
                 if (FailureArchiveFormat.isHeader(row)) {
                     return FailureArchiveFormat.read(file, table, row);
                 }

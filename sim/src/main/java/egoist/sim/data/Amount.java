@@ -11,12 +11,12 @@ public record Amount(double number, @Nullable Unit unit) {
     private static final Amount NONE = new Amount(Double.NaN, null);
 
     /** Longer texts are not parsed. */
-    private static final int LONGEST = 64;
+    private static final int MAX_LENGTH = 64;
 
     /** Parses a text. Never throws. */
     public static Amount of(String text) {
         String plain = text.strip();
-        if (plain.length() > LONGEST) {
+        if (plain.length() > MAX_LENGTH) {
             return NONE;
         }
         int end = 0;
@@ -26,7 +26,10 @@ public record Amount(double number, @Nullable Unit unit) {
         if (end == 0) {
             return NONE;
         }
-        String rest = plain.substring(end).strip();
+        String rest = plain.substring(end)
+                .replace('\u00a0', ' ')
+                .replace('\u202f', ' ')
+                .strip();
         Unit unit = rest.isEmpty() ? null : Unit.of(rest);
         if (unit == null && !rest.isEmpty()) {
             return NONE;

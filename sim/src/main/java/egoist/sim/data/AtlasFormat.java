@@ -14,7 +14,7 @@ final class AtlasFormat implements Form {
 
     @Override
     public String describes() {
-        return "ping results of RIPE Atlas, as JSON or one JSON object a line; round trips in ms";
+        return "ping results of RIPE Atlas, as JSON or JSON Lines; round trips in ms";
     }
 
     @Override

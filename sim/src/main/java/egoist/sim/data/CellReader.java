@@ -12,7 +12,7 @@ final class CellReader implements Closeable {
     /** The limit is far above the length of any number or name. */
     static final int MAX_CELL_LENGTH = 512;
 
-    private static final int ROOM = 1 << 16;
+    private static final int BUFFER_SIZE = 1 << 16;
     private static final char END = '\uffff';
     private static final int NONE = Integer.MAX_VALUE;
 
@@ -29,7 +29,7 @@ final class CellReader implements Closeable {
     private final Reader reader;
     private final char separator;
     private final char decimal;
-    private final char[] characters = new char[ROOM + 1];
+    private final char[] characters = new char[BUFFER_SIZE + 1];
 
     /**
      * The unread part of {@link #characters} runs from {@code at} to {@code end}. A sentinel follows it, so that
@@ -141,19 +141,19 @@ final class CellReader implements Closeable {
         }
         plain = Double.NaN;
         at = from;
-        slow();
+        scanText();
     }
 
-    private void slow() {
+    private void scanText() {
         if (characters[at] == '"' || characters[at] == '\u201c') {
-            quote();
+            scanQuoted();
             return;
         }
         char next = characters[at];
         while (!ends(next)) {
             if (next < ' ' && next != '\t') {
                 column = at - lineStart + 1;
-                throw error(String.format("byte 0x%02x is not plain text; which file is this?", (int) next));
+                throw error(String.format("byte 0x%02x is not plain text; is this the right file?", (int) next));
             }
             if (at - from > MAX_CELL_LENGTH) {
                 throw error("'" + new String(characters, from, 20) + "...' is longer than " + MAX_CELL_LENGTH
@@ -177,7 +177,7 @@ final class CellReader implements Closeable {
     }
 
     /** Reads a quoted cell, in which a doubled quote stands for one. */
-    private void quote() {
+    private void scanQuoted() {
         char closing = characters[at] == '"' ? '"' : '\u201d';
         int out = ++at;
         from = at;
@@ -295,8 +295,8 @@ final class CellReader implements Closeable {
     /** Moves the current cell and the unread characters to the front of the buffer, and fills the rest. */
     private void fill() {
         int keep = Math.min(from, at);
-        if (keep == 0 && end == ROOM) {
-            throw error("is followed by more than " + ROOM + " blanks");
+        if (keep == 0 && end == BUFFER_SIZE) {
+            throw error("is followed by more than " + BUFFER_SIZE + " blanks");
         }
         System.arraycopy(characters, keep, characters, 0, end - keep);
         at -= keep;
@@ -305,8 +305,8 @@ final class CellReader implements Closeable {
         end -= keep;
         lineStart -= keep;
         try {
-            while (end < ROOM && !ended) {
-                int read = reader.read(characters, end, ROOM - end);
+            while (end < BUFFER_SIZE && !ended) {
+                int read = reader.read(characters, end, BUFFER_SIZE - end);
                 ended = read < 0;
                 end += Math.max(0, read);
             }

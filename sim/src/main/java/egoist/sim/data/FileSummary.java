@@ -6,7 +6,7 @@ import java.util.List;
 
 /** A data file and the summary of how it was read. */
 public record FileSummary(Path file, Understood understood) {
-    private static final int MOST_WARNINGS = 10;
+    private static final int MAX_WARNINGS = 10;
 
     /** Reduces the summaries of a series of snapshots to that of the first, with the distinct warnings of all. */
     public static List<FileSummary> series(List<FileSummary> all) {
@@ -22,7 +22,7 @@ public record FileSummary(Path file, Understood understood) {
         List<String> warnings = all.stream()
                 .flatMap(file -> file.understood.warnings().stream())
                 .distinct()
-                .limit(MOST_WARNINGS)
+                .limit(MAX_WARNINGS)
                 .toList();
         return List.of(new FileSummary(
                 first.file,

@@ -32,6 +32,9 @@ public final class Forms {
     /** A key with a nested block below it. */
     private static final Pattern YAML = Pattern.compile("(?m)^[\\w.-]++:[ \\t]*+\\n[ ]*+(- )?[\\w.\"'-]++:( |$)");
 
+    private static final Pattern WRAPPED_JSON = Pattern.compile("\\s*+(//|```)[^\\n]*+\\s*+[\\[{]");
+    private static final Pattern MARKUP = Pattern.compile("(?i)\\s*+<(\\?xml|!doctype|html)");
+
     private Forms() {}
 
     public static List<Form> all() {
@@ -84,9 +87,12 @@ public final class Forms {
                     file.path(),
                     "is YAML, which is not a format for measurements; convert it to a list of pairs such as from,to,rtt_ms");
         }
-        if (Pattern.compile("(?i)\\s*+<(\\?xml|!doctype|html)")
-                .matcher(beginning)
-                .lookingAt()) {
+        if (WRAPPED_JSON.matcher(beginning).lookingAt()) {
+            throw DataException.in(
+                    file.path(),
+                    "is JSON below a comment or a Markdown code fence, which JSON does not allow; remove those lines");
+        }
+        if (MARKUP.matcher(beginning).lookingAt()) {
             throw DataException.in(
                     file.path(), "is HTML or XML; of these, only GraphML and Kollaps experiments are read");
         }

@@ -3,6 +3,7 @@ package egoist.sim.data;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -111,6 +112,8 @@ final class FpingFormat implements Form {
                         row.put("rtt_ms", roundTrip);
                         table.add(row);
                     }
+                } else if (lines.text().toLowerCase(Locale.ROOT).contains("xmt/rcv")) {
+                    throw lines.error("'" + Messages.excerpt(lines.text()) + "' is not a complete summary of fping");
                 }
             }
         }

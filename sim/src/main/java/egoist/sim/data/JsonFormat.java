@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Measurements in JSON. This class recognizes the layout from an outline of the file and passes the file to the matching reader. */
 final class JsonFormat implements Form {
-    /** Keys under which APIs wrap their result. */
-    private static final List<String> WRAPPERS = List.of("data");
 
     private static final int MAX_WRAPPERS = 4;
 
@@ -62,7 +60,7 @@ final class JsonFormat implements Form {
         for (Map.Entry<String, Object> member : members.entrySet()) {
             boolean nested = member.getValue() instanceof Map<?, ?>
                     && JsonInput.elements(member.getValue()).stream().anyMatch(Map.class::isInstance);
-            if (nested && (members.size() == 1 || WRAPPERS.contains(member.getKey()))) {
+            if (nested && (members.size() == 1 || member.getKey().equals("data"))) {
                 return member.getKey();
             }
         }

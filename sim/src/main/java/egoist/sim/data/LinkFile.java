@@ -29,7 +29,7 @@ public record LinkFile(Path file, Map<List<String>, List<Ends>> links, List<Stri
 
     private static final Set<String> FROM = Set.of("peer", "from", "source", "src");
     private static final Set<String> TO = Set.of("neighbour", "neighbor", "to", "target", "dst", "destination");
-    private static final int MOST_TITLES = 20;
+    private static final int MAX_TITLE_ROWS = 20;
     private static final int BYTES_PER_LINK = 250;
 
     /**
@@ -64,7 +64,7 @@ public record LinkFile(Path file, Map<List<String>, List<Ends>> links, List<Stri
     private static LinkFile table(DataFile file) {
         try (Table table = new Table(file)) {
             List<String> titles = List.of();
-            for (int i = 0; i < MOST_TITLES; i++) {
+            for (int i = 0; i < MAX_TITLE_ROWS; i++) {
                 Table.Row row = table.next();
                 if (row == null) {
                     break;

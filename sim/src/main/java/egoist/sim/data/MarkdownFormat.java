@@ -18,7 +18,7 @@ final class MarkdownFormat implements Form {
     private static final Pattern RULE = Pattern.compile("(?m)^[ \\t]*+\\|?[ \\t]*+:?-{2,}+:?[ \\t]*+\\|[-:| \\t]*+$");
 
     /** One table: its header and its rows. */
-    private record Part(List<String> receivers, List<List<String>> lines) {
+    private record MarkdownTable(List<String> receivers, List<List<String>> lines) {
         /** Returns whether a column has no positive value, which marks a region that was not measured. */
         private boolean isZero(int column) {
             return lines.stream()
@@ -55,7 +55,7 @@ final class MarkdownFormat implements Form {
 
     @Override
     public Measurements read(DataFile file, Wanted wanted) {
-        List<Part> parts = parts(file);
+        List<MarkdownTable> parts = parts(file);
         if (!parts.isEmpty()) {
             TableBuilder first = new TableBuilder(file);
             first.add(parts.get(0).receivers());
@@ -86,7 +86,7 @@ final class MarkdownFormat implements Form {
         Set<String> nodes = new HashSet<>();
         Set<List<String>> known = new HashSet<>();
         int used = 0;
-        for (Part part : parts) {
+        for (MarkdownTable part : parts) {
             Set<List<String>> own = pairsOf(part);
             boolean related = own.stream().anyMatch(pair -> nodes.contains(pair.get(0)) || nodes.contains(pair.get(1)));
             if (own.isEmpty() || (used > 0 && (!related || own.stream().anyMatch(known::contains)))) {
@@ -104,8 +104,8 @@ final class MarkdownFormat implements Form {
                 .withChoices(choices -> choices.withColumns("rows", "columns", ""));
     }
 
-    private static List<Part> parts(DataFile file) {
-        List<Part> parts = new ArrayList<>();
+    private static List<MarkdownTable> parts(DataFile file) {
+        List<MarkdownTable> parts = new ArrayList<>();
         String text = file.readText(MAX_LENGTH);
         if (text.length() == MAX_LENGTH
                 || text.chars()
@@ -127,7 +127,7 @@ final class MarkdownFormat implements Form {
                     rows.add(cells(lines.get(line)));
                 }
                 if (header.size() > 1) {
-                    parts.add(new Part(header, rows));
+                    parts.add(new MarkdownTable(header, rows));
                 }
             }
         }
@@ -136,7 +136,8 @@ final class MarkdownFormat implements Form {
 
     /** Splits a line into cells and removes the markup for bold text, code and links. */
     private static List<String> cells(String line) {
-        String inner = line.strip().replaceFirst("^\\|", "").replaceFirst("\\|$", "");
+        String inner =
+                line.replace('\u00a0', ' ').strip().replaceFirst("^\\|", "").replaceFirst("\\|$", "");
         return Arrays.stream(inner.split("\\|", -1))
                 .map(cell -> cell.replaceAll("\\[([^\\[\\]]*)]\\([^()]*\\)", "$1")
                         .replaceAll("[*`]+|<br ?/?>", "")
@@ -144,7 +145,7 @@ final class MarkdownFormat implements Form {
                 .toList();
     }
 
-    private static Set<List<String>> pairsOf(Part part) {
+    private static Set<List<String>> pairsOf(MarkdownTable part) {
         Set<List<String>> pairs = new HashSet<>();
         for (List<String> line : part.lines()) {
             for (int column = 1; column < Math.min(line.size(), part.receivers().size()); column++) {
@@ -156,7 +157,7 @@ final class MarkdownFormat implements Form {
         return pairs;
     }
 
-    private static void add(DataFile file, Part part, PairValues pairs, ValueScale scale) {
+    private static void add(DataFile file, MarkdownTable part, PairValues pairs, ValueScale scale) {
         for (List<String> line : part.lines()) {
             int from = pairs.node(line.get(0));
             for (int column = 1; column < part.receivers().size(); column++) {

@@ -1,5 +1,6 @@
 package egoist.sim.data;
 
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -64,7 +65,9 @@ final class MatrixFormat implements Form {
         }
         List<Measurements> all = new ArrayList<>();
         for (int[][] matrix : layout.matrices()) {
-            List<Node> nodes = layout.names().stream().map(Node::named).toList();
+            List<Node> nodes = layout.names().stream()
+                    .map(name -> Node.named(Normalizer.normalize(name, Normalizer.Form.NFC)))
+                    .toList();
             Measurements network = new MatrixCleaner(file, scale, matrix)
                     .measurements(formatName, nodes, layout.source(), layout.notes(), warnings)
                     .withChoices(choices -> choices.withColumns("rows", "columns", "")

@@ -19,21 +19,21 @@ import org.jspecify.annotations.Nullable;
 record MatrixLayout(
         List<String> names, String source, List<int[][]> matrices, List<String> notes, List<String> warnings) {
     /** The number of rows above the values, and of columns before and after them, that hold no values. */
-    private record Cut(int above, int before, int after) {}
+    private record Margins(int above, int before, int after) {}
 
     private static final String BOTH_AXES = "first row and column";
     private static final String BY_NAME = "columns are matched to rows by name";
     private static final int[] RELEASED = {};
 
-    private static final List<Cut> CUTS = List.of(
-            new Cut(0, 0, 0),
-            new Cut(1, 0, 0),
-            new Cut(0, 0, 1),
-            new Cut(0, 1, 0),
-            new Cut(1, 0, 1),
-            new Cut(0, 1, 1),
-            new Cut(1, 1, 0),
-            new Cut(1, 1, 1));
+    private static final List<Margins> CANDIDATES = List.of(
+            new Margins(0, 0, 0),
+            new Margins(1, 0, 0),
+            new Margins(0, 0, 1),
+            new Margins(0, 1, 0),
+            new Margins(1, 0, 1),
+            new Margins(0, 1, 1),
+            new Margins(1, 1, 0),
+            new Margins(1, 1, 1));
 
     /**
      * @throws DataException if the values cannot be arranged as a square
@@ -51,24 +51,26 @@ record MatrixLayout(
         int width = rows.get(0).length;
         for (int row = 1; row < rows.size(); row++) {
             if (rows.get(row).length != width) {
-                throw uneven(file, table, row, width);
+                throw raggedRow(file, table, row, width);
             }
         }
-        Cut cut = cut(table, wanted, stacked);
-        if (cut == null && table.dropEmpty()) {
-            cut = cut(table, wanted, stacked);
+        Margins margins = margins(table, wanted, stacked);
+        if (margins == null && table.dropEmpty()) {
+            margins = margins(table, wanted, stacked);
         }
-        if (cut == null) {
+        if (margins == null) {
             return rectangular(file, table, stacked);
         }
-        for (MatrixRows.BadCell odd : table.badCells) {
-            boolean inside = odd.row() >= cut.above && odd.column() >= cut.before && odd.column() < width - cut.after;
-            int size = width - cut.before - cut.after;
-            if (inside && (odd.row() - cut.above) % size != odd.column() - cut.before) {
-                throw odd.error();
+        for (MatrixRows.BadCell cell : table.badCells) {
+            boolean inside = cell.row() >= margins.above
+                    && cell.column() >= margins.before
+                    && cell.column() < width - margins.after;
+            int size = width - margins.before - margins.after;
+            if (inside && (cell.row() - margins.above) % size != cell.column() - margins.before) {
+                throw cell.error();
             }
         }
-        return named(file, table, cut, width - cut.before - cut.after);
+        return named(file, table, margins, width - margins.before - margins.after);
     }
 
     /** Pads a triangular table, whose rows start or end at the diagonal, to a square. */
@@ -101,44 +103,48 @@ record MatrixLayout(
         }
     }
 
-    private static DataException uneven(DataFile file, MatrixRows table, int row, int width) {
+    private static DataException raggedRow(DataFile file, MatrixRows table, int row, int width) {
         int found = table.rows.get(row).length;
         return DataException.at(
                 file.path(), table.lines.get(row), 1, "has " + found + " fields, the lines before have " + width);
     }
 
-    private static @Nullable Cut cut(MatrixRows table, Wanted wanted, boolean stacked) {
+    private static @Nullable Margins margins(MatrixRows table, Wanted wanted, boolean stacked) {
         int words = 0;
         for (int[] row : table.rows) {
             words += row[0] == ValueScale.TEXT ? 1 : 0;
         }
         boolean named = words * 2 > table.rows.size();
         if (!named && Boolean.FALSE.equals(wanted.named())) {
-            return fits(table, CUTS.get(0), stacked) ? CUTS.get(0) : null;
+            return fits(table, CANDIDATES.get(0), stacked) ? CANDIDATES.get(0) : null;
         }
-        Cut both = new Cut(1, 1, 0);
-        if (!named && fits(table, both, false) && NumericLabels.in(table, wanted)) {
+        Margins both = new Margins(1, 1, 0);
+        if (!named && fits(table, both, false) && NumericLabels.arePresent(table, wanted)) {
             return both;
         }
-        for (Cut cut : CUTS) {
-            boolean numbered =
-                    cut.above == 1 || (!named && (cut.before == 1 || (cut.after == 1 && isNames(table.firstCells))));
-            boolean possible = (!named || cut.before == 1)
-                    && (cut.above == 0 || isNames(table.firstRow))
-                    && (cut.before == 0 || named || isNames(table.firstCells) || isBlank(table.firstCells))
-                    && (cut.after == 0 || lastIsNone(table.rows));
+        boolean namesLast = table.heading != null
+                && !trailingNames(table, table.rows.get(0).length - 1).isEmpty();
+        for (Margins margins : CANDIDATES) {
+            boolean numbered = margins.above == 1
+                    || (!named
+                            && (margins.before == 1
+                                    || (margins.after == 1 && isNames(table.firstCells) && !namesLast)));
+            boolean possible = (!named || margins.before == 1)
+                    && (margins.above == 0 || isNames(table.firstRow))
+                    && (margins.before == 0 || named || isNames(table.firstCells) || isBlank(table.firstCells))
+                    && (margins.after == 0 || lastColumnHasNoNumbers(table.rows));
             if (possible
-                    && fits(table, cut, stacked)
-                    && (!numbered || wanted.named() != null || isDiagonal(table, cut))) {
-                return cut;
+                    && fits(table, margins, stacked)
+                    && (!numbered || wanted.named() != null || isDiagonal(table, margins))) {
+                return margins;
             }
         }
         return null;
     }
 
-    private static boolean fits(MatrixRows table, Cut cut, boolean stacked) {
-        int height = table.rows.size() - cut.above;
-        int width = table.rows.get(0).length - cut.before - cut.after;
+    private static boolean fits(MatrixRows table, Margins margins, boolean stacked) {
+        int height = table.rows.size() - margins.above;
+        int width = table.rows.get(0).length - margins.before - margins.after;
         return width > 1 && height > 1 && (height == width || (stacked && height % width == 0));
     }
 
@@ -158,21 +164,21 @@ record MatrixLayout(
      * Returns whether most rows have their smallest value on the diagonal after this cut. This distinguishes a matrix
      * with numeric names from one that has lost a row.
      */
-    private static boolean isDiagonal(MatrixRows table, Cut cut) {
-        int size = table.rows.get(0).length - cut.before - cut.after;
-        int alone = 0;
-        boolean blank = table.rows.get(cut.above)[cut.before] < 0;
+    private static boolean isDiagonal(MatrixRows table, Margins margins) {
+        int size = table.rows.get(0).length - margins.before - margins.after;
+        int minimalDiagonals = 0;
+        boolean blank = table.rows.get(margins.above)[margins.before] < 0;
         for (int row = 0; row < size; row++) {
-            int[] values = table.rows.get(row + cut.above);
-            int own = values[row + cut.before];
+            int[] values = table.rows.get(row + margins.above);
+            int own = values[row + margins.before];
             boolean least = true;
             for (int column = 0; column < size; column++) {
-                int other = values[column + cut.before];
+                int other = values[column + margins.before];
                 least &= column == row || other < 0 || own <= other;
             }
-            alone += least && (own >= 0 || blank) ? 1 : 0;
+            minimalDiagonals += least && (own >= 0 || blank) ? 1 : 0;
         }
-        return alone * 5 >= size * 4;
+        return minimalDiagonals * 5 >= size * 4;
     }
 
     private static boolean isBlank(List<String> cells) {
@@ -180,7 +186,7 @@ record MatrixLayout(
     }
 
     /** Returns whether the last column has no numbers, as with trailing separators or remarks. */
-    private static boolean lastIsNone(List<int[]> rows) {
+    private static boolean lastColumnHasNoNumbers(List<int[]> rows) {
         return rows.stream()
                 .allMatch(row -> row[row.length - 1] == ValueScale.MISSING || row[row.length - 1] == ValueScale.TEXT);
     }
@@ -236,27 +242,29 @@ record MatrixLayout(
         return DataException.in(file.path(), shape + ", but a matrix must be square" + stack + list);
     }
 
-    private static MatrixLayout named(DataFile file, MatrixRows table, Cut cut, int size) {
-        List<String> below = cut.before == 0 ? List.of() : table.firstCells.subList(cut.above, cut.above + size);
+    private static MatrixLayout named(DataFile file, MatrixRows table, Margins margins, int size) {
+        List<String> below =
+                margins.before == 0 ? List.of() : table.firstCells.subList(margins.above, margins.above + size);
         List<String> across = List.of();
-        if (cut.above == 1) {
-            across = table.firstRow.subList(cut.before, cut.before + size);
+        if (margins.above == 1) {
+            across = table.firstRow.subList(margins.before, margins.before + size);
         } else if (table.heading != null) {
-            int spare = table.heading.size() - size - cut.after;
-            across = spare == 0 || spare == cut.before
+            int spare = table.heading.size() - size - margins.after;
+            across = spare == 0 || spare == margins.before
                     ? table.heading.subList(spare, spare + size)
                     : table.heading.size() == size ? table.heading : List.of();
         }
-        if (cut.before == 0 && cut.after == 1) {
-            below = behind(table, size);
+        if (margins.before == 0 && margins.after == 1) {
+            below = trailingNames(table, size);
         }
         NamedAxes axes = below.isEmpty() || across.isEmpty() ? null : new NamedAxes(below, across);
         List<int[][]> matrices = new ArrayList<>();
-        for (int first = cut.above; first < table.rows.size(); first += size) {
+        for (int first = margins.above; first < table.rows.size(); first += size) {
             int[][] matrix = new int[size][];
             for (int row = 0; row < size; row++) {
                 int[] given = table.rows.set(first + row, RELEASED);
-                matrix[row] = given.length == size ? given : Arrays.copyOfRange(given, cut.before, cut.before + size);
+                matrix[row] =
+                        given.length == size ? given : Arrays.copyOfRange(given, margins.before, margins.before + size);
             }
             matrices.add(matrix);
         }
@@ -265,19 +273,20 @@ record MatrixLayout(
             matrices.replaceAll(axes::align);
             return new MatrixLayout(axes.names(), BOTH_AXES, matrices, List.of(BY_NAME), axes.warnings());
         }
-        if (cut.after == 1
-                && below.isEmpty() == (cut.before == 0)
-                && table.badCells.stream().anyMatch(cell -> cell.column() == cut.before + size)) {
+        if (margins.after == 1
+                && below.isEmpty() == (margins.before == 0)
+                && table.badCells.stream().anyMatch(cell -> cell.column() == margins.before + size)) {
             table.columnsLeftOut.add("the last");
         }
         List<String> names = below.isEmpty() ? across : below;
         String source =
                 names.isEmpty() ? "" : below.isEmpty() ? "first row" : across.isEmpty() ? "first column" : BOTH_AXES;
-        return new MatrixLayout(List.copyOf(names), source, matrices, List.of(), List.of());
+        return new MatrixLayout(
+                List.copyOf(names), source, matrices, axes == null ? List.of() : axes.positionalMatches(), List.of());
     }
 
     /** Returns the node names in the last column, or an empty list if that column holds remarks or nothing. */
-    private static List<String> behind(MatrixRows table, int column) {
+    private static List<String> trailingNames(MatrixRows table, int column) {
         List<String> last = table.badCells.stream()
                 .filter(cell -> cell.column() == column)
                 .map(MatrixRows.BadCell::text)

@@ -3,6 +3,7 @@ package egoist.sim.data;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,11 +17,17 @@ final class MatrixRows {
     /** The most rows in a stack of matrices. Each row has an overhead, however short it is. */
     static final int MAX_STACKED_ROWS = 1_000_000;
 
+    private static final int MAX_SKIPPED_ROWS = 10_000;
+
     /** Names may occupy a row or column on each side of the values. */
     private static final int MAX_WIDTH = Measurements.MAX_NODES + 2;
 
     /** A cell that is not a number or is too large. It is an error unless it lies on the diagonal or outside the values. */
     record BadCell(int row, int column, String text, DataException error) {
+        private BadCell movedLeft() {
+            return new BadCell(row, column - 1, text, error);
+        }
+
         private BadCell movedUp() {
             return new BadCell(row - 1, column, text, error);
         }
@@ -52,6 +59,7 @@ final class MatrixRows {
 
     private boolean seenValue;
     private long cells;
+    private int rowsRead;
     private int totals;
     private int withoutValues;
     private int[] row = new int[64];
@@ -153,7 +161,16 @@ final class MatrixRows {
      * @param texts all cells until the first row with a value; empty after that
      */
     private void add(int[] values, String name, int words, List<String> texts, List<BadCell> bad, int line) {
-        if (Table.isTotal(name)) {
+        if (++rowsRead > rows.size() + MAX_SKIPPED_ROWS) {
+            throw DataException.at(
+                    file.path(),
+                    line,
+                    1,
+                    "has more than " + MAX_SKIPPED_ROWS + " rows without numbers, so it is not a matrix");
+        }
+        // Names may also stand in the last column.
+        String last = bad.isEmpty() || values[0] == ValueScale.TEXT ? "" : bad.get(bad.size() - 1).text;
+        if (Table.isTotal(name) || (Table.isTotal(last) && heading != null && heading.contains(last))) {
             totals++;
             return;
         }
@@ -201,22 +218,37 @@ final class MatrixRows {
         }
     }
 
-    /** Removes the last column and row of a pivot table if they hold totals. pandas labels both "All". */
+    /** Removes the column of totals from a pivot table. pandas labels it and the last row "All". */
     private void dropMargins() {
-        List<String> names = heading == null ? firstRow : heading;
-        String last = names.isEmpty() ? "" : names.get(names.size() - 1);
-        if (rows.size() < 2 || !(Table.isTotal(last) || last.equals("All"))) {
+        if (rows.size() < 2) {
             return;
         }
-        if (firstCells.get(rows.size() - 1).equals("All")) {
-            remove(rows.size() - 1);
-            totals++;
-        }
+        List<String> names = heading == null ? firstRow : heading;
         int width = rows.get(0).length;
-        rows.replaceAll(values -> values.length == width && width > 1 ? Arrays.copyOf(values, width - 1) : values);
-        badCells.removeIf(cell -> cell.column == width - 1);
-        names.remove(names.size() - 1);
-        columnsLeftOut.add(last);
+        int shift = width == names.size() + 1 ? 1 : 0;
+        boolean lastRowIsAll = firstCells.get(rows.size() - 1).equals("All");
+        for (int index = Math.min(names.size(), width - shift) - 1; index >= 0; index--) {
+            String name = names.get(index);
+            int column = index + shift;
+            boolean all = name.equals("All") && (lastRowIsAll || !firstCells.contains(name));
+            boolean corner = column == 0 && rows.get(rows.size() - 1)[0] == ValueScale.TEXT;
+            if ((all || Table.isTotal(name)) && !corner && width > 2) {
+                if (all && lastRowIsAll) {
+                    remove(rows.size() - 1);
+                    totals++;
+                }
+                rows.replaceAll(values -> values.length == width
+                        ? IntStream.range(0, width)
+                                .filter(at -> at != column)
+                                .map(at -> values[at])
+                                .toArray()
+                        : values);
+                badCells.removeIf(cell -> cell.column == column);
+                badCells.replaceAll(cell -> cell.column < column ? cell : cell.movedLeft());
+                columnsLeftOut.add(names.remove(index));
+                return;
+            }
+        }
     }
 
     /**
@@ -250,13 +282,12 @@ final class MatrixRows {
             return indexName;
         }
         List<String> names = heading == null ? firstRow : heading;
-        return names.size() == firstRow.size()
-                        && !names.isEmpty()
-                        && firstCells.lastIndexOf(names.get(0)) < (heading == null ? 1 : 0)
-                        && !firstCells.isEmpty()
-                        && !Amount.of(firstCells.get(0)).isNumber()
-                ? names.get(0)
-                : "";
+        boolean hasCorner = !names.isEmpty() && names.size() == firstRow.size() && !firstCells.isEmpty();
+        // Without a column of names, the first heading is a node.
+        boolean namedRows = hasCorner
+                && !Amount.of(firstCells.get(0)).isNumber()
+                && firstCells.lastIndexOf(names.get(0)) < (heading == null ? 1 : 0);
+        return namedRows ? names.get(0) : "";
     }
 
     List<String> rowsLeftOut() {

@@ -39,12 +39,12 @@ final class MatrixStatistics {
 
     MatrixStatistics(int[][] values) {
         this.values = values;
-        int least = Integer.MAX_VALUE;
-        int most = 0;
+        int min = Integer.MAX_VALUE;
+        int max = 0;
         int second = 0;
-        long times = 0;
-        long none = 0;
-        long nothing = -values.length;
+        long maxCount = 0;
+        long zeroCount = 0;
+        long missingCount = -values.length;
         for (int[] row : values) {
             for (int value : row) {
                 if (value > 0) {
@@ -52,29 +52,29 @@ final class MatrixStatistics {
                         high = Arrays.copyOf(high, (value >>> LOW_BITS) + 1);
                     }
                     high[value >>> LOW_BITS]++;
-                    least = Math.min(least, value);
-                    if (value >= most) {
-                        second = value > most ? most : second;
-                        times = value > most ? 1 : times + 1;
-                        most = value;
+                    min = Math.min(min, value);
+                    if (value >= max) {
+                        second = value > max ? max : second;
+                        maxCount = value > max ? 1 : maxCount + 1;
+                        max = value;
                     } else if (value > second) {
                         second = value;
                     }
                 } else if (value == 0) {
-                    none++;
+                    zeroCount++;
                 } else {
-                    nothing++;
+                    missingCount++;
                 }
             }
         }
-        high[0] += none;
-        smallest = most == 0 ? 0 : least;
-        largest = most;
-        largestCount = times;
+        high[0] += zeroCount;
+        smallest = max == 0 ? 0 : min;
+        largest = max;
+        largestCount = maxCount;
         secondLargest = second;
-        zeros = none;
-        missing = nothing;
-        measured = (long) values.length * (values.length - 1) - nothing;
+        zeros = zeroCount;
+        missing = missingCount;
+        measured = (long) values.length * (values.length - 1) - missingCount;
     }
 
     /** Returns the share of ordered pairs without a value. */

@@ -106,6 +106,17 @@ final class NamedAxes {
         return square;
     }
 
+    /** Returns a note if the axes have mostly the same names, but some columns are matched to their rows only by position. */
+    List<String> positionalMatches() {
+        List<String> pairs = IntStream.range(0, rowOfColumn.length)
+                .filter(column -> rowOfColumn[column] < 0)
+                .mapToObj(column -> "'" + columnNames.get(column) + "' as '" + rowNames.get(column) + "'")
+                .toList();
+        return pairs.isEmpty() || !shareMostNames()
+                ? List.of()
+                : List.of("columns read by position: " + Messages.list(pairs, 3));
+    }
+
     /** Returns whether a cell lies between a node and itself. */
     boolean isDiagonal(int row, int column) {
         return rowOfColumn[column] == row;

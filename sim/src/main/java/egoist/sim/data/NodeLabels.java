@@ -20,7 +20,7 @@ final class NodeLabels {
     private static final String INDEX = "index";
 
     /** The most rows above the header. */
-    private static final int MOST_TITLES = 10;
+    private static final int MAX_TITLE_ROWS = 10;
 
     private NodeLabels() {}
 
@@ -61,7 +61,7 @@ final class NodeLabels {
         try (Table table = new Table(DataFile.of(labels))) {
             Table.Row first = table.next();
             Table.Row header = first;
-            for (int title = 0; header != null && header.column(INDEX) < 0 && title < MOST_TITLES; title++) {
+            for (int title = 0; header != null && header.column(INDEX) < 0 && title < MAX_TITLE_ROWS; title++) {
                 header = table.next();
             }
             if (first == null || header == null || header.column(INDEX) < 0) {

@@ -9,11 +9,11 @@ import java.util.List;
  */
 final class NumericLabels {
     /** Smaller tables have too few triangles for that test. */
-    private static final int FEWEST = 4;
+    private static final int MIN_NODES = 4;
 
     private NumericLabels() {}
 
-    static boolean in(MatrixRows table, Wanted wanted) {
+    static boolean arePresent(MatrixRows table, Wanted wanted) {
         List<String> across = table.firstRow;
         List<String> below = table.firstCells;
         int size = across.size();
@@ -37,15 +37,15 @@ final class NumericLabels {
             return true;
         }
         boolean corner = table.rows.get(0)[0] < 0 && (counts || table.rows.get(1)[1] >= 0);
-        return corner || (counts && size > FEWEST && contradicts(table.rows));
+        return corner || (counts && size > MIN_NODES && violatesTriangles(table.rows));
     }
 
     /**
      * Returns whether the first row, read as delays, violates the triangle inequality more often than real networks
      * do.
      */
-    private static boolean contradicts(List<int[]> rows) {
-        int broken = 0;
+    private static boolean violatesTriangles(List<int[]> rows) {
+        int violations = 0;
         int all = 0;
         int[] first = rows.get(0);
         for (int a = 1; a < rows.size(); a++) {
@@ -53,11 +53,11 @@ final class NumericLabels {
                 int value = rows.get(a)[b];
                 if (value > 0) {
                     boolean apart = value > (long) first[a] + first[b] || value < Math.abs(first[a] - first[b]);
-                    broken += apart ? 1 : 0;
+                    violations += apart ? 1 : 0;
                     all++;
                 }
             }
         }
-        return broken * 3L > all;
+        return violations * 3L > all;
     }
 }

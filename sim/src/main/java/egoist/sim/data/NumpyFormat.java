@@ -19,15 +19,15 @@ import java.util.regex.Pattern;
  * format are unmaintained or depend on another language's runtime.
  */
 final class NumpyFormat implements Form {
-    private static final String MARK = "\u0093NUMPY";
-    private static final int LONGEST_HEADER = 1 << 16;
+    private static final String MAGIC = "\u0093NUMPY";
+    private static final int MAX_HEADER_LENGTH = 1 << 16;
     private static final Pattern TYPE = Pattern.compile("'descr'\\s*:\\s*'([<>|=])([fiu])([1248])'");
     private static final Pattern SHAPE =
             Pattern.compile("'shape'\\s*:\\s*\\(((?:\\s*+\\d++L?+\\s*+,)*+(?:\\s*+\\d++L?+)?+\\s*+)\\)");
-    private static final Pattern COLUMNS_FIRST = Pattern.compile("'fortran_order'\\s*:\\s*True");
+    private static final Pattern FORTRAN_ORDER = Pattern.compile("'fortran_order'\\s*:\\s*True");
 
     /** The shape and number type that the header declares. */
-    private record Layout(int matrices, int size, boolean columnsFirst, char kind, int bytes, ByteOrder order) {}
+    private record Layout(int matrices, int size, boolean columnMajor, char kind, int bytes, ByteOrder order) {}
 
     @Override
     public String id() {
@@ -46,7 +46,7 @@ final class NumpyFormat implements Form {
 
     @Override
     public boolean recognises(DataFile file) {
-        return file.beginsWith(MARK);
+        return file.beginsWith(MAGIC);
     }
 
     @Override
@@ -69,7 +69,7 @@ final class NumpyFormat implements Form {
             ValueScale scale = scale(wanted, numbers, warnings);
             List<Measurements> all = new ArrayList<>();
             for (int matrix = 1; matrix <= layout.matrices(); matrix++) {
-                int[][] values = values(file, numbers, scale, layout.columnsFirst());
+                int[][] values = values(file, numbers, scale, layout.columnMajor());
                 all.add(new MatrixCleaner(file, scale, values)
                         .measurements(name(), List.of(), "", List.of(), warnings)
                         .withChoices(choices -> choices.withColumns("rows", "columns", "")));
@@ -77,23 +77,23 @@ final class NumpyFormat implements Form {
             }
             return all;
         } catch (EOFException e) {
-            throw new DataException(file.path() + ": is cut short: it has fewer numbers than its header says", e);
+            throw new DataException(file.path() + ": is cut short: it has fewer numbers than its header declares", e);
         } catch (IOException e) {
             throw DataFile.unreadable(file.path(), e);
         }
     }
 
     private static String header(DataFile file, DataInputStream input) throws IOException {
-        input.skipNBytes(MARK.length());
+        input.skipNBytes(MAGIC.length());
         int version = input.readUnsignedByte();
         input.readUnsignedByte();
         byte[] length = input.readNBytes(version == 1 ? 2 : 4);
         ByteBuffer size = ByteBuffer.wrap(Arrays.copyOf(length, 4)).order(ByteOrder.LITTLE_ENDIAN);
-        int characters = size.getInt();
-        if (version > 3 || characters < 0 || characters > LONGEST_HEADER) {
+        int headerLength = size.getInt();
+        if (version > 3 || headerLength < 0 || headerLength > MAX_HEADER_LENGTH) {
             throw DataException.in(file.path(), "is not a supported NumPy array (version " + version + ")");
         }
-        return new String(input.readNBytes(characters), StandardCharsets.ISO_8859_1);
+        return new String(input.readNBytes(headerLength), StandardCharsets.ISO_8859_1);
     }
 
     private static Layout layout(DataFile file, String header) {
@@ -128,14 +128,14 @@ final class NumpyFormat implements Form {
                     "has the shape (" + shape.group(1).strip() + "); at most " + Measurements.MAX_NODES + " nodes and "
                             + MatrixRows.MAX_CELLS + " numbers are supported");
         }
-        boolean columnsFirst = COLUMNS_FIRST.matcher(header).find();
-        if (columnsFirst && last == 2) {
-            throw DataException.in(file.path(), "is a stack in Fortran's order; save it with numpy.ascontiguousarray");
+        boolean columnMajor = FORTRAN_ORDER.matcher(header).find();
+        if (columnMajor && last == 2) {
+            throw DataException.in(file.path(), "is a stack in Fortran order; save it with numpy.ascontiguousarray");
         }
         return new Layout(
                 (int) matrices,
                 (int) sizes[last],
-                columnsFirst,
+                columnMajor,
                 type.group(2).charAt(0),
                 Integer.parseInt(type.group(3)),
                 type.group(1).equals(">") ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN);
@@ -192,12 +192,12 @@ final class NumpyFormat implements Form {
         return ValueScale.guess(wanted, sample, Kind.ROUND_TRIP, false, warnings);
     }
 
-    private static int[][] values(DataFile file, double[][] numbers, ValueScale scale, boolean columnsFirst) {
+    private static int[][] values(DataFile file, double[][] numbers, ValueScale scale, boolean columnMajor) {
         int size = numbers.length;
         int[][] values = new int[size][size];
         for (int row = 0; row < size; row++) {
             for (int column = 0; column < size; column++) {
-                double number = columnsFirst ? numbers[column][row] : numbers[row][column];
+                double number = columnMajor ? numbers[column][row] : numbers[row][column];
                 int value = Double.isInfinite(number) ? ValueScale.MISSING : scale.value(number);
                 if (value == ValueScale.TOO_LARGE && row != column) {
                     throw DataException.in(

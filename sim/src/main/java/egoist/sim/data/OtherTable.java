@@ -17,15 +17,15 @@ public enum OtherTable {
     private static final String END = "down|down_m?s|end|end_m?s|stop|leave|logout|event_(stop|end)(_time)?";
     private static final String PEERSIM = "\\S+[\\s,;][01][\\s,;]\\d{9,14}[\\s,;][+-]?\\d{1,2}[\\s,;].*";
 
-    /** The number of lines examined. A file with a line longer than {@link #LONGEST} is a matrix. */
-    private static final int LOOKED_AT = 20;
+    /** The number of lines examined. A file with a line longer than {@link #MAX_LINE_LENGTH} is a matrix. */
+    private static final int RECOGNITION_LINES = 20;
 
-    private static final int LONGEST = 10_000;
+    private static final int MAX_LINE_LENGTH = 10_000;
 
-    private final String told;
+    private final String description;
 
-    OtherTable(String told) {
-        this.told = told;
+    OtherTable(String description) {
+        this.description = description;
     }
 
     /** Classifies a file by its header; returns null if it may be a network. */
@@ -33,8 +33,8 @@ public enum OtherTable {
         if (file.beginning().isBlank()) {
             return null;
         }
-        List<String> lines = file.beginning().lines().limit(LOOKED_AT).toList();
-        if (lines.stream().anyMatch(line -> line.length() > LONGEST)) {
+        List<String> lines = file.beginning().lines().limit(RECOGNITION_LINES).toList();
+        if (lines.stream().anyMatch(line -> line.length() > MAX_LINE_LENGTH)) {
             return null;
         }
         if (!lines.isEmpty() && lines.get(0).matches(PEERSIM)) {
@@ -62,6 +62,6 @@ public enum OtherTable {
     }
 
     DataException rejection(DataFile file) {
-        return DataException.in(file.path(), told);
+        return DataException.in(file.path(), description);
     }
 }

@@ -11,11 +11,11 @@ public enum Quantity {
     /** Processor loads, stored as hundred-thousandths of one busy processor. */
     LOAD(1_000, "%");
 
-    private final double shown;
+    private final double displayFactor;
     private final String unit;
 
-    Quantity(double shown, String unit) {
-        this.shown = shown;
+    Quantity(double displayFactor, String unit) {
+        this.displayFactor = displayFactor;
         this.unit = unit;
     }
 
@@ -31,7 +31,7 @@ public enum Quantity {
 
     /** Returns the divisor that converts a stored value to the display unit. */
     double displayFactor() {
-        return shown;
+        return displayFactor;
     }
 
     /** Returns the display unit. Delays are displayed as round trips. */

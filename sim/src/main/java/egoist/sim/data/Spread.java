@@ -8,11 +8,6 @@ import java.util.Locale;
  * are NaN if nothing was measured.
  */
 public record Spread(double minimum, double median, double maximum, String unit) {
-    /** Returns the spread of a matrix. */
-    static Spread of(int[][] values, Quantity quantity) {
-        return new MatrixStatistics(values).spread(quantity);
-    }
-
     /** Returns the spread of values that are already in the display unit. */
     public static Spread of(double[] values, String unit) {
         double[] sorted = values.clone();

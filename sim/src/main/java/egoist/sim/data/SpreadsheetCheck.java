@@ -31,8 +31,8 @@ final class SpreadsheetCheck {
     private final Path file;
     private final XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     private boolean hasStyles;
-    private long texts;
-    private long largestText = -1;
+    private long sharedStrings;
+    private long largestStringIndex = -1;
 
     SpreadsheetCheck(Path file) {
         this.file = file;
@@ -63,7 +63,7 @@ final class SpreadsheetCheck {
             }
             for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
                 if (entry.getName().toLowerCase(Locale.ROOT).endsWith(".xml")) {
-                    try (InputStream part = new Declared(zip.getInputStream(entry), entry.getSize())) {
+                    try (InputStream part = new SizeCheckedStream(zip.getInputStream(entry), entry.getSize())) {
                         part(part);
                     }
                 }
@@ -73,8 +73,9 @@ final class SpreadsheetCheck {
         } catch (IOException e) {
             throw new DataException(file + ": is a damaged spreadsheet or zip archive", e);
         }
-        if (largestText >= texts) {
-            throw DataException.in(file, "is a damaged spreadsheet: a cell has text " + largestText + " of " + texts);
+        if (largestStringIndex >= sharedStrings) {
+            throw DataException.in(
+                    file, "is a damaged spreadsheet: a cell has text " + largestStringIndex + " of " + sharedStrings);
         }
     }
 
@@ -96,13 +97,13 @@ final class SpreadsheetCheck {
                 hasStyles |= String.valueOf(reader.getAttributeValue(null, "ContentType"))
                         .endsWith("styles+xml");
             } else if (element.equals("si")) {
-                texts++;
+                sharedStrings++;
             } else if (element.equals("c")) {
                 cell(String.valueOf(reader.getAttributeValue(null, "r")));
                 shared = "s".equals(reader.getAttributeValue(null, "t"));
             } else if (element.equals("v") && shared) {
                 double text = Amount.of(reader.getElementText()).number();
-                largestText = text >= 0 ? Math.max(largestText, (long) text) : Long.MAX_VALUE;
+                largestStringIndex = text >= 0 ? Math.max(largestStringIndex, (long) text) : Long.MAX_VALUE;
             }
         }
     }
@@ -118,10 +119,10 @@ final class SpreadsheetCheck {
     }
 
     /** A stream that fails if a zip entry is longer than the archive's directory declares. */
-    private static final class Declared extends FilterInputStream {
+    private static final class SizeCheckedStream extends FilterInputStream {
         private long left;
 
-        private Declared(InputStream input, long size) {
+        private SizeCheckedStream(InputStream input, long size) {
             super(input);
             this.left = size;
         }

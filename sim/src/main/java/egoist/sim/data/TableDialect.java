@@ -31,13 +31,13 @@ record TableDialect(
         @Nullable Unit cellUnit,
         boolean numberedRows) {
     private static final char[] SEPARATORS = {'\t', ';', '|', ',', ' '};
-    private static final int LINES = 400;
-    private static final int FEWEST = 3;
-    private static final int ENOUGH = 1 << 15;
-    private static final int SAMPLE = 10_000;
+    private static final int MAX_LINES = 400;
+    private static final int MIN_LINES = 3;
+    private static final int MAX_CHARACTERS = 1 << 15;
+    private static final int SAMPLE_SIZE = 10_000;
 
     /** Matches a cell that indicates a wrong separator: several numbers in one cell, or a fragment of a field. */
-    private static final Pattern TORN =
+    private static final Pattern MISSPLIT =
             Pattern.compile("[0-9.,eE+-]*[0-9][ \t]+[0-9.+-][0-9.,eE+ \t-]*|.*[0-9\"];[0-9\"].*|[,;].+|.+[,;]");
 
     private static final Pattern DECIMAL_COMMA = Pattern.compile("[+-]?[0-9]*,[0-9]+([eE][+-]?[0-9]+)?\\D*");
@@ -65,7 +65,7 @@ record TableDialect(
                 .filter(row -> !row.isEmpty())
                 .forEach(row -> titleText.append('(').append(row.get(0)).append(")\n"));
         char decimal = decimal(table, separator);
-        List<Amount> sample = sample(rows, table.size() > FEWEST ? 1 : 0, decimal);
+        List<Amount> sample = sample(rows, table.size() > MIN_LINES ? 1 : 0, decimal);
         double[] plain = sample.stream()
                 .filter(amount -> amount.unit() == null)
                 .mapToDouble(Amount::number)
@@ -153,7 +153,7 @@ record TableDialect(
         return rows.stream()
                 .skip(skipped)
                 .flatMap(row -> row.stream().skip(skipped))
-                .limit(SAMPLE)
+                .limit(SAMPLE_SIZE)
                 .map(cell -> Amount.of(ValueScale.normalize(cell, decimal)))
                 .filter(amount -> amount.number() > 0)
                 .toList();
@@ -165,12 +165,14 @@ record TableDialect(
     private static List<String> lines(String beginning) {
         List<String> lines = new ArrayList<>();
         int from = 0;
-        while (from < beginning.length() && lines.size() < LINES && (from < ENOUGH || lines.size() < FEWEST)) {
+        while (from < beginning.length()
+                && lines.size() < MAX_LINES
+                && (from < MAX_CHARACTERS || lines.size() < MIN_LINES)) {
             int end = beginning.indexOf('\n', from);
             if (end < 0 && !lines.isEmpty() && beginning.length() == DataFile.BEGINNING) {
                 break;
             }
-            end = end < 0 ? Math.min(beginning.length(), from + ENOUGH) : end;
+            end = end < 0 ? Math.min(beginning.length(), from + MAX_CHARACTERS) : end;
             lines.add(beginning.substring(from, end));
             from = end + 1;
         }
@@ -214,8 +216,8 @@ record TableDialect(
         int best = 0;
         for (List<String> cells : table) {
             int count = widths.merge(cells.size(), 1, Integer::sum);
-            int most = widths.getOrDefault(best, 0);
-            best = count > most || (count == most && cells.size() > best) ? cells.size() : best;
+            int bestCount = widths.getOrDefault(best, 0);
+            best = count > bestCount || (count == bestCount && cells.size() > best) ? cells.size() : best;
         }
         return best;
     }
@@ -236,17 +238,18 @@ record TableDialect(
         int all = 0;
         for (List<String> cells : table) {
             if (all > 0 || cells.size() >= width - 1) {
-                long torn = cells.stream().filter(TableDialect::isTorn).count();
+                long missplit = cells.stream().filter(TableDialect::isMissplit).count();
                 boolean even = cells.size() == width || (cells.size() == width - 1 && width > 2);
-                whole += even ? 1 - (double) torn / cells.size() : 0;
+                whole += even ? 1 - (double) missplit / cells.size() : 0;
                 all++;
             }
         }
         return whole / all;
     }
 
-    private static boolean isTorn(String cell) {
-        return cell.length() > CellReader.MAX_CELL_LENGTH || TORN.matcher(cell).matches();
+    private static boolean isMissplit(String cell) {
+        return cell.length() > CellReader.MAX_CELL_LENGTH
+                || MISSPLIT.matcher(cell).matches();
     }
 
     /** Returns the number of lines above the first one that has about the usual width. */

@@ -14,7 +14,7 @@ final class TextDecoder extends Reader {
             "\u20ac\u0081\u201a\u0192\u201e\u2026\u2020\u2021\u02c6\u2030\u0160\u2039\u0152\u008d\u017d\u008f"
                     + "\u0090\u2018\u2019\u201c\u201d\u2022\u2013\u2014\u02dc\u2122\u0161\u203a\u0153\u009d\u017e\u0178";
 
-    private static final int ROOM = 1 << 16;
+    private static final int BUFFER_SIZE = 1 << 16;
 
     private enum Encoding {
         BYTES,
@@ -23,7 +23,7 @@ final class TextDecoder extends Reader {
     }
 
     private final InputStream input;
-    private final byte[] bytes = new byte[ROOM];
+    private final byte[] bytes = new byte[BUFFER_SIZE];
     private final Encoding encoding;
     private int at;
     private int end;
@@ -68,8 +68,8 @@ final class TextDecoder extends Reader {
         System.arraycopy(bytes, at, bytes, 0, end - at);
         end -= at;
         at = 0;
-        int read = input.readNBytes(bytes, end, ROOM - end);
-        ended = read < ROOM - end;
+        int read = input.readNBytes(bytes, end, BUFFER_SIZE - end);
+        ended = read < BUFFER_SIZE - end;
         end += read;
     }
 

@@ -11,49 +11,49 @@ enum ZeroMeaning {
     UNCLEAR;
 
     /** The number of pairs that are sampled. */
-    private static final int LOOKED_AT = 400;
+    private static final int SAMPLE_SIZE = 400;
 
     /** Two nodes with no delay between them differ by at most this share in their delays to other nodes. */
-    private static final double ALIKE = 0.1;
+    private static final double MAX_SIMILAR = 0.1;
 
-    private static final double DIFFERENT = 0.2;
+    private static final double MIN_DIFFERENT = 0.2;
 
     /**
      * Classifies the zeros. They are measurements if other values are close to the file's resolution, or if the two
      * nodes have similar delays to all others.
      */
     static ZeroMeaning of(int[][] values, MatrixStatistics statistics) {
-        if (statistics.smallest == 0 || statistics.smallest <= 3L * step(values)) {
+        if (statistics.smallest == 0 || statistics.smallest <= 3L * resolution(values)) {
             return MEASURED;
         }
-        double[] apart = new double[LOOKED_AT];
+        double[] differences = new double[SAMPLE_SIZE];
         int count = 0;
-        long every = Math.max(1, statistics.zeros / LOOKED_AT);
+        long every = Math.max(1, statistics.zeros / SAMPLE_SIZE);
         long seen = 0;
         for (int a = 0; a < values.length; a++) {
             for (int b = 0; b < values.length; b++) {
-                if (values[a][b] == 0 && seen++ % every == 0 && count < LOOKED_AT) {
-                    apart[count++] = apart(values[a], values[b]);
+                if (values[a][b] == 0 && seen++ % every == 0 && count < SAMPLE_SIZE) {
+                    differences[count++] = difference(values[a], values[b]);
                 }
             }
         }
-        Arrays.sort(apart, 0, count);
-        double typical = apart[count / 2];
-        return typical <= ALIKE ? MEASURED : typical >= DIFFERENT ? MISSING : UNCLEAR;
+        Arrays.sort(differences, 0, count);
+        double typical = differences[count / 2];
+        return typical <= MAX_SIMILAR ? MEASURED : typical >= MIN_DIFFERENT ? MISSING : UNCLEAR;
     }
 
     /** Returns the file's resolution: the greatest common divisor of its values. */
-    private static int step(int[][] values) {
-        int step = 0;
+    private static int resolution(int[][] values) {
+        int resolution = 0;
         for (int[] row : values) {
             for (int value : row) {
-                step = gcd(step, Math.max(0, value));
-                if (step == 1) {
+                resolution = gcd(resolution, Math.max(0, value));
+                if (resolution == 1) {
                     return 1;
                 }
             }
         }
-        return step;
+        return resolution;
     }
 
     static int gcd(int a, int b) {
@@ -64,7 +64,7 @@ enum ZeroMeaning {
      * Returns the median relative difference between two nodes' delays to the others, 0 to 1; 1 if they have no target
      * in common.
      */
-    private static double apart(int[] first, int[] second) {
+    private static double difference(int[] first, int[] second) {
         double[] differences = new double[first.length];
         int count = 0;
         for (int i = 0; i < first.length; i++) {

@@ -26,7 +26,10 @@ class ChurnModelsTest {
     @TempDir
     private Path folder;
 
-    /** Fifty nodes, each with sessions of its own: up an hour, down an hour, a little shifted from node to node. */
+    /**
+     * Returns the settings that a model requires. The trace has 50 nodes that are up and down for an hour each, at
+     * staggered times.
+     */
     private Map<String, Object> defaults(String name) throws IOException {
         if (!name.equals("trace")) {
             return Map.of();
@@ -43,7 +46,7 @@ class ChurnModelsTest {
         return Map.of("file", file.toString());
     }
 
-    /** The contract of every entry: in order, alternating for each peer, before the end, and the same again. */
+    /** Every model's events are sorted, alternate for each peer, precede the end of the run, and are reproducible. */
     @ParameterizedTest
     @MethodSource("names")
     void everyModelKeepsTheContract(String name) throws IOException {
@@ -66,7 +69,7 @@ class ChurnModelsTest {
         }
     }
 
-    /** Session 1800 s and absence 200 s make two events in 2000 s for each id. */
+    /** A session of 1800 s and an absence of 200 s give each peer two events in 2000 s. */
     @ParameterizedTest
     @CsvSource({"exponential, 0.05", "weibull, 0.1", "pareto, 0.3"})
     void twoEventsInASessionAndAnAbsence(String name, double tolerance) {
@@ -83,7 +86,7 @@ class ChurnModelsTest {
     }
 
     @Test
-    void crashesAreTheShareAskedFor() {
+    void theShareOfCrashesIsAsConfigured() {
         List<ChurnEvent> events = events("exponential", Map.of("crashes", 0.25), 200, 50 * HOUR, 3);
         double crashes =
                 events.stream().filter(e -> e.kind() == ChurnEvent.Kind.CRASH).count();

@@ -41,7 +41,7 @@ class TraceChurnTest {
     }
 
     @Test
-    void aNodeComesAndGoesAsMeasuredAndBeginsAgain() throws IOException {
+    void aNodeFollowsItsSessionsAndRepeatsThem() throws IOException {
         Path file = file("node,up_s,down_s,censored\na,100,200,0\na,300,1000,0\n");
         assertEquals(
                 List.of(
@@ -64,7 +64,7 @@ class TraceChurnTest {
     }
 
     @Test
-    void turnsOfPhonesAreRead() throws IOException {
+    void peerSimTracesAreRead() throws IOException {
         Path file =
                 file("user,start_s,first_online,tz_hours,session_ms...\n7,0,0,1,2000,3000,5000\n8,0,1,1,4000,6000\n");
         List<ChurnEvent> events = events(file, 2, 9, Map.of());
@@ -97,9 +97,9 @@ class TraceChurnTest {
         "'hello', 'trace.csv:1: a trace of sessions begins with the header'",
         "'node,up_s,down_s\na,5,4\n', 'trace.csv:2:1: a session ends before it begins'",
         "'node,up_s,down_s\na,0,5\na,x,9\n', 'trace.csv:3:1: ''x'' is not a length of time'",
-        "'user,start_s,first_online,tz_hours\nu,0,2,1,5\n', 'trace.csv:2:1: a node is user'"
+        "'user,start_s,first_online,tz_hours\nu,0,2,1,5\n', 'trace.csv:2:1: a row must have user'"
     })
-    void mistakesAreToldWithTheirLine(String text, String message) throws IOException {
+    void errorsNameTheirLine(String text, String message) throws IOException {
         Path file = file(text);
         IllegalArgumentException refused =
                 assertThrows(IllegalArgumentException.class, () -> events(file, 1, 10, Map.of()));
@@ -108,7 +108,7 @@ class TraceChurnTest {
 
     /** One join or leave at 50 peers counts 0.02, so one every two seconds is 0.01 per second (section 4.4 of the paper). */
     @Test
-    void theChurnRateIsThePapers() {
+    void theChurnRateFollowsThePapersDefinition() {
         List<ChurnEvent> events = List.of(
                 new ChurnEvent(10 * SECOND, 3, ChurnEvent.Kind.LEAVE),
                 new ChurnEvent(11 * SECOND, 3, ChurnEvent.Kind.LEAVE),
@@ -121,7 +121,7 @@ class TraceChurnTest {
     }
 
     @Test
-    void theChurnRateOfExponentialSessionsIsTwoByTheirMean() {
+    void theChurnRateOfExponentialSessionsIsTwoOverTheirMean() {
         ChurnModel model =
                 ChurnModels.registry().get("exponential").create(Map.of("session", "1000s", "absence", "250s"));
         long until = 100_000 * SECOND;

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Traces of churn in the forms archives and programs have them. */
+/** Churn traces are read in the formats of archives and other programs. */
 class TraceFormatsTest {
 
     @TempDir
@@ -30,7 +30,7 @@ class TraceFormatsTest {
         "data-forms/peersim-sessions-phones-cut-60.txt, 60, 713, 0.29"
     })
     @Tag("public-data")
-    void archivesGiveTheSessionsStatedBesideThem(String file, int nodes, double median, double present) {
+    void archivesGiveTheirDocumentedSessions(String file, int nodes, double median, double present) {
         SessionTrace trace = TraceFile.read(PublicData.path(file));
         assertEquals(nodes, trace.nodes().size());
         List<Long> lengths = new ArrayList<>();
@@ -57,7 +57,7 @@ class TraceFormatsTest {
     }
 
     @Test
-    void aByteOrderMarkBelongsToNoName() {
+    void aByteOrderMarkIsNotPartOfTheHeader() {
         SessionTrace trace = TraceFile.read(Path.of("src/test/resources/tables/churn-trace-saved-by-excel.csv"));
         assertEquals(6, trace.nodes().size());
         assertArrayEquals(new long[] {500_000_000L}, trace.nodes().get(5).upMicros());

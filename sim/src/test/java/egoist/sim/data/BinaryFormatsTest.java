@@ -19,7 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Spreadsheets and arrays give the matrix they were saved from, and what would take all memory is refused at once. */
+/**
+ * Workbooks and NumPy arrays give the matrix from which they were saved. Files that would exhaust the heap are
+ * rejected.
+ */
 class BinaryFormatsTest {
     private static final int[][] EXPECTED = {{-1, 5_000, 10_000}, {5_500, -1, 12_000}, {-1, 13_000, -1}};
 
@@ -76,7 +79,7 @@ class BinaryFormatsTest {
     }
 
     @Test
-    void arraysInFortransOrderAreTurned() throws IOException {
+    void arraysInFortranOrderAreTransposed() throws IOException {
         String header = "{'descr': '<f8', 'fortran_order': True, 'shape': (3, 3), }\n";
         Path file = array(header, 1, numbers("<f8", 0, 11, Double.NaN, 10, 0, 26, 20, 24, 0));
         assertArrayEquals(EXPECTED, read(file).values());

@@ -4,16 +4,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/** What happens to files on their way. */
+/** Corrupts files at random. */
 public final class Damage {
-    /** Nobody waits longer to hear that a file is damaged. */
+    /** The longest acceptable time to reject a damaged file. */
     public static final double MOST_SECONDS = 1;
 
     private static final String SIGNS = "0123456789.,;-\"[]{}<>|\n\t e";
 
     private Damage() {}
 
-    /** The file with one to four places changed, cut, doubled or left out. */
+    /**
+     * Returns a copy with one to four random changes: a replaced byte, a truncation, or a duplicated, deleted or
+     * inserted range.
+     */
     public static byte[] to(byte[] input, SplittableRandom random) {
         byte[] bytes = input.clone();
         for (int change = random.nextInt(1, 5); change > 0; change--) {
@@ -31,7 +34,7 @@ public final class Damage {
         return bytes;
     }
 
-    /** Does something and says how long it takes; a machine that is busy may take its time once or twice. */
+    /** Returns the shortest running time of up to three attempts, which tolerates a busy machine. */
     public static double seconds(Runnable reading) {
         double least = Double.MAX_VALUE;
         for (int attempt = 0; attempt < 3 && least >= MOST_SECONDS; attempt++) {
@@ -42,7 +45,7 @@ public final class Damage {
         return least;
     }
 
-    /** The beginning of one up to a place, and another from a place on. */
+    /** Returns {@code first} up to {@code end}, followed by {@code second} from {@code from} on. */
     private static byte[] joined(byte[] first, int end, byte[] second, int from) {
         byte[] joined = Arrays.copyOf(first, Math.max(1, end + second.length - from));
         System.arraycopy(second, from, joined, end, second.length - from);

@@ -34,7 +34,7 @@ class DamagedFilesTest {
     private static final int MAX_SAMPLE_BYTES = 100_000;
 
     @Test
-    void smallFilesOfEveryFormAreRead() {
+    void smallFilesOfEveryFormatAreRead() {
         SmallFiles.all().forEach((name, bytes) -> assertTrue(FuzzedFiles.read(bytes, Wanted.LATENCY), name));
     }
 
@@ -80,7 +80,7 @@ class DamagedFilesTest {
         });
     }
 
-    /** Jazzer, led by what code its inputs reach, in a process of its own, as it loads itself into the JVM. */
+    /** Runs the coverage-guided fuzzer in a separate process, because it installs an agent in its JVM. */
     @ParameterizedTest
     @ValueSource(strings = {"egoist.sim.data.FuzzedFiles", "egoist.sim.scenario.FuzzedTables"})
     @Tag("experiment")

@@ -45,7 +45,7 @@ class DataFileTest {
     }
 
     @Test
-    void lettersAcrossTheEdgeOfABufferStayWhole() throws IOException {
+    void charactersAcrossABufferBoundaryAreDecoded() throws IOException {
         for (int before = (1 << 16) - 5; before < (1 << 16) + 3; before++) {
             String text = "x".repeat(before) + "\u6771\u4eac \ud83d\ude80 \u00fc" + "y".repeat(70_000);
             assertEquals(text, write(text.getBytes(StandardCharsets.UTF_8)).text());
@@ -53,7 +53,7 @@ class DataFileTest {
     }
 
     @Test
-    void everyLineEndIsOne() throws IOException {
+    void allLineEndingsAreNormalized() throws IOException {
         assertEquals(
                 "a\nb\n\nc\nd",
                 write("a\r\nb\r\r\nc\nd".getBytes(StandardCharsets.UTF_8)).text());

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exports of common tools give the network from which they were made. */
 class ExportsTest {
@@ -101,6 +102,17 @@ class ExportsTest {
         assertTrue(rectangular.understood().warnings().get(0).contains("only a row or only a column: c"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Average,a,b,Total,/ a,,10\u00a0ms,10,/ b,12,,12,/ Total,12,10,11,",
+                "Grand Total,b,a,Row Labels/ 10,10,,a/ 12,,12,b/ 11,10,12,Grand Total",
+                "b,a,/ 10,0,a/ 0,12,b"
+            })
+    void totalsAndNamesMayBeOnEitherSide(String table) {
+        assertEquals(Map.of("a>b", 10.0, "b>a", 12.0), roundTrips(text(table)));
+    }
+
     @Test
     void sheetsAreSelectedByNameOrNumber() {
         assertEquals(10, roundTrips(resource("two-sheets.xlsx")).get("a>b"));
@@ -148,6 +160,7 @@ class ExportsTest {
     @Test
     void rejectionsNameTheTrueCause() throws IOException {
         assertRejected("is YAML", Files.readString(TestFiles.TABLES.resolve("topology-as-yaml.yaml")));
+        assertRejected("code fence", "```json/ {\"a\": {\"b\": 1}}/ ```");
         assertRejected("is HTML or XML", "<!DOCTYPE html>/ <html></html>");
         assertRejected("without a column of delays", "src,dst/ a,b/ b,c");
         assertRejected("pivot table of 'Count of rtt'", "Count of rtt,Column Labels,/ Row Labels,a,b/ a,,5/ b,5,");

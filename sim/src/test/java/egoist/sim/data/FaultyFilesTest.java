@@ -45,7 +45,7 @@ class FaultyFilesTest {
                 "refused-wondernetwork.csv"
             })
     @Tag("public-data")
-    void areTheReference(String name) {
+    void equalTheReference(String name) {
         assertArrayEquals(
                 excerpt("GOOD-reference-plain-ms.csv").values(), excerpt(name).values());
     }
@@ -58,7 +58,7 @@ class FaultyFilesTest {
                 "refused-minus1-for-missing.csv"
             })
     @Tag("public-data")
-    void areTheReferenceWithItsGaps(String name) {
+    void equalTheReferenceWithGaps(String name) {
         assertArrayEquals(
                 excerpt("unclear-nan-peers40.csv").values(), excerpt(name).values());
         assertEquals(
@@ -74,7 +74,7 @@ class FaultyFilesTest {
                 "matrix-upper-triangle-zeros-below.csv",
                 "matrix-with-region-names.csv"
             })
-    void areTheSmallMatrix(String name) {
+    void equalTheSmallMatrix(String name) {
         assertArrayEquals(read("matrix-8-complete.csv").values(), read(name).values());
     }
 
@@ -144,9 +144,9 @@ class FaultyFilesTest {
         "churn-trace-saved-by-excel.csv, when nodes were present",
         "labels-saved-by-excel.nodes.csv, names and places of nodes"
     })
-    void otherTablesAreToldForWhatTheyAre(String name, String what) {
-        String told = assertThrows(DataException.class, () -> read(name)).getMessage();
-        assertTrue(told.contains(what), told);
+    void otherTablesAreRejectedWithTheirKind(String name, String what) {
+        String message = assertThrows(DataException.class, () -> read(name)).getMessage();
+        assertTrue(message.contains(what), message);
     }
 
     @Test

@@ -3,21 +3,21 @@ package egoist.sim.data;
 import java.nio.file.Path;
 
 /**
- * The reader of measured networks as a fuzzer calls it: the input is a file. It may be refused with a {@link DataException};
- * anything else is a finding. {@link DamagedFilesTest} feeds it.
+ * The fuzz target for the reader of measured networks, run by {@link DamagedFilesTest}. Any exception other than
+ * {@link DataException} is a finding.
  */
 public final class FuzzedFiles {
     private static final Path NAME = Path.of("fuzzed.csv");
 
     private FuzzedFiles() {}
 
-    /** What Jazzer calls. */
+    /** Jazzer's entry point. */
     public static void fuzzerTestOneInput(byte[] input) {
         read(input, Wanted.LATENCY);
         read(input, Wanted.BANDWIDTH);
     }
 
-    /** Whether the input was understood. */
+    /** Returns whether the input was read rather than rejected. */
     static boolean read(byte[] input, Wanted wanted) {
         try {
             Measurements read = Forms.read(DataFile.inMemory(NAME, input), wanted);

@@ -57,7 +57,7 @@ class MatrixFormatTest {
                 "0,20,35\r\n21,0,\r\n36,8,0\r\n",
                 "0,20,35\r21,0,\r36,8,0\r",
             })
-    void formsOfTheSameMatrix(String text) throws IOException {
+    void dialectsGiveTheSameMatrix(String text) throws IOException {
         Wanted wanted = text.startsWith("0.020")
                 ? new Wanted(Quantity.LATENCY, Unit.SECONDS, null, Statistic.MEDIAN, null, null)
                 : Wanted.LATENCY;
@@ -80,7 +80,7 @@ class MatrixFormatTest {
                 ",A,B c,D,Remark\nA,0,20,35,checked\nB c,21,0,,checked\nD,36,8,0,checked\n",
                 "D,B c,A,\n35,20,0,A\n,0,21,B c\n0,8,36,D\n",
             })
-    void namesAreTaken(String text) throws IOException {
+    void namesAreRead(String text) throws IOException {
         Measurements network = read(text);
         assertArrayEquals(THREE, network.values());
         assertEquals(List.of("A", "B c", "D"), names(network));
@@ -94,13 +94,13 @@ class MatrixFormatTest {
     }
 
     @Test
-    void aMatrixThatLostALineIsNoMatrixWithNames() {
-        DataException refusal = assertThrows(DataException.class, () -> read("0,12,35,41\n12,0,20,44\n35,20,0,18\n"));
-        assertTrue(refusal.getMessage().contains("has 3 rows of 4 values, but a matrix must be square"));
+    void aMatrixWithAMissingRowIsRejected() {
+        DataException rejection = assertThrows(DataException.class, () -> read("0,12,35,41\n12,0,20,44\n35,20,0,18\n"));
+        assertTrue(rejection.getMessage().contains("has 3 rows of 4 values, but a matrix must be square"));
     }
 
     @Test
-    void aSymmetricMatrixOfWholeNumbersStaysOne() throws IOException {
+    void aSymmetricMatrixOfWholeNumbersKeepsItsFirstRow() throws IOException {
         assertEquals(4, read("0,1,2,3\n1,0,1,2\n2,1,0,1\n3,2,1,0\n").size());
         assertEquals(
                 5,
@@ -128,11 +128,11 @@ class MatrixFormatTest {
     }
 
     @Test
-    void zerosAreAskedAboutWhereTheyMayBeEither() throws IOException {
+    void ambiguousZerosRequireTheSettingMissing() throws IOException {
         String text = "0,0,50,80,60\n0,0,58,70,66\n50,58,0,40,30\n80,70,40,0,20\n60,66,30,20,0\n";
-        DataException refusal = assertThrows(DataException.class, () -> read(text));
-        assertTrue(refusal.getMessage().contains("'missing: 0'")
-                && refusal.getMessage().contains("'missing: none'"));
+        DataException rejection = assertThrows(DataException.class, () -> read(text));
+        assertTrue(rejection.getMessage().contains("'missing: 0'")
+                && rejection.getMessage().contains("'missing: none'"));
         Wanted missing = new Wanted(Quantity.LATENCY, null, null, Statistic.MEDIAN, 0.0, null);
         Wanted measured = new Wanted(Quantity.LATENCY, null, null, Statistic.MEDIAN, Double.NaN, null);
         assertEquals(-1, read(text, missing).values()[0][1]);
@@ -148,8 +148,8 @@ class MatrixFormatTest {
     }
 
     @Test
-    void aCellThatIsNoNumberIsNamed() {
-        DataException refusal = assertThrows(DataException.class, () -> read("0,20,35\n21,0,3O\n36,8,0\n"));
-        assertTrue(refusal.getMessage().contains("m.csv:2:6: field 3: '3O' is not a number"), refusal.getMessage());
+    void aCellThatIsNotANumberIsReported() {
+        DataException rejection = assertThrows(DataException.class, () -> read("0,20,35\n21,0,3O\n36,8,0\n"));
+        assertTrue(rejection.getMessage().contains("m.csv:2:6: field 3: '3O' is not a number"), rejection.getMessage());
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The table of names beside a matrix is read however it is written. */
+/** The labels beside a matrix are read in every CSV dialect. */
 class NodeLabelsTest {
     @TempDir
     private Path folder;
@@ -46,10 +46,10 @@ class NodeLabelsTest {
     }
 
     @Test
-    void whatNamesNoRowIsRefused() {
-        String told = assertThrows(
+    void anIndexOutsideTheMatrixIsRejected() {
+        String message = assertThrows(
                         DataException.class, () -> read("id,name\n0,Oslo\n".getBytes(Charset.forName("UTF-8"))))
                 .getMessage();
-        assertTrue(told.endsWith("m.nodes.csv: has no column index, only [id, name]"), told);
+        assertTrue(message.endsWith("m.nodes.csv: has no column index, only [id, name]"), message);
     }
 }

@@ -65,7 +65,7 @@ class PairValuesTest {
     }
 
     @Test
-    void namesThatLookAlikeAreToldAndAccentsAreOneLetter() throws IOException {
+    void similarNamesCauseAWarningAndAccentsAreNormalized() throws IOException {
         PairValues pairs = pairs(Statistic.MEDIAN);
         int zurich = pairs.node("Z\u00fcrich");
         assertEquals(zurich, pairs.node("Zu\u0308rich"));

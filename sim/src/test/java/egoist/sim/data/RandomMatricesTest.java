@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random matrices written in random forms are read back equal. */
+/** Random matrices written in random dialects are read back unchanged. */
 class RandomMatricesTest {
     private static final String[] MISSING = {"", "nan", "NaN", "NA", "n/a", "-", "*", "null", "-1"};
     private static final String[] NAMES = {
@@ -23,7 +23,7 @@ class RandomMatricesTest {
     @TempDir
     Path folder;
 
-    /** What stands above and before the numbers, and for none. */
+    /** Whether names are written above and before the numbers and in the corner, and the text for a missing value. */
     private record Frame(boolean above, boolean before, boolean corner, String missing) {
         static Frame of(Spelling spelling, SplittableRandom random) {
             boolean blanks = spelling.separator() == ' ';

@@ -25,14 +25,14 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Real files of researchers, in the forms they have them, give the reading that is stated beside them. */
+/** Published files in each format give the result that their README documents. */
 @Tag("public-data")
 class SampleFormatsTest {
     private static Measurements read(String file, Wanted wanted) {
         return Forms.read(DataFile.of(PublicData.path("data-forms/" + file)), wanted);
     }
 
-    /** Files that are no network of delays; the tests below, and those of churn, have them. */
+    /** Files without documented delays. They are covered by the other tests here and by the tests of churn. */
     private static final Set<String> OTHERS = Set.of(
             "failure-trace-archive-cut-60.tab",
             "gt-itm-transit-stub-100.alt",
@@ -47,7 +47,7 @@ class SampleFormatsTest {
             Pattern.compile("\\| `([^`]+)`.*\\| (\\d+) nodes; median ([0-9.]+) (\\S+); missing"
                     + " ([0-9.]+) %(?:[^;]*one direction only)?(?:; apart (\\d+) %)?(?:; \\d+ links)?(?:; (.+))? \\|");
 
-    /** The files and the right readings that the page beside them states. */
+    /** Returns the files with the results that the README documents. */
     static List<Arguments> stated() throws IOException {
         Path page = PublicData.path("data-forms/README.md");
         List<Arguments> stated = new ArrayList<>();
@@ -75,7 +75,7 @@ class SampleFormatsTest {
 
     @ParameterizedTest
     @MethodSource("stated")
-    void networksAreReadAsStated(
+    void networksAreReadAsDocumented(
             String file, int nodes, double median, String unit, double missing, String apart, String names) {
         Unit seconds = file.contains("seconds") ? Unit.SECONDS : null;
         Measurements read = unit.equals("ms")
@@ -111,9 +111,9 @@ class SampleFormatsTest {
     @ParameterizedTest
     @CsvSource({"gt-itm-transit-stub-100.alt, 100", "inet-p2psim-bramp-100.txt, 100"})
     void lengthsWithoutTimesNeedAUnit(String file, int nodes) {
-        String told = assertThrows(DataException.class, () -> read(file, Wanted.LATENCY))
+        String message = assertThrows(DataException.class, () -> read(file, Wanted.LATENCY))
                 .getMessage();
-        assertTrue(told.contains("'unit: ms'"), told);
+        assertTrue(message.contains("'unit: ms'"), message);
         Measurements read =
                 read(file, new Wanted(Quantity.LATENCY, Unit.MICROSECONDS, null, Statistic.MEDIAN, null, null));
         assertEquals(nodes, read.size());
@@ -127,14 +127,14 @@ class SampleFormatsTest {
         "shadow-plab-cut-24.graphml.xml, 24, 8.98",
         "topology-zoo-Geant2012.graphml, 40, 10000"
     })
-    void topologiesSayBandwidthsToo(String file, int nodes, double median) {
+    void topologiesAlsoGiveBandwidths(String file, int nodes, double median) {
         Measurements read = read(file, Wanted.BANDWIDTH);
         assertEquals(nodes, read.size());
         assertEquals(median, median(read.values()) / 1_000, median / 200);
     }
 
     @Test
-    void secondsNeedTheSettingAndTheirReadingNamesIt() {
+    void secondsNeedTheSettingThatTheWarningNames() {
         String file = "seattle-tabs-seconds-99.txt";
         String warning =
                 String.join("; ", read(file, Wanted.LATENCY).understood().warnings());
@@ -157,7 +157,7 @@ class SampleFormatsTest {
         }
     }
 
-    /** Per cent of the pairs measured in both directions whose delays differ by more than a tenth. */
+    /** Returns the percentage of pairs measured in both directions whose two delays differ by more than 10 %. */
     private static int apart(int[][] values) {
         int apart = 0;
         int both = 0;
@@ -172,7 +172,7 @@ class SampleFormatsTest {
         return Math.round(100f * apart / both);
     }
 
-    /** Per cent of the pairs measured in neither direction. */
+    /** Returns the percentage of pairs measured in neither direction. */
     private static double missingPairs(int[][] values) {
         int missing = 0;
         for (int a = 0; a < values.length; a++) {

@@ -61,6 +61,11 @@ class SizeLimitsTest {
     }
 
     @Test
+    void aTableOfWordsIsRejectedEarly() {
+        TestFiles.assertRejected("more than 10000 rows without numbers", "x,y\n".repeat(20_000));
+    }
+
+    @Test
     void aFarAwayCellDoesNotWidenTheTable() {
         String cell = "<c r=\"%s\" t=\"str\"><v>%s</v></c>";
         byte[] sheet = SmallFiles.spreadsheet(

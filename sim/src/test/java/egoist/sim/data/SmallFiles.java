@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** A small good file of every form, to be damaged: the texts in {@code src/test/resources/forms}, and what is no text. */
+/**
+ * Small valid files for the tests to damage: the texts in {@code src/test/resources/forms}, a NumPy array and a
+ * workbook.
+ */
 final class SmallFiles {
     private SmallFiles() {}
 
@@ -49,7 +52,7 @@ final class SmallFiles {
         return array.putDouble(0).putDouble(10).putDouble(11).putDouble(0).array();
     }
 
-    /** A spreadsheet with one sheet of the given XML. */
+    /** Returns a workbook with one sheet whose rows are the given XML. */
     static byte[] spreadsheet(String rows) {
         Map<String, String> parts = new TreeMap<>();
         String types = "application/vnd.openxmlformats-officedocument.spreadsheetml.";

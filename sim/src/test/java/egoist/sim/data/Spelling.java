@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.zip.GZIPOutputStream;
 
-/** How a program or a person writes a table; random ones show that it does not matter. */
+/** A CSV dialect, encoding and compression with which tests write tables. */
 public record Spelling(
         char separator, char decimal, boolean quoted, boolean comment, String end, String charset, boolean packed) {
     private static final List<String> CHARSETS = List.of("UTF-8", "UTF-16", "UTF-16LE", "windows-1252");
 
-    /** One of many. */
+    /** Returns a random combination. */
     public static Spelling of(SplittableRandom random) {
         char separator = ",;\t ".charAt(random.nextInt(4));
         return new Spelling(
@@ -27,7 +27,7 @@ public record Spelling(
                 random.nextInt(4) == 0);
     }
 
-    /** The table as this person's file has it; empty lines stand anywhere. */
+    /** Writes a table, with empty lines at random positions. */
     public byte[] write(List<List<String>> rows, SplittableRandom random) {
         byte[] text = text(rows, random).getBytes(Charset.forName(charset));
         if (!packed) {

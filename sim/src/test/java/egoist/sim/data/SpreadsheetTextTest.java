@@ -27,7 +27,7 @@ class SpreadsheetTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-", "-3", "+2.5e-3", "-.5", "best-response", "a=b", "'tis", "3:12.5 17*:40"})
-    void allElseIsWrittenAsItIs(String text) {
+    void otherTextIsUnchanged(String text) {
         assertEquals(text, SpreadsheetText.of(text));
         assertEquals(text, SpreadsheetText.read(text));
     }

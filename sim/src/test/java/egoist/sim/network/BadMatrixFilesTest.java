@@ -90,7 +90,7 @@ class BadMatrixFilesTest {
         new SplittableRandom(5).nextBytes(junk);
         junk[0] = 'P';
         junk[1] = 1;
-        String notText = "byte 0x%02x is not plain text; which file is this?";
+        String notText = "byte 0x%02x is not plain text; is this the right file?";
         return List.of(
                 Arguments.of(Arrays.copyOf(good, good.length / 2), "the compressed data is cut short"),
                 Arguments.of(Arrays.copyOf(good, good.length - 4), "the compressed data is cut short"),
