@@ -170,7 +170,8 @@ final class MatrixRows {
         }
         // Names may also stand in the last column.
         String last = bad.isEmpty() || values[0] == ValueScale.TEXT ? "" : bad.get(bad.size() - 1).text;
-        if (Table.isTotal(name) || (Table.isTotal(last) && heading != null && heading.contains(last))) {
+        if ((Table.isTotal(name) && (seenValue || hasValue(values)))
+                || (Table.isTotal(last) && heading != null && heading.contains(last))) {
             totals++;
             return;
         }
