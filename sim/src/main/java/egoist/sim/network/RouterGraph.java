@@ -2,9 +2,10 @@ package egoist.sim.network;
 
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.PrimitiveDijkstra;
+import egoist.protocol.overlay.ShortestPaths;
 import egoist.sim.data.Measurements;
 import java.util.Arrays;
-import java.util.PriorityQueue;
 
 /**
  * A generated network of routers with undirected links. The delay between two routers is that of the shortest path.
@@ -13,9 +14,8 @@ final class RouterGraph {
     /** The maximum number of routers in a generated network. */
     static final int MAX_ROUTERS = Measurements.MAX_NODES;
 
-    private static final int ROUTER_BITS = 13;
-
     private final Overlay lines;
+    private final PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
 
     RouterGraph(int routers) {
         this.lines = new Overlay(routers, 4);
@@ -40,26 +40,12 @@ final class RouterGraph {
      * {@link PathAlgebra#MAX_LINK_COST}; {@link Integer#MAX_VALUE} if there is no path.
      */
     int[] delaysFrom(int router) {
-        int[] delays = new int[lines.peers()];
-        Arrays.fill(delays, Integer.MAX_VALUE);
-        delays[router] = 0;
-        // Delay and router in one long: ordered by delay, then by router, so that ties never depend on the queue.
-        PriorityQueue<Long> queue = new PriorityQueue<>();
-        queue.add((long) router);
-        while (!queue.isEmpty()) {
-            long next = queue.remove();
-            int from = (int) (next & ((1 << ROUTER_BITS) - 1));
-            int delay = (int) (next >> ROUTER_BITS);
-            for (int line = 0; delay == delays[from] && line < lines.degree(from); line++) {
-                int slot = from * lines.stride() + line;
-                int to = lines.targets()[slot];
-                long longer = Math.min((long) delay + lines.costs()[slot], PathAlgebra.MAX_LINK_COST);
-                if (longer < delays[to]) {
-                    delays[to] = (int) longer;
-                    queue.add((longer << ROUTER_BITS) | to);
-                }
-            }
-        }
-        return delays;
+        long[] delays = new long[lines.peers()];
+        dijkstra.from(lines, PathAlgebra.ADDITIVE, router, ShortestPaths.NOBODY, delays);
+        return Arrays.stream(delays)
+                .mapToInt(delay -> delay == PathAlgebra.ADDITIVE.unreachable()
+                        ? Integer.MAX_VALUE
+                        : (int) Math.min(delay, PathAlgebra.MAX_LINK_COST))
+                .toArray();
     }
 }
