@@ -14,7 +14,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Options that select which cells of a scenario run, and with how many seeds. */
 final class CellArguments {
-    private static final int MOST_SEEDS = 10_000;
+    private static final int MAX_SEEDS = 10_000;
 
     @Option(
             names = "--only",
@@ -44,7 +44,7 @@ final class CellArguments {
             paramLabel = "N",
             defaultValue = "200",
             description = "maximum number of seeds for --until-ci; default ${DEFAULT-VALUE}")
-    private int mostSeeds = 200;
+    private int maxSeeds = 200;
 
     /** Parses a share written as {@code 2%} or {@code 0.02}. */
     static final class ShareConverter implements ITypeConverter<Double> {
@@ -67,8 +67,8 @@ final class CellArguments {
         if (shard != null && untilCi != null) {
             throw new UserError("--until-ci cannot be combined with --shard: it needs the results of all cells");
         }
-        if (mostSeeds < 1 || mostSeeds > MOST_SEEDS) {
-            throw new UserError("--max-seeds must be from 1 to " + MOST_SEEDS + ", not " + mostSeeds);
+        if (maxSeeds < 1 || maxSeeds > MAX_SEEDS) {
+            throw new UserError("--max-seeds must be from 1 to " + MAX_SEEDS + ", not " + maxSeeds);
         }
         return new RunSpec(
                 arguments.file(),
@@ -78,7 +78,7 @@ final class CellArguments {
                 only,
                 shard,
                 untilCi == null ? 0 : untilCi,
-                mostSeeds);
+                maxSeeds);
     }
 
     static final class ShardConverter implements ITypeConverter<Shard> {

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         })
 final class CheckCommand implements Callable<Integer> {
     private static final int[] SIZES = {50, 300, 1000};
-    private static final int MOST_EPOCHS = 40;
+    private static final int MAX_EPOCHS = 40;
 
     @Parameters(paramLabel = "FILE", description = "the policy: a Python or Java file, a jar, or any program")
     private Path file = Path.of("");
@@ -60,8 +60,8 @@ final class CheckCommand implements Callable<Integer> {
                         "%,5d peers: %,.0f decisions per second on one core; a game of %d epochs takes %,.1f s%n",
                         peers,
                         rate,
-                        MOST_EPOCHS,
-                        MOST_EPOCHS * peers / rate);
+                        MAX_EPOCHS,
+                        MAX_EPOCHS * peers / rate);
                 out.flush();
             }
         } catch (InvalidProgramException e) {

@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:understood", "1:a bug in Egoist", "2:the file cannot be used, or --out cannot be written"})
 final class DataCommand implements Callable<Integer> {
-    private static final int MOST_ROWS = 100;
+    private static final int MAX_ROWS = 100;
 
     @Parameters(
             index = "0",
@@ -115,12 +115,12 @@ final class DataCommand implements Callable<Integer> {
 
     private static void odd(Measurements network, PrintWriter print) {
         List<OddRows.Odd> rows = OddRows.of(network);
-        for (OddRows.Odd odd : rows.subList(0, Math.min(rows.size(), MOST_ROWS))) {
+        for (OddRows.Odd odd : rows.subList(0, Math.min(rows.size(), MAX_ROWS))) {
             print.println("row " + (odd.row() + 1) + (odd.name().isEmpty() ? "" : " (" + odd.name() + ")") + ": "
                     + odd.what());
         }
-        if (rows.size() > MOST_ROWS) {
-            print.println("and " + (rows.size() - MOST_ROWS) + " more rows");
+        if (rows.size() > MAX_ROWS) {
+            print.println("and " + (rows.size() - MAX_ROWS) + " more rows");
         }
     }
 

@@ -44,13 +44,13 @@ record SparkLaunch(String master, List<String> settings) {
         try {
             Process process = builder.start();
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(process), "spark-submit"));
-            Runnable formerWay =
+            Runnable restoreHandler =
                     // The terminal sends Ctrl-C to both processes; only the child handles it.
                     Signals.onInterrupt(() -> {});
             try {
                 return process.waitFor();
             } finally {
-                formerWay.run();
+                restoreHandler.run();
             }
         } catch (IOException e) {
             throw new UserError("cannot start " + command.get(0) + ": " + e.getMessage(), e);
@@ -134,12 +134,12 @@ record SparkLaunch(String master, List<String> settings) {
         builder.environment().putIfAbsent("SPARK_SCALA_VERSION", "2.13");
         try {
             Process process = builder.start();
-            String told = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            int begin = told.indexOf(COMMAND_FOLLOWS);
-            if (process.waitFor() != 0 || begin < 0 || !told.endsWith("\0")) {
-                throw new UserError("Spark's launcher did not print a command to start it: " + told);
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            int begin = output.indexOf(COMMAND_FOLLOWS);
+            if (process.waitFor() != 0 || begin < 0 || !output.endsWith("\0")) {
+                throw new UserError("Spark's launcher did not print a command to start it: " + output);
             }
-            String command = told.substring(begin + COMMAND_FOLLOWS.length(), told.length() - 1);
+            String command = output.substring(begin + COMMAND_FOLLOWS.length(), output.length() - 1);
             return Arrays.asList(command.split("\0", -1));
         } catch (IOException e) {
             throw new UserError("cannot start " + launcher.get(0) + ": " + e.getMessage(), e);

@@ -206,13 +206,13 @@ public final class Experiment implements CellRun {
         if (!claims.honest()) {
             observations.among(claims, true);
             honest.among(claims, false);
-            LongRun twin = new LongRun(
+            SimulationRun twin = new SimulationRun(
                     cell,
                     Setting.of(config, shared.world, shared.seeds, options).withOddDegree(oddDegree),
                     honest,
                     CellWatch.NONE);
             try (Simulator simulator = twin.simulator()) {
-                if (!twin.goOn(simulator, timing, stopped)) {
+                if (!twin.runToEnd(simulator, timing, stopped)) {
                     return null;
                 }
             }
@@ -220,9 +220,9 @@ public final class Experiment implements CellRun {
         Setting setting = Setting.of(
                         scenario.misbehaviour().audited(config), shared.world, shared.seeds, options.withClaims(claims))
                 .withOddDegree(oddDegree);
-        LongRun run = new LongRun(cell, setting, observations, watch);
+        SimulationRun run = new SimulationRun(cell, setting, observations, watch);
         try (Simulator simulator = run.simulator()) {
-            if (!run.goOn(simulator, timing, stopped)) {
+            if (!run.runToEnd(simulator, timing, stopped)) {
                 return null;
             }
             double epochs = (double) config.rewiring().epochMicros() / timing.sampleMicros();

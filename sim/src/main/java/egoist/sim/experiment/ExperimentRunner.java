@@ -109,16 +109,16 @@ public final class ExperimentRunner {
                 listener.done(done, cells.size());
             }
             for (; next < cells.size() && settled[next]; next++) {
-                hand(waiting, next, listener);
+                deliver(waiting, next, listener);
             }
         }
         for (; next < cells.size(); next++) {
-            hand(waiting, next, listener);
+            deliver(waiting, next, listener);
         }
         return done == cells.size();
     }
 
-    private static void hand(@Nullable Replication[] waiting, int index, Listener listener) {
+    private static void deliver(@Nullable Replication[] waiting, int index, Listener listener) {
         Replication replication = waiting[index];
         if (replication != null) {
             listener.result(replication);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs a cell of the flood workload with the real peer code, and counts the messages delivered after the warm-up. */
 final class FloodRun {
-    private static final int LONGEST_LINK_MICROS = 201_000;
+    private static final int MAX_LINK_MICROS = 201_000;
 
     private final Scenario scenario;
     private final Cell cell;
@@ -43,12 +43,12 @@ final class FloodRun {
     @Nullable
     Replication run(CellWatch watch, BooleanSupplier stopped) {
         Metric metric = scenario.metric(cell.metric()).made();
-        long penalty = scenario.penalty() > 0 ? scenario.penalty() : (long) cell.peers() * LONGEST_LINK_MICROS;
+        long penalty = scenario.penalty() > 0 ? scenario.penalty() : (long) cell.peers() * MAX_LINK_MICROS;
         Observations observations = new Observations(
                 metric, cell.peers(), null, penalty, scenario.timing().warmupMicros(), null, WiringPolicy.ANY_RELAYS);
-        LongRun run = new LongRun(cell, workload.setting(), workload::beginning, observations, watch);
+        SimulationRun run = new SimulationRun(cell, workload.setting(), workload::beginning, observations, watch);
         try (Simulator simulator = run.simulator()) {
-            if (!run.goOn(simulator, scenario.timing(), stopped)) {
+            if (!run.runToEnd(simulator, scenario.timing(), stopped)) {
                 return null;
             }
             return Experiment.observed(scenario, cell, simulator, observations, 0)

@@ -71,19 +71,19 @@ final class GameRun {
                 Experiment.last(result.samples()).timeMicros() - scenario.game().epochMicros();
         OverlayShape shape = OverlayShape.of(result.overlay(), all, shared.costs(metric), endMicros, relays);
         return played(result)
-                .with(underLies(claims, result, honest))
+                .with(misbehaviourEffect(claims, result, honest))
                 .with(Experiment.measured(shape))
                 .with(
                         scenario.game().foretells()
                                 ? CoordinateError.of(shared.costs(metric), shared.coordinates(metric))
                                 : List.of())
                 .with(newcomers(result, endMicros))
-                .with(foretoldTraffic())
+                .with(predictedTraffic())
                 .routed(relays);
     }
 
     /** Returns the control traffic by formula, since a game has no messages. */
-    private List<Measured> foretoldTraffic() {
+    private List<Measured> predictedTraffic() {
         Scenario.Chosen<WiringPolicy> choice = scenario.policies().get(cell.policy());
         int degree = choice.made().degree(cell.degree(), cell.peers());
         Metric metric = scenario.metric(cell.metric()).made();
@@ -130,16 +130,16 @@ final class GameRun {
     }
 
     /** Returns the costs of misbehaving and of honest peers, relative to the same game without misbehaviour. */
-    private List<Measured> underLies(Claims claims, GameResult result, GameResult honest) {
+    private List<Measured> misbehaviourEffect(Claims claims, GameResult result, GameResult honest) {
         if (claims.honest()) {
             return List.of();
         }
         return misled(claims, result).against(misled(claims, honest));
     }
 
-    private MisledCosts misled(Claims claims, GameResult result) {
+    private MisbehaviourCosts misled(Claims claims, GameResult result) {
         int[] all = IntStream.range(0, result.wirings().length).toArray();
-        MisledCosts costs = new MisledCosts();
+        MisbehaviourCosts costs = new MisbehaviourCosts();
         priced(result).forEach(sample -> costs.add(sample.costs(), all, claims));
         return costs;
     }

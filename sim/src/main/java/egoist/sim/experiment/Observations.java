@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Observations implements Observer {
     private static final Message.Kind[] KINDS = Message.Kind.values();
     /** The minimum number of peers for background computation. With fewer, the paths take only milliseconds. */
-    private static final int FEWEST_ASIDE = 128;
+    private static final int MIN_BACKGROUND_PEERS = 128;
 
     private final Metric metric;
     private final int @Nullable [] @Nullable [] weights;
@@ -34,11 +34,11 @@ final class Observations implements Observer {
     private final @Nullable RewiringLog log;
     private @Nullable Claims claims;
     private BitSet silent = new BitSet();
-    private Observed seen;
+    private ObservationState seen;
     /** Whether paths are computed in the background while the simulation continues. */
-    private boolean aside;
+    private boolean inBackground;
     /** The sample that is being computed in the background and is not yet in {@link #seen}. */
-    private @Nullable Aside<EpochSample> pending;
+    private @Nullable BackgroundValue<EpochSample> pending;
 
     /**
      * Creates an observer without samples.
@@ -63,11 +63,11 @@ final class Observations implements Observer {
         this.penalty = penalty;
         this.warmupMicros = warmupMicros;
         this.log = log;
-        this.seen = new Observed(peers);
+        this.seen = new ObservationState(peers);
     }
 
     /** Returns the observations so far, after waiting for a pending sample. */
-    Observed seen() {
+    ObservationState seen() {
         if (pending != null) {
             seen.samples.add(pending.take());
             pending = null;
@@ -76,13 +76,13 @@ final class Observations implements Observer {
     }
 
     /** Resumes with the observations from a checkpoint. */
-    void goOn(Observed before) {
+    void resume(ObservationState before) {
         seen = before;
     }
 
     /** Computes the paths of each sample on a background thread. It works on copies, so the results are the same. */
-    void computeAside() {
-        aside = true;
+    void computeInBackground() {
+        inBackground = true;
     }
 
     /** Also measures the efficiency that peers achieve by routing with their own, possibly stale, views. */
@@ -94,12 +94,12 @@ final class Observations implements Observer {
     /**
      * Measures costs over the routes that peers really choose, separately for misbehaving and honest peers.
      *
-     * @param who identifies the misbehaving peers, also in the honest baseline run
-     * @param really false in the baseline run, where these peers behave
+     * @param misbehaving identifies the misbehaving peers, also in the honest baseline run
+     * @param active false in the baseline run, where these peers behave
      */
-    Observations among(Claims who, boolean really) {
-        claims = who;
-        silent = really ? who.silent() : silent;
+    Observations among(Claims misbehaving, boolean active) {
+        claims = misbehaving;
+        silent = active ? misbehaving.silent() : silent;
         return this;
     }
 
@@ -121,8 +121,8 @@ final class Observations implements Observer {
         int rewired = simulator.rewiredPeers();
         int changed = Math.toIntExact(simulator.linksChanged());
         Supplier<EpochSample> sample = () -> new EpochSample(nowMicros, costs.get(), rewired, changed, rewirings.get());
-        if (aside && present.length >= FEWEST_ASIDE) {
-            pending = new Aside<>("sample", sample);
+        if (inBackground && present.length >= MIN_BACKGROUND_PEERS) {
+            pending = new BackgroundValue<>("sample", sample);
         } else {
             samples.add(sample.get());
         }

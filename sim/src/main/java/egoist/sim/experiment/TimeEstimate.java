@@ -16,7 +16,7 @@ import java.util.Map;
  */
 public record TimeEstimate(double seconds, int known) {
     /** The fixed overhead of a cell: creating its world and writing its rows. */
-    private static final double LEAST_SECONDS = 0.005;
+    private static final double MIN_SECONDS = 0.005;
 
     /**
      * The measured time of one best response among 300 peers, before convergence. It grows with n to the power below.
@@ -77,12 +77,12 @@ public record TimeEstimate(double seconds, int known) {
         if (scenario.simulated()) {
             double hours = scenario.timing().durationMicros() / HOUR_MICROS;
             double size = peers / HOUR_PEERS;
-            return LEAST_SECONDS + HOUR_SECONDS * hours * size * size * grid.links(cell) / HOUR_LINKS;
+            return MIN_SECONDS + HOUR_SECONDS * hours * size * size * grid.links(cell) / HOUR_LINKS;
         }
         boolean explores = scenario.policies().get(cell.policy()).made().explores();
         int epochs = Math.min(
                 explores ? Integer.MAX_VALUE : GameProgress.EPOCHS_TO_REST,
                 scenario.game().epochs());
-        return LEAST_SECONDS + epochs * peers * TURN_SECONDS * StrictMath.pow(peers / TURN_PEERS, TURN_POWER);
+        return MIN_SECONDS + epochs * peers * TURN_SECONDS * StrictMath.pow(peers / TURN_PEERS, TURN_POWER);
     }
 }

@@ -8,9 +8,9 @@
  *   <li>Planning: {@code Grid}, {@code Cell}, {@code TimeEstimate}, {@code MemoryEstimate}.
  *   <li>Scheduling: {@code ExperimentRunner}, {@code CellRun}, {@code CellWatch}.
  *   <li>One cell: {@code Experiment} prepares it with {@code Worlds}, {@code WorldWirings} and {@code CellPolicies},
- *       then uses {@code GameRun}, {@code LongRun} or {@code FloodRun}.
- *   <li>Measurement: {@code Observations} (state in {@code Observed}, background work in {@code Aside}),
- *       {@code RoutingViews}, {@code MisledCosts}, {@code RingLinks}.
+ *       then uses {@code GameRun}, {@code SimulationRun} or {@code FloodRun}.
+ *   <li>Measurement: {@code Observations} (state in {@code ObservationState}, background work in {@code BackgroundValue}),
+ *       {@code RoutingViews}, {@code MisbehaviourCosts}, {@code RingLinks}.
  *   <li>Results: {@code Replication}, {@code KindTraffic}.
  * </ul>
  *

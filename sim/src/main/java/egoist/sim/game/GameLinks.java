@@ -18,7 +18,7 @@ import java.util.TreeSet;
  */
 final class GameLinks {
     private final CostTable world;
-    private final CostTable foretold;
+    private final CostTable predicted;
     private final boolean bothWays;
     private final Wiring[] wirings;
     private final Overlay overlay;
@@ -30,11 +30,11 @@ final class GameLinks {
     /**
      * Creates an overlay without links.
      *
-     * @param foretold the costs that coordinates predict, for the audit by coordinates
+     * @param predicted the costs that coordinates predict, for the audit by coordinates
      */
-    GameLinks(CostTable world, CostTable foretold, int degree, boolean bothWays, Claims claims) {
+    GameLinks(CostTable world, CostTable predicted, int degree, boolean bothWays, Claims claims) {
         this.world = world;
-        this.foretold = foretold;
+        this.predicted = predicted;
         this.bothWays = bothWays;
         this.wirings = new Wiring[world.peers()];
         Arrays.fill(wirings, Wiring.EMPTY);
@@ -57,9 +57,9 @@ final class GameLinks {
             case NONE -> announced;
             case FAR_END ->
                 LinkAudit.believed(
-                        announced, (from, to, told) -> claims.dispute(to, told, world.cost(to, from, nowMicros)));
+                        announced, (from, to, claimed) -> claims.dispute(to, claimed, world.cost(to, from, nowMicros)));
             case COORDINATES ->
-                LinkAudit.plausible(announced, (from, to) -> foretold.cost(from, to, nowMicros), claims.tolerance());
+                LinkAudit.plausible(announced, (from, to) -> predicted.cost(from, to, nowMicros), claims.tolerance());
         };
     }
 
@@ -114,9 +114,9 @@ final class GameLinks {
         int cost = world.cost(from, to, nowMicros);
         if (cost != PathAlgebra.NO_LINK) {
             overlay.add(from, to, cost);
-            int told = claims.honest() ? PathAlgebra.NO_LINK : claims.announced(from, to, cost);
-            if (told != PathAlgebra.NO_LINK) {
-                announced.add(from, to, told);
+            int claimed = claims.honest() ? PathAlgebra.NO_LINK : claims.announced(from, to, cost);
+            if (claimed != PathAlgebra.NO_LINK) {
+                announced.add(from, to, claimed);
             }
         }
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * the more turns are computed ahead.
  */
 final class TurnsAhead {
-    private static final int MOST = 64;
+    private static final int MAX_TURNS_AHEAD = 64;
 
     /** The problem of one turn and the wiring chosen for it. */
     record Decision(WiringProblem problem, Wiring choice) {
@@ -24,7 +24,7 @@ final class TurnsAhead {
     }
 
     private final IntSupplier threads;
-    private final @Nullable Decision[] decided = new Decision[MOST];
+    private final @Nullable Decision[] decided = new Decision[MAX_TURNS_AHEAD];
     private int first;
     private int end;
     private int quiet;
@@ -48,7 +48,7 @@ final class TurnsAhead {
     Decision take(int turn, int turns, IntFunction<@Nullable Decision> decide) {
         if (turn < first || turn >= end) {
             int workers = threads.getAsInt();
-            int ahead = workers == 1 ? 1 : Math.min(1 + quiet, Math.min(MOST, turns - turn));
+            int ahead = workers == 1 ? 1 : Math.min(1 + quiet, Math.min(MAX_TURNS_AHEAD, turns - turn));
             decide(turn, turn + ahead, ahead == 1 ? 1 : workers, decide);
         }
         Decision decision = decided[turn - first];

@@ -134,11 +134,11 @@ public final class WiringGame {
     /**
      * Makes peers decide and route by what others announce, which may be audited against network coordinates.
      *
-     * @param foretold the costs that coordinates predict
+     * @param predicted the costs that coordinates predict
      */
-    public WiringGame among(Claims others, CostTable foretold) {
+    public WiringGame among(Claims others, CostTable predicted) {
         claims = others;
-        links = new GameLinks(world, foretold, policy.degree(configured, members.length), bothWays(), claims);
+        links = new GameLinks(world, predicted, policy.degree(configured, members.length), bothWays(), claims);
         wirings = links.wirings();
         return this;
     }
@@ -146,11 +146,11 @@ public final class WiringGame {
     /**
      * Supplies the delays that network coordinates predict, for deciding or for filtering candidates as configured.
      *
-     * @param foretold the predicted delays; open links still announce measured ones
+     * @param predicted the predicted delays; open links still announce measured ones
      */
-    public WiringGame foreseeing(CostTable foretold) {
-        seen = config.coordinates() ? foretold : world;
-        filter = config.filter() > 0 ? foretold : null;
+    public WiringGame foreseeing(CostTable predicted) {
+        seen = config.coordinates() ? predicted : world;
+        filter = config.filter() > 0 ? predicted : null;
         return this;
     }
 
@@ -169,8 +169,8 @@ public final class WiringGame {
     }
 
     /** Reports progress to a listener. */
-    public WiringGame watchedBy(GameWatch somebody) {
-        watch = somebody;
+    public WiringGame watchedBy(GameWatch listener) {
+        watch = listener;
         return this;
     }
 
@@ -358,8 +358,8 @@ public final class WiringGame {
                 memories[peer]);
     }
 
-    private int[] candidates(CostTable foretold, int peer, int[] present, Wiring current, long seed) {
-        int[] row = foretold.row(peer, 0, new int[members.length]);
+    private int[] candidates(CostTable predicted, int peer, int[] present, Wiring current, long seed) {
+        int[] row = predicted.row(peer, 0, new int[members.length]);
         return CandidateFilter.candidates(peer, row, config.filter(), present, current.toArray(), seed);
     }
 

@@ -11,16 +11,16 @@ public final class CoordinateError {
     private CoordinateError() {}
 
     /** Returns quantiles of the error at time 0; empty if no pair has both a positive true delay and a prediction. */
-    public static List<Measured> of(CostTable truth, CostTable foretold) {
+    public static List<Measured> of(CostTable truth, CostTable predicted) {
         int peers = truth.peers();
         double[] errors = new double[Math.multiplyExact(peers, Math.max(0, peers - 1))];
         int count = 0;
         for (int from = 0; from < peers; from++) {
             for (int to = 0; to < peers; to++) {
-                int right = truth.cost(from, to, 0);
-                int told = foretold.cost(from, to, 0);
-                if (from != to && right > 0 && told != PathAlgebra.NO_LINK) {
-                    errors[count++] = Math.abs((double) told - right) / right;
+                int actual = truth.cost(from, to, 0);
+                int estimate = predicted.cost(from, to, 0);
+                if (from != to && actual > 0 && estimate != PathAlgebra.NO_LINK) {
+                    errors[count++] = Math.abs((double) estimate - actual) / actual;
                 }
             }
         }

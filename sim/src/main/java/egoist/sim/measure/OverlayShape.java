@@ -33,7 +33,7 @@ public record OverlayShape(
         double stretch95) {
 
     private static final int PATHS = 1_000_000;
-    private static final int FEWEST_SOURCES = 32;
+    private static final int MIN_SOURCES = 32;
     private static final double LEVEL = 0.95;
 
     /**
@@ -75,7 +75,7 @@ public record OverlayShape(
 
     private static Paths paths(Overlay overlay, int[] members, CostTable direct, long atMicros, int mostRelays) {
         PathAlgebra algebra = direct.algebra();
-        int sources = Math.min(members.length, Math.max(FEWEST_SOURCES, PATHS / Math.max(1, members.length)));
+        int sources = Math.min(members.length, Math.max(MIN_SOURCES, PATHS / Math.max(1, members.length)));
         ShortestPaths search = ShortestPaths.over(mostRelays);
         long[] lengths = new long[overlay.peers()];
         int[] buffer = new int[direct.peers()];

@@ -20,7 +20,7 @@ public final class PathQuantiles {
     private static final long PATHS = 1_000_000;
 
     private static final long LINKS = 50_000_000;
-    private static final int FEWEST_SOURCES = 32;
+    private static final int MIN_SOURCES = 32;
 
     private PathQuantiles() {}
 
@@ -53,7 +53,7 @@ public final class PathQuantiles {
             links += overlay.degree(peer);
         }
         long affordable = Math.min(PATHS / members.length, LINKS / links);
-        int sources = (int) Math.min(members.length, Math.max(FEWEST_SOURCES, affordable));
+        int sources = (int) Math.min(members.length, Math.max(MIN_SOURCES, affordable));
         long[] paths = new long[Math.multiplyExact(sources, members.length - 1)];
         long[] distances = new long[overlay.peers()];
         ShortestPaths search = ShortestPaths.over(mostRelays);

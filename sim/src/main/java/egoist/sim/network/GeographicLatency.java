@@ -73,10 +73,10 @@ final class GeographicLatency implements LatencyModel {
     private static final double METRO_MICROS = 250;
 
     /** The minimum ratio of route length to great-circle distance: fibre never runs quite straight. */
-    private static final double LEAST_FACTOR = 1.05;
+    private static final double MIN_FACTOR = 1.05;
 
     /** The minimum share that a detour adds to a route. Detours follow a Pareto distribution with exponent 2. */
-    private static final double LEAST_DETOUR = 0.2;
+    private static final double MIN_DETOUR = 0.2;
 
     private final List<City> cities = Cities.WORLD.all();
     private final double[] cumulated;
@@ -99,7 +99,7 @@ final class GeographicLatency implements LatencyModel {
 
     private static long[] detours(double share) {
         return Quantiles.factorTable(u ->
-                u < 1 - share ? 1 : Math.min(10, 1 + LEAST_DETOUR * StrictMath.sqrt(share / (1 - u))));
+                u < 1 - share ? 1 : Math.min(10, 1 + MIN_DETOUR * StrictMath.sqrt(share / (1 - u))));
     }
 
     @Override
@@ -117,7 +117,7 @@ final class GeographicLatency implements LatencyModel {
         }
         int[] access = Quantiles.accessMicros(accessMicros, accessSpread, peers, random);
         long seed = random.nextLong();
-        return new Cityscape(this, city, access, seed, routes(seed));
+        return new CityPlacement(this, city, access, seed, routes(seed));
     }
 
     /** Returns the one-way delays in microseconds between all pairs of cities, for one world. */
@@ -130,7 +130,7 @@ final class GeographicLatency implements LatencyModel {
                 double u = Math.min(1 - 1e-4, Math.max(1e-4, PairHash.unit(PairHash.of(seed, a, b))));
                 double longer = (RegionRoutes.factor(cities.get(a), cities.get(b)) - 1) * inflation;
                 double factor = Math.max(
-                        inflation == 0 ? 1 : LEAST_FACTOR, 1 + Quantiles.logLogistic(longer, inflationSpread, u));
+                        inflation == 0 ? 1 : MIN_FACTOR, 1 + Quantiles.logLogistic(longer, inflationSpread, u));
                 double route = cities.get(a).kilometresTo(cities.get(b)) * GreatCircle.MICROS_PER_KM * factor;
                 micros[a * count + b] = (int) Math.round(route + METRO_MICROS);
                 micros[b * count + a] = micros[a * count + b];
@@ -140,7 +140,7 @@ final class GeographicLatency implements LatencyModel {
     }
 
     /** The placement of one world's peers in cities. */
-    private record Cityscape(GeographicLatency model, int[] city, int[] access, long seed, int[] routes)
+    private record CityPlacement(GeographicLatency model, int[] city, int[] access, long seed, int[] routes)
             implements Placement {
         @Override
         public int peers() {

@@ -211,12 +211,12 @@ final class MatrixLatency implements LatencyModel {
             case "first" -> IntStream.range(0, peers).toArray();
             default -> rows.draw(peers, random);
         };
-        List<String> said = new ArrayList<>(notes);
-        said.addAll(rows.notes(chosen, !choose.equals("first")));
+        List<String> allNotes = new ArrayList<>(notes);
+        allNotes.addAll(rows.notes(chosen, !choose.equals("first")));
         if (!leftOut().isEmpty()) {
-            said.add("left out: " + leftOut());
+            allNotes.add("left out: " + leftOut());
         }
-        return new MatrixPlacement(series, chosen, access(peers, random), places, List.copyOf(said));
+        return new MatrixPlacement(series, chosen, access(peers, random), places, List.copyOf(allNotes));
     }
 
     private int @Nullable [] access(int peers, SplitMix64 random) {

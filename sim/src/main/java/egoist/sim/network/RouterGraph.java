@@ -14,25 +14,25 @@ final class RouterGraph {
     /** The maximum number of routers in a generated network. */
     static final int MAX_ROUTERS = Measurements.MAX_NODES;
 
-    private final Overlay lines;
+    private final Overlay links;
     private final PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
 
     RouterGraph(int routers) {
-        this.lines = new Overlay(routers, 4);
+        this.links = new Overlay(routers, 4);
     }
 
     /** Adds an undirected link, unless it already exists. */
     void connect(int a, int b, double delayMicros) {
-        if (a == b || lines.cost(a, b) != PathAlgebra.NO_LINK) {
+        if (a == b || links.cost(a, b) != PathAlgebra.NO_LINK) {
             return;
         }
         int delay = (int) Math.max(1, Math.min(Math.round(delayMicros), PathAlgebra.MAX_LINK_COST));
-        lines.add(a, b, delay);
-        lines.add(b, a, delay);
+        links.add(a, b, delay);
+        links.add(b, a, delay);
     }
 
     int degree(int router) {
-        return lines.degree(router);
+        return links.degree(router);
     }
 
     /**
@@ -40,8 +40,8 @@ final class RouterGraph {
      * {@link PathAlgebra#MAX_LINK_COST}; {@link Integer#MAX_VALUE} if there is no path.
      */
     int[] delaysFrom(int router) {
-        long[] delays = new long[lines.peers()];
-        dijkstra.from(lines, PathAlgebra.ADDITIVE, router, ShortestPaths.NOBODY, delays);
+        long[] delays = new long[links.peers()];
+        dijkstra.from(links, PathAlgebra.ADDITIVE, router, ShortestPaths.NOBODY, delays);
         return Arrays.stream(delays)
                 .mapToInt(delay -> delay == PathAlgebra.ADDITIVE.unreachable()
                         ? Integer.MAX_VALUE

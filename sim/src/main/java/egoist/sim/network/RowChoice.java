@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * linked or exchange messages.
  */
 final class RowChoice {
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_LISTED = 5;
 
     private final List<Matrix> matrices;
     private final int[] eligible;
@@ -51,7 +51,7 @@ final class RowChoice {
      */
     String leftOut(List<Place> places) {
         String some = leftOut.entrySet().stream()
-                .limit(MOST_NAMED)
+                .limit(MAX_LISTED)
                 .map(row -> {
                     String name = row.getKey() < places.size()
                             ? places.get(row.getKey()).name()
@@ -59,7 +59,7 @@ final class RowChoice {
                     return "row " + (row.getKey() + 1) + (name.isEmpty() ? " " : " (" + name + ") ") + row.getValue();
                 })
                 .collect(Collectors.joining("; "));
-        return some + (leftOut.size() > MOST_NAMED ? "; and " + (leftOut.size() - MOST_NAMED) + " more" : "");
+        return some + (leftOut.size() > MAX_LISTED ? "; and " + (leftOut.size() - MAX_LISTED) + " more" : "");
     }
 
     /** Draws a random row for each peer, without repetition while there are enough rows. */

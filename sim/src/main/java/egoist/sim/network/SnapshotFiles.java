@@ -66,13 +66,13 @@ record SnapshotFiles(List<Path> files, List<String> notes) {
 
     /** Returns the files from the first file's date on. Dates in the same format are sorted by file name. */
     private static List<Path> dated(Path first, Matcher date) {
-        String form = Pattern.quote(date.group(1))
+        String pattern = Pattern.quote(date.group(1))
                 + date.group(2).replaceAll("[0-9]", "[0-9]").replace(".", "[.]")
                 + Pattern.quote(date.group(3));
         Path folder = first.toAbsolutePath().getParent();
         try (Stream<Path> beside = Files.list(folder == null ? first.toAbsolutePath() : folder)) {
             List<Path> later = beside.map(file -> first.resolveSibling(String.valueOf(file.getFileName())))
-                    .filter(file -> String.valueOf(file.getFileName()).matches(form))
+                    .filter(file -> String.valueOf(file.getFileName()).matches(pattern))
                     .filter(file -> file.compareTo(first) > 0)
                     .sorted()
                     .toList();

@@ -12,12 +12,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * results are written, for at most a minute.
  */
 public final class Interruption {
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long SHUTDOWN_TIMEOUT_SECONDS = 60;
 
     private final Engine engine;
     private final AtomicBoolean happened = new AtomicBoolean();
     private final CountDownLatch written = new CountDownLatch(1);
-    private Runnable formerWay = () -> {};
+    private Runnable restoreHandler = () -> {};
 
     private Interruption(Engine engine) {
         this.engine = engine;
@@ -25,13 +25,13 @@ public final class Interruption {
 
     public static Interruption stops(Engine engine) {
         Interruption interruption = new Interruption(engine);
-        Runtime.getRuntime().addShutdownHook(new Thread(interruption::terminated, "interruption"));
-        interruption.formerWay = Signals.onInterrupt(interruption::pressed);
+        Runtime.getRuntime().addShutdownHook(new Thread(interruption::onShutdown, "interruption"));
+        interruption.restoreHandler = Signals.onInterrupt(interruption::onInterrupt);
         return interruption;
     }
 
     /** Handles Ctrl-C. */
-    private void pressed() {
+    private void onInterrupt() {
         if (happened.getAndSet(true)) {
             System.err.println("egoist sim: aborted; finished cells are kept, and the same command resumes the run");
             Runtime.getRuntime().halt(ExitCodes.INTERRUPTED);
@@ -41,14 +41,14 @@ public final class Interruption {
     }
 
     /** Runs as a shutdown hook: stops the engine and waits until the results are written. */
-    private void terminated() {
+    private void onShutdown() {
         if (written.getCount() == 0) {
             return;
         }
         happened.set(true);
         engine.stop();
         try {
-            if (!written.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (!written.await(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 System.err.println("egoist sim: gave up waiting for a cell; its results are missing");
             }
         } catch (InterruptedException e) {
@@ -63,6 +63,6 @@ public final class Interruption {
     /** Signals that the results are written, so the process may exit. */
     public void allowExit() {
         written.countDown();
-        formerWay.run();
+        restoreHandler.run();
     }
 }

@@ -130,9 +130,13 @@ public final class Manifest {
         document.put("notes", notes);
         document.put("policy_notes", PolicyNotes.of(sweep));
         String json = new JsonMapper().writerWithDefaultPrettyPrinter().writeValueAsString(document) + "\n";
-        Path half = directory.resolve(FILE + ".tmp");
-        Files.writeString(half, json, StandardCharsets.UTF_8);
-        Files.move(half, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Path temporary = directory.resolve(FILE + ".tmp");
+        Files.writeString(temporary, json, StandardCharsets.UTF_8);
+        Files.move(
+                temporary,
+                directory.resolve(FILE),
+                StandardCopyOption.ATOMIC_MOVE,
+                StandardCopyOption.REPLACE_EXISTING);
     }
 
     /** Returns the length of the warm-up at each point of the sweep. */

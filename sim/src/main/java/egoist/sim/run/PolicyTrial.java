@@ -23,12 +23,12 @@ public final class PolicyTrial {
     /** The number of random problems that {@link #decide} poses. */
     public static final int PROBLEMS = 200;
 
-    private static final int MOST_PEERS = 20;
+    private static final int MAX_PEERS = 20;
     private static final int LINKS = 5;
     private static final double SECONDS = 0.5;
-    private static final double MOST_SECONDS = 5;
-    private static final int ENOUGH = 500;
-    private static final double LEAST_SECONDS = 0.001;
+    private static final double MAX_SECONDS = 5;
+    private static final int MIN_DECISIONS = 500;
+    private static final double MIN_SECONDS = 0.001;
 
     private final Supplier<WiringPolicy> policies;
 
@@ -113,7 +113,7 @@ public final class PolicyTrial {
             double used = 0;
             // The first round warms up the JVM and the script, and sends the whole overlay to the script.
             for (int round = 0; round < 2; round++) {
-                Map<Long, Double> before = scripts();
+                Map<Long, Double> before = scriptCpuSeconds();
                 double here = Stopwatch.threadCpuSeconds();
                 int first = turn;
                 Stopwatch watch = new Stopwatch();
@@ -122,9 +122,9 @@ public final class PolicyTrial {
                     wirings[peer] = policy.choose(problem(peer, degree, overlay, costs[peer], wirings[peer], turn));
                     link(overlay, peer, wirings[peer], costs[peer]);
                     turn++;
-                } while (watch.seconds() < SECONDS || (turn - first < ENOUGH && watch.seconds() < MOST_SECONDS));
-                double both = Stopwatch.threadCpuSeconds() - here + grown(before, scripts());
-                used = Math.max(LEAST_SECONDS, both) / (turn - first);
+                } while (watch.seconds() < SECONDS || (turn - first < MIN_DECISIONS && watch.seconds() < MAX_SECONDS));
+                double both = Stopwatch.threadCpuSeconds() - here + cpuSecondsBetween(before, scriptCpuSeconds());
+                used = Math.max(MIN_SECONDS, both) / (turn - first);
             }
             return 1 / used;
         } finally {
@@ -146,7 +146,7 @@ public final class PolicyTrial {
     }
 
     /** Returns the CPU seconds used by each descendant process, by process id. */
-    private static Map<Long, Double> scripts() {
+    private static Map<Long, Double> scriptCpuSeconds() {
         return ProcessHandle.current()
                 .descendants()
                 .collect(Collectors.toMap(
@@ -159,7 +159,7 @@ public final class PolicyTrial {
     }
 
     /** Returns the CPU seconds used between two readings. A process that has ended counts as idle. */
-    private static double grown(Map<Long, Double> before, Map<Long, Double> now) {
+    private static double cpuSecondsBetween(Map<Long, Double> before, Map<Long, Double> now) {
         return now.entrySet().stream()
                 .mapToDouble(each -> each.getValue() - before.getOrDefault(each.getKey(), 0.0))
                 .sum();
@@ -181,7 +181,7 @@ public final class PolicyTrial {
      */
     private static WiringProblem problem(WiringPolicy policy, int number) {
         SplitMix64 random = new SplitMix64(number);
-        int peers = 2 + random.nextInt(MOST_PEERS);
+        int peers = 2 + random.nextInt(MAX_PEERS);
         int self = random.nextInt(peers);
         int most = random.nextBoolean() ? 4 : 100_000;
         int[] members = IntStream.range(0, peers)

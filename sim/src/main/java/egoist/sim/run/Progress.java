@@ -65,7 +65,7 @@ public final class Progress implements AutoCloseable {
     synchronized void done(int cells) {
         done = cells;
         step();
-        tell();
+        report();
     }
 
     /** Records the run time of a cell that ran on another machine. */
@@ -89,7 +89,7 @@ public final class Progress implements AutoCloseable {
         if (!quiet) {
             timeLeft.at(cell, (double) simulator.nowMicros() / durationMicros);
             underway.advanced(cell.index(), simulator, durationMicros, watch.seconds());
-            tell();
+            report();
         }
     }
 
@@ -103,7 +103,7 @@ public final class Progress implements AutoCloseable {
         if (!quiet) {
             timeLeft.at(cell, progress.share());
             underway.played(cell.index(), progress);
-            tell();
+            report();
         }
     }
 
@@ -115,7 +115,7 @@ public final class Progress implements AutoCloseable {
         }
     }
 
-    private void tell() {
+    private void report() {
         double now = watch.seconds();
         if (quiet || now < nextSeconds || done >= total) {
             return;

@@ -37,7 +37,7 @@ import tools.jackson.databind.JsonNode;
 /** The result folder of one run. It is opened before the first cell and always contains every cell finished so far. */
 public final class RunFolder implements AutoCloseable {
     /** The maximum number of checkpoint files that a message lists. */
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_LISTED = 3;
 
     private static final Set<String> OURS = Set.of(CellStore.FOLDER, Manifest.FILE + ".tmp");
 
@@ -124,8 +124,8 @@ public final class RunFolder implements AutoCloseable {
     }
 
     private static String some(List<String> names) {
-        String first = names.stream().limit(MOST_NAMED).map(name -> ", " + name).collect(Collectors.joining());
-        return names.size() > MOST_NAMED ? first + ", ..." : first;
+        String first = names.stream().limit(MAX_LISTED).map(name -> ", " + name).collect(Collectors.joining());
+        return names.size() > MAX_LISTED ? first + ", ..." : first;
     }
 
     /** Returns the cause of an I/O failure as a phrase for an error message. */

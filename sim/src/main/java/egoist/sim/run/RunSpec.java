@@ -37,7 +37,7 @@ public record RunSpec(
         @Nullable Shard shard,
         double untilCi,
         int mostSeeds) {
-    private static final int MOST_TOLD = 40;
+    private static final int MAX_LISTED_VALUES = 40;
 
     public RunSpec {
         overrides = List.copyOf(overrides);
@@ -81,7 +81,7 @@ public record RunSpec(
                         + cells.stream()
                                 .map(cell -> cell.names().get(name))
                                 .distinct()
-                                .limit(MOST_TOLD)
+                                .limit(MAX_LISTED_VALUES)
                                 .collect(Collectors.joining(", ")))
                 .collect(Collectors.joining(" and "));
     }

@@ -16,24 +16,24 @@ import java.util.Set;
  */
 public final class TimeLeft {
     /** The share of its work that a cell must have done before its progress is extrapolated. */
-    private static final double TELLING = 0.002;
+    private static final double MIN_PROGRESS = 0.002;
 
     private final Grid grid;
     private final int atOnce;
     private final Set<Cell> waiting;
-    private final Map<Cell, Course> underway = new LinkedHashMap<>();
+    private final Map<Cell, CellProgress> underway = new LinkedHashMap<>();
     private final Map<Cell, Double> took = new LinkedHashMap<>();
 
     /**
      * The progress of a running cell: its start time, the share of work done then (above 0 after a checkpoint), and
      * the share done now.
      */
-    private static final class Course {
+    private static final class CellProgress {
         final double since;
         double first = -1;
         double share;
 
-        Course(double since) {
+        CellProgress(double since) {
             this.since = since;
         }
 
@@ -63,28 +63,30 @@ public final class TimeLeft {
 
     public synchronized void began(Cell cell, double now) {
         waiting.remove(cell);
-        underway.put(cell, new Course(now));
+        underway.put(cell, new CellProgress(now));
     }
 
     /** Records the share of its work, from 0 to 1, that a running cell has done. */
     public synchronized void at(Cell cell, double share) {
-        Course course = underway.get(cell);
-        if (course != null) {
-            course.first = course.first < 0 ? (share < TELLING ? 0 : share) : course.first;
-            course.share = share;
+        CellProgress progress = underway.get(cell);
+        if (progress != null) {
+            progress.first = progress.first < 0 ? (share < MIN_PROGRESS ? 0 : share) : progress.first;
+            progress.share = share;
         }
     }
 
     public synchronized void ended(Cell cell, double now) {
-        Course course = underway.remove(cell);
-        if (course != null) {
-            took.put(cell, now - course.since);
+        CellProgress progress = underway.remove(cell);
+        if (progress != null) {
+            took.put(cell, now - progress.since);
         }
     }
 
     /** Returns the sum of the completed shares of all running cells. */
     public synchronized double parts() {
-        return underway.values().stream().mapToDouble(course -> course.share).sum();
+        return underway.values().stream()
+                .mapToDouble(progress -> progress.share)
+                .sum();
     }
 
     /** Returns the estimated remaining seconds, or NaN if there is no basis for an estimate yet. */
@@ -92,27 +94,27 @@ public final class TimeLeft {
         Map<Cell, Double> known = new LinkedHashMap<>(took);
         double longest = 0;
         double work = 0;
-        underway.forEach((cell, course) -> {
-            if (course.share - course.first > TELLING && course.first >= 0) {
-                known.put(cell, course.whole(now));
+        underway.forEach((cell, progress) -> {
+            if (progress.share - progress.first > MIN_PROGRESS && progress.first >= 0) {
+                known.put(cell, progress.whole(now));
             }
         });
         if (known.isEmpty()) {
             return Double.NaN;
         }
-        for (Map.Entry<Cell, Course> entry : underway.entrySet()) {
+        for (Map.Entry<Cell, CellProgress> entry : underway.entrySet()) {
             Double whole = known.get(entry.getKey());
             double left = whole == null
-                    ? Math.max(0, like(List.of(entry.getKey()), known) - now + entry.getValue().since)
+                    ? Math.max(0, estimate(List.of(entry.getKey()), known) - now + entry.getValue().since)
                     : whole * (1 - entry.getValue().share);
             longest = Math.max(longest, left);
             work += left;
         }
-        work += like(waiting, known);
+        work += estimate(waiting, known);
         return Math.max(longest, work / atOnce);
     }
 
-    private double like(Collection<Cell> cells, Map<Cell, Double> known) {
+    private double estimate(Collection<Cell> cells, Map<Cell, Double> known) {
         return TimeEstimate.of(grid, List.copyOf(cells), known).seconds();
     }
 }

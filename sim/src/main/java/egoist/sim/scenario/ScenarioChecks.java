@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 
 /** Checks the rules that involve several settings of a scenario. */
 final class ScenarioChecks {
-    private static final int LONGEST_LABEL = 60;
+    private static final int MAX_LABEL_LENGTH = 60;
     private static final Pattern QUOTED = Pattern.compile("'([a-z-]+)'");
 
     private final ScenarioRegistries registries;
@@ -127,7 +127,7 @@ final class ScenarioChecks {
                         help));
             }
             boolean printable = !label.isBlank()
-                    && label.length() <= LONGEST_LABEL
+                    && label.length() <= MAX_LABEL_LENGTH
                     && label.equals(label.strip())
                     && label.chars().noneMatch(Character::isISOControl);
             if (!printable) {
@@ -135,7 +135,7 @@ final class ScenarioChecks {
                         ScenarioCodes.BAD_LABEL,
                         scenario.origin(key, i, "as"),
                         path.child("as"),
-                        "a label must be 1 to " + LONGEST_LABEL
+                        "a label must be 1 to " + MAX_LABEL_LENGTH
                                 + " characters on one line, without leading or trailing spaces"));
             }
         }
@@ -216,10 +216,10 @@ final class ScenarioChecks {
             return;
         }
         String key = block.parameters().choice("source").equals("coordinates") ? "source" : "filter";
-        boolean foretells = key.equals("source") || block.parameters().integer("filter") > 0;
+        boolean predicts = key.equals("source") || block.parameters().integer("filter") > 0;
         boolean others = scenario.selections("metric").stream()
                 .anyMatch(metric -> !metric.name().equals("delay"));
-        if (foretells && others) {
+        if (predicts && others) {
             problems.add(block.problem(
                     ConfigCodes.NOT_TOGETHER,
                     key,

@@ -36,7 +36,7 @@ public final class ScenarioCodes {
         """);
 
     static final Code TOO_MANY_PEERS = new Code("E105", "more peers than the network has room for", """
-        The latency model can place only so many peers; a matrix of measurements, for example, has as many rows as hosts were
+        The latency model has a maximum number of peers; a matrix of measurements, for example, has as many rows as hosts were
         measured. The limit is given with the error.\
         """);
 

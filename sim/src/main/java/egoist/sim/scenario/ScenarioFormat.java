@@ -21,7 +21,7 @@ import java.util.List;
  * from this description.
  */
 public final class ScenarioFormat {
-    private static final int MOST_PEERS = 100_000;
+    private static final int MAX_PEERS = 100_000;
 
     private ScenarioFormat() {}
 
@@ -76,7 +76,7 @@ public final class ScenarioFormat {
                         "in mode protocol, overlay: peers choose their links; flood: peers announce fixed links,"
                                 + " as a benchmark for simulators")),
                 peers(),
-                sweep("k", 1, MOST_PEERS - 1, "number of links per peer; several values make a grid"),
+                sweep("k", 1, MAX_PEERS - 1, "number of links per peer; several values make a grid"),
                 new Key(
                         "metric",
                         new Shape.Several(
@@ -194,7 +194,7 @@ public final class ScenarioFormat {
         String description =
                 "number of peers n; several values make a grid; all: every node of a measured network; at most"
                         + " 50: every node, up to 50";
-        Parameter number = Parameter.integer("peers", null, 2, MOST_PEERS, description);
+        Parameter number = Parameter.integer("peers", null, 2, MAX_PEERS, description);
         return new Key(
                 "peers", new Shape.Sweep(number, MeasuredPeers.WORDS, "all"), MeasuredPeers.ALL, false, description);
     }

@@ -163,12 +163,12 @@ public final class ScenarioReader {
         }
         Scenario scenario = scenario(section.value(), stem(file), source.text());
         List<Problem> problems = new WorldChecks(scenario).problems(section.value(), registries);
-        strangers(scenario, section.value(), problems);
+        checkAssertedPolicies(scenario, section.value(), problems);
         return problems.isEmpty() ? Checked.of(scenario) : Checked.failed(problems);
     }
 
     /** Reports assertions about policies that the scenario does not run. */
-    private static void strangers(Scenario scenario, Section section, List<Problem> problems) {
+    private static void checkAssertedPolicies(Scenario scenario, Section section, List<Problem> problems) {
         List<String> labels =
                 scenario.policies().stream().map(Scenario.Chosen::label).toList();
         scenario.assertions().stream()

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 
 /** Validates the axes of a sweep and its {@code where} condition. */
 final class SweepChecks {
-    private static final long MOST_POINTS = 10_000;
+    private static final long MAX_POINTS = 10_000;
 
     /** Keys that cannot be axes, because they accept several values directly or do not affect the simulation. */
     private static final Set<String> NOT_SWEPT =
@@ -58,14 +58,14 @@ final class SweepChecks {
         List<Axis> axes = scenario.axes("sweep");
         long points = 1;
         for (Axis axis : axes) {
-            points = Math.min(MOST_POINTS + 1, points * axis.values().size());
+            points = Math.min(MAX_POINTS + 1, points * axis.values().size());
             axis(axis, problems);
         }
-        if (points > MOST_POINTS) {
+        if (points > MAX_POINTS) {
             problems.add(scenario.problem(
                     ScenarioCodes.TOO_MANY_POINTS,
                     "sweep",
-                    "the axes have more than " + MOST_POINTS + " combinations of values"));
+                    "the axes have more than " + MAX_POINTS + " combinations of values"));
         }
         if (scenario.sound("where")) {
             where(scenario, axes, problems);

@@ -96,10 +96,14 @@ final class UnusedRules {
 
     private void misbehaviour() {
         Misbehaviour how = scenario.misbehaviour();
-        boolean nobody = Math.round(how.share() * Collections.max(scenario.peers())) == 0;
+        boolean noneMisbehaves = Math.round(how.share() * Collections.max(scenario.peers())) == 0;
         // In mode protocol honest peers audit each other too.
         String keys = scenario.simulated() ? "misbehaviour.(?!audit|tolerance).*" : "misbehaviour";
-        unless(!nobody, "a run in which no peer misbehaves", keys, "'misbehaviour.share' must cover at least one peer");
+        unless(
+                !noneMisbehaves,
+                "a run in which no peer misbehaves",
+                keys,
+                "'misbehaviour.share' must cover at least one peer");
         unless(
                 how.happens(),
                 "a run in which no peer misbehaves",

@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
  */
 final class WorldChecks {
     /** The maximum number of places to list in a message; with more, none is listed. */
-    private static final int MOST_LISTED = 12;
+    private static final int MAX_LISTED = 12;
 
     private final Scenario scenario;
     private final SeedStreams seeds;
@@ -113,7 +113,7 @@ final class WorldChecks {
         }
         Set<String> known = new TreeSet<>();
         places.stream().map(Place::name).filter(name -> !name.isEmpty()).forEach(known::add);
-        String allowed = known.size() > MOST_LISTED ? "the places of the network" : String.join(", ", known);
+        String allowed = known.size() > MAX_LISTED ? "the places of the network" : String.join(", ", known);
         if (places.stream().anyMatch(place -> !place.region().isEmpty())) {
             known.addAll(Place.REGIONS);
             allowed = String.join(", ", Place.REGIONS) + ", and " + allowed;

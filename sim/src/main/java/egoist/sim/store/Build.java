@@ -22,7 +22,7 @@ import org.jgrapht.Graph;
  * Identifies the build by a hash of the code that results depend on. A jar and a class directory give the same hash.
  */
 public final class Build {
-    private static final Pattern COUNTS = Pattern.compile(
+    private static final Pattern RESULT_CLASSES = Pattern.compile(
             "(egoist/(protocol|sim)/(?!cli/|run/|spark/|report/[a-z]+/)|org/jgrapht/|org/apache/commons/math3/).*\\.class");
 
     private Build() {}
@@ -43,12 +43,12 @@ public final class Build {
         return Hash.of(checksums.toString());
     }
 
-    private static void collect(Path place, Map<String, Long> checksums) throws IOException {
-        if (Files.isDirectory(place)) {
-            try (Stream<Path> files = Files.walk(place)) {
+    private static void collect(Path location, Map<String, Long> checksums) throws IOException {
+        if (Files.isDirectory(location)) {
+            try (Stream<Path> files = Files.walk(location)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    String name = place.relativize(file).toString().replace('\\', '/');
-                    if (COUNTS.matcher(name).matches()) {
+                    String name = location.relativize(file).toString().replace('\\', '/');
+                    if (RESULT_CLASSES.matcher(name).matches()) {
                         CRC32 checksum = new CRC32();
                         checksum.update(Files.readAllBytes(file));
                         checksums.put(name, checksum.getValue());
@@ -57,9 +57,9 @@ public final class Build {
             }
             return;
         }
-        try (ZipFile jar = new ZipFile(place.toFile())) {
+        try (ZipFile jar = new ZipFile(location.toFile())) {
             for (ZipEntry entry : jar.stream().toList()) {
-                if (COUNTS.matcher(entry.getName()).matches()) {
+                if (RESULT_CLASSES.matcher(entry.getName()).matches()) {
                     checksums.put(entry.getName(), entry.getCrc());
                 }
             }

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  */
 public final class CellKeys {
     /** Matches the settings that select cells but have no effect within a cell. */
-    private static final Pattern OTHERS =
+    private static final Pattern GRID_SETTINGS =
             Pattern.compile("(name|description|assert|peers|k|metric|policies|seeds|sweep|where)([.\\[].*)?");
 
     private final Grid grid;
@@ -76,7 +76,7 @@ public final class CellKeys {
     private String settings(Scenario scenario) throws IOException {
         StringBuilder text = new StringBuilder(build).append('\n').append(data.text(scenario.files()));
         for (Setting setting : scenario.settings()) {
-            if (!OTHERS.matcher(setting.path()).matches()) {
+            if (!GRID_SETTINGS.matcher(setting.path()).matches()) {
                 text.append(setting.path()).append('=').append(setting.value()).append('\n');
             }
         }
@@ -86,20 +86,21 @@ public final class CellKeys {
     /** Returns a cell's key as 40 hexadecimal digits. */
     public String key(Cell cell) {
         Scenario scenario = grid.scenario(cell);
-        String text = shared.get(cell.point()) + tried(scenario, cell) + "policy "
-                + given(scenario.policies().get(cell.policy())) + "\nmetric " + given(scenario.metric(cell.metric()))
+        String text = shared.get(cell.point()) + newcomerPart(scenario, cell) + "policy "
+                + identity(scenario.policies().get(cell.policy())) + "\nmetric "
+                + identity(scenario.metric(cell.metric()))
                 + "\nn " + cell.peers() + " links " + grid.links(cell) + (grid.hasUnevenLinks(cell) ? ".5" : "")
                 + " seed " + cell.seed();
         return Hash.of(text).substring(0, 40);
     }
 
     /** Returns the part of the key for newcomers, which try every policy of the scenario with k links each. */
-    private String tried(Scenario scenario, Cell cell) {
+    private String newcomerPart(Scenario scenario, Cell cell) {
         if (scenario.game().newcomers() == 0) {
             return "";
         }
         List<String> policies = scenario.policies().stream()
-                .map(each -> each.label() + "=" + given(each))
+                .map(each -> each.label() + "=" + identity(each))
                 .toList();
         return "k " + cell.degree() + " tried " + policies + "\n";
     }
@@ -108,7 +109,7 @@ public final class CellKeys {
      * Returns the part of the key for a policy or metric. Programs and files count by content, not by name, so an edit
      * invalidates only the cells that use them.
      */
-    private String given(Scenario.Chosen<?> chosen) {
+    private String identity(Scenario.Chosen<?> chosen) {
         Program program = chosen.selection().program();
         String name = program == null ? chosen.name() : "program " + program.identity();
         Map<String, Object> values = new TreeMap<>(chosen.selection().values());

@@ -67,19 +67,19 @@ public final class CellStore {
 
     /** Stores a cell atomically: writes a temporary file, forces it to disk, then renames it. */
     public void write(String key, byte[] bytes) throws IOException {
-        Path half = Files.createTempFile(directory, key, ".tmp");
+        Path temporary = Files.createTempFile(directory, key, ".tmp");
         try {
-            try (FileChannel channel = FileChannel.open(half, StandardOpenOption.WRITE)) {
+            try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
                 ByteBuffer buffer = ByteBuffer.wrap(bytes);
                 while (buffer.hasRemaining()) {
                     channel.write(buffer);
                 }
                 channel.force(false);
             }
-            Files.move(half, file(key), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(temporary, file(key), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             Files.deleteIfExists(checkpoint(key));
         } finally {
-            Files.deleteIfExists(half);
+            Files.deleteIfExists(temporary);
         }
     }
 
@@ -97,8 +97,8 @@ public final class CellStore {
     /** Deletes the temporary files that a killed process left behind. */
     public void sweepUp() throws IOException {
         try (var files = Files.newDirectoryStream(directory, "*.tmp")) {
-            for (Path half : files) {
-                Files.deleteIfExists(half);
+            for (Path temporary : files) {
+                Files.deleteIfExists(temporary);
             }
         }
     }

@@ -17,7 +17,7 @@ import java.util.Map;
 /** Reads cell files of version 1, that of commit 915b121: big-endian numbers and length-prefixed UTF-8 strings. */
 final class FirstCellFormat {
     static final int VERSION = 1;
-    private static final int MOST_BYTES = 1 << 28;
+    private static final int MAX_BYTES = 1 << 28;
     private static final int NUMBERS_BEFORE_PAIRS = 4;
     private static final List<String> FIGURES = List.of(
             "cost_mean",
@@ -92,7 +92,7 @@ final class FirstCellFormat {
 
     private static int count(DataInputStream in) throws IOException {
         int count = in.readInt();
-        if (count < 0 || count > MOST_BYTES) {
+        if (count < 0 || count > MAX_BYTES) {
             throw new IOException("damaged cell file");
         }
         return count;

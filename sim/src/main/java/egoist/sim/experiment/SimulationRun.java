@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one simulation from its start or its last checkpoint to its end, reporting to a {@link CellWatch}. */
-final class LongRun {
+final class SimulationRun {
     /** The virtual time between reports to the watch. */
     private static final long STEP_MICROS = 1_000_000;
 
@@ -19,27 +19,28 @@ final class LongRun {
     private final Observations observations;
     private final CellWatch watch;
     private final @Nullable CheckpointFile file;
-    private final Snapshot<Observed> snapshot;
-    private final Supplier<Simulator> beginning;
+    private final Snapshot<ObservationState> snapshot;
+    private final Supplier<Simulator> newSimulator;
 
-    LongRun(Cell cell, Setting setting, Observations observations, CellWatch watch) {
+    SimulationRun(Cell cell, Setting setting, Observations observations, CellWatch watch) {
         this(cell, setting, () -> new Simulator(setting), observations, watch);
     }
 
     /**
      * Prepares a run.
      *
-     * @param beginning creates the simulator in its initial state
+     * @param newSimulator creates the simulator in its initial state
      */
-    LongRun(Cell cell, Setting setting, Supplier<Simulator> beginning, Observations observations, CellWatch watch) {
+    SimulationRun(
+            Cell cell, Setting setting, Supplier<Simulator> newSimulator, Observations observations, CellWatch watch) {
         this.cell = cell;
-        this.beginning = beginning;
+        this.newSimulator = newSimulator;
         this.observations = observations;
         this.watch = watch;
         this.file = watch.checkpoint(cell);
-        this.snapshot = new Snapshot<>(setting, Observed.class);
+        this.snapshot = new Snapshot<>(setting, ObservationState.class);
         if (setting.options().threads() > 1) {
-            observations.computeAside();
+            observations.computeInBackground();
         }
     }
 
@@ -47,28 +48,28 @@ final class LongRun {
     Simulator simulator() {
         if (file != null && file.exists()) {
             try {
-                Snapshot.Resumed<Observed> resumed = file.read(snapshot::read);
-                observations.goOn(resumed.seen());
+                Snapshot.Resumed<ObservationState> resumed = file.read(snapshot::read);
+                observations.resume(resumed.seen());
                 watch.resumed(cell, resumed.simulator().nowMicros());
                 return resumed.simulator();
             } catch (IOException e) {
                 watch.notUsed(cell, putAside(file, e));
             }
         }
-        return beginning.get();
+        return newSimulator.get();
     }
 
     /** Renames an unusable checkpoint, and returns an exception with the cause and the new name. */
-    private static IOException putAside(CheckpointFile file, IOException why) {
+    private static IOException putAside(CheckpointFile file, IOException cause) {
         try {
-            return new IOException(why.getMessage() + "; the file is kept as " + file.putAside(), why);
+            return new IOException(cause.getMessage() + "; the file is kept as " + file.putAside(), cause);
         } catch (IOException e) {
-            return why;
+            return cause;
         }
     }
 
     /** Runs the simulation to its end. If it is stopped first, writes a checkpoint (if enabled) and returns false. */
-    boolean goOn(Simulator simulator, Scenario.Timing timing, BooleanSupplier stopped) {
+    boolean runToEnd(Simulator simulator, Scenario.Timing timing, BooleanSupplier stopped) {
         for (long now = simulator.nowMicros(); now < timing.durationMicros(); ) {
             if (stopped.getAsBoolean()) {
                 if (file != null && save(simulator)) {

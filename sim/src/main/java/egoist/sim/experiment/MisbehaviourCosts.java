@@ -6,7 +6,7 @@ import egoist.sim.misbehaviour.Claims;
 import java.util.List;
 
 /** Averages the costs of misbehaving peers and of honest peers separately over samples. */
-final class MisledCosts {
+final class MisbehaviourCosts {
     private double liars;
     private double others;
     private double undelivered;
@@ -43,7 +43,7 @@ final class MisledCosts {
     /**
      * Returns the cost ratios to an honest run with the same world and peers, and the share of pairs without delivery.
      */
-    List<Measured> against(MisledCosts honest) {
+    List<Measured> against(MisbehaviourCosts honest) {
         return List.of(
                 new Measured("liars-cost-to-honest", (liars / priced[1]) / (honest.liars / honest.priced[1])),
                 new Measured("others-cost-to-honest", (others / priced[0]) / (honest.others / honest.priced[0])),

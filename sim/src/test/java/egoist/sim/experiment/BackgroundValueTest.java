@@ -6,19 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import org.junit.jupiter.api.Test;
 
 /** Work done aside ends as it would on the caller's thread. */
-class AsideTest {
+class BackgroundValueTest {
     @Test
     void itsOwnThreadComputesTheValue() {
-        assertEquals("other", new Aside<>("other", () -> Thread.currentThread().getName()).take());
+        assertEquals(
+                "other",
+                new BackgroundValue<>("other", () -> Thread.currentThread().getName()).take());
     }
 
     @Test
     void failuresKeepTheirKind() {
-        Aside<String> starved = new Aside<>("starved", () -> {
+        BackgroundValue<String> starved = new BackgroundValue<>("starved", () -> {
             throw new OutOfMemoryError("Java heap space");
         });
         assertThrows(OutOfMemoryError.class, starved::take);
-        Aside<Integer> wrong = new Aside<>("wrong", () -> Integer.valueOf("five"));
+        BackgroundValue<Integer> wrong = new BackgroundValue<>("wrong", () -> Integer.valueOf("five"));
         assertThrows(NumberFormatException.class, wrong::take);
     }
 }

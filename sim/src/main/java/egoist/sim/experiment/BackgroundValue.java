@@ -5,7 +5,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /** A value that is computed on a background thread. */
-final class Aside<T> {
+final class BackgroundValue<T> {
     private final CompletableFuture<T> value;
 
     /**
@@ -13,7 +13,7 @@ final class Aside<T> {
      *
      * @param name the name of the thread
      */
-    Aside(String name, Supplier<T> work) {
+    BackgroundValue(String name, Supplier<T> work) {
         this.value = CompletableFuture.supplyAsync(work, task -> {
             Thread thread = new Thread(task, name);
             thread.setDaemon(true);

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The state that {@link Observations} has accumulated. A checkpoint stores it together with the simulation. */
-final class Observed {
+final class ObservationState {
     final List<EpochSample> samples = new ArrayList<>();
     /** The traffic sent up to the end of the warm-up. */
     Traffic warmup = new Traffic();
@@ -26,9 +26,9 @@ final class Observed {
     @Nullable
     RoutingViews views;
     /** The costs of misbehaving and of honest peers. */
-    final MisledCosts misled = new MisledCosts();
+    final MisbehaviourCosts misled = new MisbehaviourCosts();
 
-    Observed(int peers) {
+    ObservationState(int peers) {
         this.wirings = new Wiring[peers];
         Arrays.fill(wirings, Wiring.EMPTY);
         this.overlay = new Overlay(peers, 1);
