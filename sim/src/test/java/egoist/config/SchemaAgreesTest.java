@@ -27,12 +27,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Editors check scenarios by the JSON Schema, Egoist by walking the shape it is written from: both find the same mistakes. */
+/**
+ * Editors validate scenarios with the JSON Schema, and Egoist with the description that the schema is generated from.
+ * Both must find the same errors.
+ */
 class SchemaAgreesTest {
     private static final Path BAD = Path.of("src/test/resources/bad");
     private static final Path SCENARIOS = Path.of("../scenarios");
 
-    /** Mistakes that a schema can find as well. */
+    /** The errors that a JSON Schema can detect too. */
     private static final Set<Code> OF_SCHEMAS =
             Set.of(ConfigCodes.UNKNOWN_KEY, ConfigCodes.WRONG_TYPE, ConfigCodes.NOT_ALLOWED, ConfigCodes.WRONG_COUNT);
 
@@ -50,7 +53,7 @@ class SchemaAgreesTest {
                 : ((YamlScalar) value).value();
     }
 
-    /** Compares the places of mistakes, as far as a schema can find them; texts that are no YAML are passed over. */
+    /** Compares the positions of the errors that a schema can detect. Skips text that is not valid YAML. */
     private boolean compare(String name, Path folder, String text) {
         List<Problem> ignored = new ArrayList<>();
         Source source = Source.file(folder.resolve(name), text);

@@ -50,7 +50,7 @@ class DependencyRulesTest {
                 .because(why));
     }
 
-    /** Java may change what its own generators draw from a seed, and what it draws from ours by these methods. */
+    /** Java may change the output of its own generators, and of these default methods on ours, between versions. */
     @Test
     void seedsFeedOurOwnGenerator() {
         JavaClasses all = new ClassFileImporter()

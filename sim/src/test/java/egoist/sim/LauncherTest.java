@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When {@code ./egoist} builds, and what it says when that fails: in a project of three files, with a Maven and a Java that only say so. */
+/**
+ * Tests when {@code ./egoist} builds and what it prints on failure, in a project of three files with fake Maven and
+ * Java commands.
+ */
 class LauncherTest {
     private static final Path ROOT = Path.of("..");
 
@@ -116,7 +119,10 @@ class LauncherTest {
         assertFalse(egoist(project).said.contains("stack trace"));
     }
 
-    /** What makes later starts quicker is made beside the first command, and tried again later where that fails. */
+    /**
+     * The class archive that speeds up later starts is built in the background during the first command, and retried
+     * later if that fails.
+     */
     @Test
     @Timeout(60)
     void nobodyWaitsForQuickStarts() throws Exception {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What a scenario asserts decides what its run exits with; and the commands that look at a run afterwards. */
+/** Tests that a scenario's assertions determine the exit code, and the commands that inspect a finished run. */
 class AssertionsInRunTest {
     private static final String SCENARIO = """
         peers: 8

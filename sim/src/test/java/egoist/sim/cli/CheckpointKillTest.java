@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One long simulation, killed without warning at random moments again and again, ends with the results of one left alone. */
+/**
+ * A long simulation that is repeatedly killed at random moments must give the same results as an uninterrupted one.
+ */
 @Tag("live")
 class CheckpointKillTest {
     private static final int KILLS = 3;
@@ -125,7 +127,7 @@ class CheckpointKillTest {
         return found;
     }
 
-    /** Waits until the process has kept a checkpoint of its own. */
+    /** Waits until the process has written a new checkpoint. */
     private static void awaitNewCheckpoint(Path out, Process process) throws IOException, InterruptedException {
         String before = newest(out);
         for (int waits = 0; newest(out).equals(before) && process.isAlive(); waits++) {
@@ -134,7 +136,7 @@ class CheckpointKillTest {
         }
     }
 
-    /** When the last whole checkpoint was put in its place. */
+    /** Returns the modification time of the last complete checkpoint. */
     private static String newest(Path out) throws IOException {
         for (String name : checkpoints(out)) {
             try {

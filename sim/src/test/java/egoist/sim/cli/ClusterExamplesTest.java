@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The examples for Slurm and Kubernetes ask for the parts they should; a script that only tells its arguments stands for Egoist. */
+/**
+ * Tests that the Slurm and Kubernetes examples request the right shards. A script that prints its arguments replaces
+ * Egoist.
+ */
 class ClusterExamplesTest {
     private static final Path EXAMPLES = Path.of("../scenarios/examples");
     private static final Path BASH = Path.of("/bin/bash");

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the Tab key offers, asked of real shells: the simulator's part of the script with the launcher's part behind it. */
+/** Tests tab completion in real shells, with the simulator's and the launcher's parts of the script combined. */
 class CompletionTest {
     private static final Path LAUNCHER = Path.of("../egoist");
 
@@ -48,7 +48,7 @@ class CompletionTest {
         assertEquals(parts[1], complete("zsh", parts[0]));
     }
 
-    /** The offers for a line, its last word being typed, in order. */
+    /** Returns the sorted completions for the last word of a command line. */
     private String complete(String shell, String line) throws IOException, InterruptedException {
         StringWriter simulator = new StringWriter();
         assertEquals(0, SimCli.commandLine().setOut(new PrintWriter(simulator)).execute("completion"));
@@ -58,7 +58,8 @@ class CompletionTest {
         Path file = Files.writeString(folder.resolve("completion.sh"), script);
         boolean zsh = shell.equals("zsh");
         String[] words = line.split(" ");
-        // In zsh's bash mode words are counted from 0 too, and zsh narrows the offers to what was typed by itself.
+        // In zsh's bash mode, words are counted from 0 too, and zsh itself filters the completions by the typed
+        // prefix.
         String prepared = zsh
                 ? "autoload -U +X compinit && compinit -u -D\nsource " + file + "\nsetopt ksh_arrays sh_word_split\n"
                 : "compopt() { :; }\nsource " + file + "\n";

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.cli.ExitCodes;
 import org.junit.jupiter.api.Test;
 
-/** What {@code data list} and {@code data get} do without a download. */
+/** Tests {@code data list} and {@code data get} without downloading anything. */
 class DataSetCommandsTest {
     @Test
     void theListHasSizesLicencesAndCitations() {

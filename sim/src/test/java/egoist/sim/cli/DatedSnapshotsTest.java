@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Snapshots named by dates. */
+/** Tests series of snapshots whose files are named by date. */
 class DatedSnapshotsTest {
     @TempDir
     private Path folder;
@@ -22,7 +22,10 @@ class DatedSnapshotsTest {
         Files.writeString(folder.resolve(name), text);
     }
 
-    /** Four days of 10, 20, 30 and 40 ms, one of them missing, with an end of a month between them; two hours of a run each. */
+    /**
+     * Uses four daily snapshots of 10, 20, 30 and 40 ms, with a gap and the end of a month between them. Each lasts
+     * two hours of the run.
+     */
     @Test
     void goOnOverTheEndOfAMonthAndSayWhenTheyBeginAgain() throws IOException {
         snapshot("net-2024-01-30.csv", 10);

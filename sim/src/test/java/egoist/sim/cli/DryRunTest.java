@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What is told before a run, and what is refused. */
+/** Tests the estimates that are printed before a run, and the rejection of runs that need too much memory. */
 class DryRunTest {
     private static final long HEAP_BYTES = 1 << 30;
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The shipped flood workload delivers the published counts of messages, and tells how fast. */
+/** The shipped flood workload delivers the published numbers of messages and reports its speed. */
 class FloodScenarioTest {
     private static final String SCENARIO = "../scenarios/flood-workload.yaml";
 
@@ -38,7 +38,7 @@ class FloodScenarioTest {
         assertEquals(messages, delivered());
     }
 
-    /** When floods begin makes no difference, the seed does. */
+    /** The workload depends on the seed, but not on when the floods begin. */
     @Test
     void onlyTheSeedMakesAnotherWorkload() throws IOException {
         flood("peers=100", "warmup=10s", "sample=10s", "duration=130s");

@@ -25,7 +25,7 @@ import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What people expect of any command line: help that helps, mistakes told with what was meant, codes explained. */
+/** Tests command line conventions: help texts, suggestions for mistyped input, and explanations of error codes. */
 class HabitsTest {
     private static final int TERMINAL_WIDTH = 80;
     private static final char ESCAPE = 0x1b;

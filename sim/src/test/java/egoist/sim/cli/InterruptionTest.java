@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Ctrl-C in the middle of a run: it ends soon, with 130, and nothing that was done is lost. */
+/** After Ctrl-C, a run ends soon with exit code 130 and loses no finished work. */
 class InterruptionTest {
     private static final int SIGINT = 2;
 
     @TempDir
     private Path folder;
 
-    /** Something on the disk that another process does. */
+    /** A condition on files that another process writes. */
     private interface Seen {
         boolean now() throws IOException;
     }
@@ -53,7 +53,7 @@ class InterruptionTest {
                 .start();
     }
 
-    /** Shells start jobs in the background that way; Java then leaves the signal alone. */
+    /** Returns whether SIGINT is ignored, as in a shell's background job. Java then does not handle the signal. */
     private static boolean isIgnored() throws IOException {
         Path status = Path.of("/proc/self/status");
         return Files.exists(status)
@@ -129,7 +129,7 @@ class InterruptionTest {
         assertTrue(Durations.micros(later.group(1)) > Durations.micros(kept.group(1)), first + second);
     }
 
-    /** What such a run says that is interrupted once it has kept a checkpoint of its own accord. */
+    /** Interrupts a simulation after its first periodic checkpoint, and returns its output. */
     private String interruptedSimulation(Path out) throws IOException, InterruptedException {
         long before = newestCheckpointMillis(out);
         Process process = start(out, """
@@ -153,7 +153,7 @@ class InterruptionTest {
         }
     }
 
-    /** When the newest checkpoint below a folder was written, in milliseconds; 0 if there is none. */
+    /** Returns the modification time in milliseconds of the newest checkpoint in a folder, or 0 if there is none. */
     private static long newestCheckpointMillis(Path out) throws IOException {
         if (!Files.exists(out)) {
             return 0;
@@ -164,7 +164,7 @@ class InterruptionTest {
                     .max()
                     .orElse(0);
         } catch (UncheckedIOException e) {
-            return 0; // a file that was renamed while it was looked at: looked at again soon
+            return 0; // A file was renamed during the walk; the caller polls again.
         }
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sweeps in processes of their own: killed without warning, short of disk, divided among several. */
+/** Tests sweeps in child processes that are killed, run out of disk space, or are sharded. */
 class KilledSweepTest {
     private static final String GRID = """
         name: grid
@@ -122,7 +122,7 @@ class KilledSweepTest {
         assertSameCsv(folder.resolve("undisturbed-" + seed), folder.resolve(name));
     }
 
-    /** A limit on the length of files stands for a full disk where none can be made. */
+    /** A file size limit simulates a full disk without special permissions. */
     @Test
     void aFileThatMayNotGrowLosesNothingThatWasFinished() throws IOException, InterruptedException {
         assumeTrue(Files.isExecutable(Path.of("/bin/sh")), "no /bin/sh");
@@ -159,7 +159,7 @@ class KilledSweepTest {
         }
     }
 
-    /** The run ends with a sentence, and what it had finished is there and stays. */
+    /** Checks that the run fails with a message and keeps its finished cells. */
     private void runsIntoTheWall(List<String> command, String name) throws IOException, InterruptedException {
         Process process = start("log", command);
         assertTrue(process.waitFor(2, TimeUnit.MINUTES), "still running");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The manual pages: made of the same model as the help, in macros that every man knows. */
+/** Tests that the manual pages match the help and use only portable roff macros. */
 class ManPagesTest {
     private static final Pattern MACRO = Pattern.compile("\\.(TH|SH|TP|nf|fi).*");
 

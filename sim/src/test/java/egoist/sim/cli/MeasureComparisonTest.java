@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs are compared by any measure they hold. */
+/** Tests {@code compare --measure}, which compares runs by a row of {@code measures.csv}. */
 class MeasureComparisonTest {
     @TempDir
     private Path folder;
@@ -39,7 +39,7 @@ class MeasureComparisonTest {
         return Run.egoist(all);
     }
 
-    /** The mean of a measure over the seeds of k-closest, from the file. */
+    /** Reads the mean of a measure over the seeds of k-closest from the file. */
     private double mean(String measure, String at) throws IOException {
         return Files.readAllLines(Path.of(results, "measures.csv")).stream()
                 .filter(line -> line.startsWith("k-closest,"))

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What another build of Egoist keeps in the folder of a run is named and stays, also when the run is complete. */
+/** Files that another build of Egoist left in a result folder are reported and kept, even after the run completes. */
 class OtherBuildsTest {
     @TempDir
     private Path folder;

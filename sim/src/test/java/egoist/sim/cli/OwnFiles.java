@@ -11,9 +11,9 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/** A folder of programs of the user's own, and a configuration of its own for the allowed folders. */
+/** A fixture: a folder for user programs, with a separate configuration of allowed folders. */
 final class OwnFiles implements AutoCloseable {
-    /** k-closest as a user would write it. */
+    /** The source of k-closest as a user's Java policy. */
     static final String CLOSEST = """
         import egoist.protocol.overlay.Wiring;
         import egoist.protocol.policy.*;
@@ -38,7 +38,7 @@ final class OwnFiles implements AutoCloseable {
         return Files.writeString(folder.resolve(name), text);
     }
 
-    /** Packs the class of a source file with its line among the services. */
+    /** Compiles a source file into a jar with a {@code META-INF/services} entry. */
     void pack(String source, String type, String jar) throws IOException {
         Path classes = Files.createDirectories(folder.resolveSibling("classes"));
         int failed = ToolProvider.getSystemJavaCompiler()
@@ -75,8 +75,9 @@ final class OwnFiles implements AutoCloseable {
     }
 
     /**
-     * Returns the lines of one policy in a file of results, without its name and the number of epochs played. A user's policy plays
-     * all epochs because it may draw random numbers, while a built-in one stops at rest; their results must be equal all the same.
+     * Returns one policy's lines of a result file, without its name and the number of epochs played. A user's policy
+     * plays all epochs because it may use random numbers, while a built-in one stops when it converges; their results
+     * must still be equal.
      */
     static List<String> lines(Path csv, String policy) throws IOException {
         List<String> lines = Files.readAllLines(csv);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command of the README for one's own measured network, on files as people have them. */
+/** Runs the README's command for a user's measured network on realistic files. */
 class OwnNetworkTest {
     private static final int NODES = 40;
     private static final GeneratedDelays DELAYS = new GeneratedDelays(NODES);

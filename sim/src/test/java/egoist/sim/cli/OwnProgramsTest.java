@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Policies and models in Java files and jars of the user's own. */
+/** Tests user policies and models in Java files and jars. */
 class OwnProgramsTest {
     private static final String SMALL = """
         peers: 12
@@ -51,7 +51,7 @@ class OwnProgramsTest {
         return own.egoist("run", "small.yaml", all);
     }
 
-    /** A program that leaves a file behind shows whether it was started: at its loading, which is before anything else. */
+    /** The program writes a file when its class is loaded, which shows whether any of its code ran. */
     @Test
     void nothingForeignStartsBeforeItsFolderIsAllowed() throws IOException {
         Path trace = temporary.resolve("started");
@@ -84,7 +84,7 @@ class OwnProgramsTest {
         Run.egoist("compare", results().toString(), results().toString()).expect(0);
         assertFalse(Files.exists(trace), "a program was started");
 
-        // The scenario's folder alone is not enough, nor the program's.
+        // Allowing only the scenario's folder, or only the program's, is not enough.
         Path elsewhere = Files.createDirectories(temporary.resolve("elsewhere"));
         Files.writeString(elsewhere.resolve("foreign.yaml"), SMALL.replace("Closest.java", "../study/Closest.java"));
         own.allowed();

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the manual shows is what the commands print today; {@code scenarios/readme.sh} writes it anew. */
+/** Checks that the manual shows the commands' current output; {@code scenarios/readme.sh} regenerates it. */
 class ReadmeTest {
     private static final List<String> OVERVIEWS = List.of("README.md", "sim/README.md");
     private static final Pattern FIGURE = Pattern.compile("!\\[[^]]+]\\(([^)]+)\\)");
@@ -38,7 +38,7 @@ class ReadmeTest {
         assertTrue(shown >= 3, shown + " blocks");
     }
 
-    /** Both streams, as a terminal shows them; paths as from the project's folder. */
+    /** Returns standard output and error interleaved, with paths relative to the project's folder. */
     private String output(String command) {
         List<String> words = List.of(command.split(" "));
         List<String> arguments = new ArrayList<>(words.subList(2, words.size()));

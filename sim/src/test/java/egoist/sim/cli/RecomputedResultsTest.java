@@ -17,11 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The columns of the result files once more, from the links in {@code wirings.csv} and by the textbook's formulas. */
+/** Recomputes the columns of the result files from the links in {@code wirings.csv} with textbook formulas. */
 class RecomputedResultsTest {
     private static final int PEERS = 9;
     private static final int SEEDS = 4;
-    /** Of Student's distribution with three degrees of freedom, for 95 %, from a printed table. */
+    /** The two-sided 95 % quantile of Student's t distribution with three degrees of freedom, from a printed table. */
     private static final double T = 3.18245;
 
     @TempDir
@@ -69,7 +69,7 @@ class RecomputedResultsTest {
         return T * Math.sqrt(squares / (values.length - 1) / values.length);
     }
 
-    /** Best paths by Floyd and Warshall: sums of link costs, or the narrowest link. */
+    /** Returns the mean best-path cost by Floyd-Warshall, for additive costs or for bandwidth. */
     private static double meanPath(List<Map<String, String>> links, String policy, int seed, boolean widths) {
         double[][] paths = new double[PEERS][PEERS];
         for (double[] row : paths) {
@@ -132,7 +132,7 @@ class RecomputedResultsTest {
         }
     }
 
-    /** Nobody comes or goes, so every sample counts as much as any other. */
+    /** Without churn, all samples have the same weight. */
     @Test
     void simulationsCostWhatTheirSamplesAfterTheWarmUpDo() throws IOException {
         Path out = run("""

@@ -29,14 +29,14 @@ import java.util.PriorityQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A journal replays identically, a tampered one is caught at its line, and what is no journal is refused. */
+/** A journal replays identically, a tampered line is reported, and other files are rejected. */
 class ReplayCommandTest {
     @TempDir
     private Path directory;
 
     private record Wake(long atMicros, Timer timer) {}
 
-    /** Three silent partners that echo pings and accept links. */
+    /** Records the journal of a peer with three passive partners that answer pings and accept links. */
     private static List<String> journal(String policy, RingOrder ring, LinkBias.Source bias) {
         List<String> lines = new ArrayList<>();
         PriorityQueue<Wake> wakes = new PriorityQueue<>(Comparator.comparingLong(Wake::atMicros));
@@ -143,7 +143,7 @@ class ReplayCommandTest {
         assertTrue(late.toString().contains("journal.1 is the oldest piece left"), late.toString());
     }
 
-    /** A node's peers stand on a ring the log tells of: one that runs backwards here. */
+    /** The journal records the ring order of the peers, which is reversed here. */
     @Test
     void theRingIsReplayedToo() throws Exception {
         List<String> lines = journal("k-regular", id -> -id, LinkBias.Source.NOBODY);
@@ -158,7 +158,7 @@ class ReplayCommandTest {
         assertEquals(SimExitCodes.FAILED, replay(file, forwards), "on another ring it decides otherwise: " + forwards);
     }
 
-    /** An operator who has no more of one peer after some decisions, and thinks better of it. */
+    /** Simulates an operator who excludes one peer after some decisions and later allows it again. */
     @Test
     void biasesAreReplayedToo() throws Exception {
         int[] asked = {0};
@@ -181,7 +181,7 @@ class ReplayCommandTest {
         assertEquals(SimExitCodes.FAILED, replay(file, unbiased), "without bias it decides otherwise: " + unbiased);
     }
 
-    /** The policy is a file of the operator's, which must be found as it was. */
+    /** The policy is an operator's file, which must be unchanged at replay. */
     @Test
     void aPolicyOfTheNodesOwnIsReplayedToo() throws Exception {
         try (OwnFiles own = new OwnFiles(directory)) {

@@ -28,7 +28,7 @@ class RightValuesTest {
         return INPUTS.resolve(name).toAbsolutePath().normalize().toString();
     }
 
-    /** The mean cost of each policy. */
+    /** Runs a scenario and returns the mean cost of each policy. */
     private Map<String, Double> costs(String scenario, String... more) throws IOException {
         Path out = Files.createTempDirectory(folder, "run");
         String[] arguments = new String[more.length + 4];

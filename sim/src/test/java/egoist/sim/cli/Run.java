@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
-/** What came of a command line. */
+/** The exit code and output of a command. */
 record Run(int code, String out, String err) {
     static Run egoist(String... arguments) {
         return egoist(null, arguments);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** The command line as a person uses it: what is printed, what is written, what it exits with. */
+/** Tests {@code egoist sim run} and related commands end to end: output, files and exit codes. */
 class RunCommandTest {
     private static final String SMALL = """
         name: small
@@ -250,7 +250,7 @@ class RunCommandTest {
                     .sorted()
                     .toList()) {
                 if (tried++ % Effort.cases(6, 1) != 0) {
-                    continue; // BadScenariosTest checks the messages of all
+                    continue; // BadScenariosTest checks the messages of all these files.
                 }
                 List<String> arguments = new ArrayList<>(List.of("run", file.toString(), "--out", "never"));
                 String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);

@@ -48,7 +48,11 @@ class SettingsInRunsTest {
         own.close();
     }
 
-    /** @param settings options, or overrides in which {@code @} stands for the scenario's folder */
+    /**
+     * Runs a scenario without checking its exit code.
+     *
+     * @param settings options, or overrides in which {@code @} stands for the scenario's folder
+     */
     private Run attempt(String scenario, String... settings) {
         List<String> arguments = new ArrayList<>(
                 List.of("--allow-programs", "--out", results.directory().toString()));

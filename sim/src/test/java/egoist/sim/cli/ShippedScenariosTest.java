@@ -92,7 +92,7 @@ class ShippedScenariosTest {
         commandLine.setOut(new PrintWriter(new StringWriter()));
         commandLine.setErr(new PrintWriter(err));
         int outcome = commandLine.execute(arguments.toArray(new String[0]));
-        // What a scenario asserts of its own size need not hold of a dozen peers.
+        // A scenario's assertions need not hold with only a dozen peers.
         assertTrue(outcome == ExitCodes.OK || outcome == SimExitCodes.FAILED, scenario + ": " + err);
         return out;
     }

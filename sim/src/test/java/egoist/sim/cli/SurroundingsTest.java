@@ -37,7 +37,7 @@ class SurroundingsTest {
                 .expect(ExitCodes.OK);
     }
 
-    /** These have other digits, a decimal comma and a dotless i. */
+    /** These locales have other digits, a decimal comma and a dotless i. */
     @ParameterizedTest
     @ValueSource(strings = {"ar-EG", "tr-TR"})
     void aSeriesOfSnapshotsGivesTheSameResultsInEveryLocale(String tag) throws IOException {
@@ -54,7 +54,7 @@ class SurroundingsTest {
         }
     }
 
-    /** Java reads its display and fonts once, so this needs a process of its own. */
+    /** Java reads its display and fonts once, so this needs a separate process. */
     @Test
     @Tag("live")
     void picturesAreTheSameWithAStaleDisplayAndNoFonts() throws IOException, InterruptedException {
@@ -63,7 +63,7 @@ class SurroundingsTest {
         Path fonts = Files.writeString(folder.resolve("fonts.conf"), "<fontconfig></fontconfig>");
         List<String> command = SimProcess.command(
                 "plot", results, "--out", folder.resolve("bare").toString());
-        command.add(1, "-Duser.home=" + folder); // Java keeps the fonts that it once found there
+        command.add(1, "-Duser.home=" + folder); // Java caches the fonts that it has found there.
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("DISPLAY", "gone");
         builder.environment().put("FONTCONFIG_FILE", fonts.toString());

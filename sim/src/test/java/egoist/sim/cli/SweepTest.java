@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sweeps over axes: which cells they have, that finished ones are found again, and that parts make up the whole. */
+/** Tests sweeps: their cells, the reuse of finished cells, and the merging of shards. */
 class SweepTest {
     private static final String GRID = """
         name: grid
@@ -218,7 +218,7 @@ class SweepTest {
         assertTrue(stopped.err().contains("stopped at the first failure (--fail-fast)"), stopped.err());
     }
 
-    /** Fails the first cell; the others wait until they are told to stop. */
+    /** An engine that fails the first cell and blocks the others until they are stopped. */
     private static final class Doomed implements Engine {
         private final ExperimentRunner runner = new ExperimentRunner(2);
 
@@ -250,7 +250,7 @@ class SweepTest {
         }
     }
 
-    /** Fails one cell. */
+    /** An engine that fails one cell. */
     private static final class Unlucky implements Engine {
         private final ExperimentRunner runner = new ExperimentRunner(2);
 

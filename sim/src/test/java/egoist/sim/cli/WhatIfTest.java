@@ -13,12 +13,15 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code scenarios/what-if.yaml} on files as {@code egoist node measurements --out} writes them. */
+/** Runs {@code scenarios/what-if.yaml} on files in the format of {@code egoist node measurements --out}. */
 class WhatIfTest {
     @TempDir
     private Path folder;
 
-    /** Four nodes in a line: the direct ways past a neighbour are detours, so a full mesh costs what the line does. */
+    /**
+     * Four nodes in a line. Direct links that skip a neighbour are slower than the line, so a full mesh costs the same
+     * as the line.
+     */
     @Test
     void tellsWhatMoreLinksWouldDo() throws IOException {
         Path file = Files.writeString(folder.resolve("mine.csv"), """

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Links between data centres: 100 Gbit/s to 1.6 Tbit/s. */
+/** Tests bandwidths typical of links between data centres: 100 Gbit/s to 1.6 Tbit/s. */
 class WideLinksTest {
     @TempDir
     private Path folder;
@@ -49,7 +49,7 @@ class WideLinksTest {
             """.formatted(mbps), "--set", "mode=" + mode);
     }
 
-    /** A ring of 800 and 1600 Gbit/s with slow links across: two links each are as good as all. */
+    /** A ring of 800 and 1600 Gbit/s with slow chords, in which two links per peer are as good as a full mesh. */
     @Test
     void measuredWidthsAreReadAndCompared() throws IOException {
         Files.writeString(folder.resolve("rtt.csv"), "0,9,9,9\n9,0,9,9\n9,9,0,9\n9,9,9,0\n");

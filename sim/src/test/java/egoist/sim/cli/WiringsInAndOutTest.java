@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The overlays of a run leave it as files, and take part in another run. */
+/** Tests exporting the overlays of a run as files and using them in another run. */
 class WiringsInAndOutTest {
     private static final String SCENARIO =
             "peers: 12\nk: 2\nseeds: %d\nnetwork: {latency: geographic}\npolicies: [best-response, %s]\n";
@@ -45,7 +45,7 @@ class WiringsInAndOutTest {
         return out;
     }
 
-    /** Mean cost by policy, of the seeds in their order. */
+    /** Returns a policy's mean cost for each seed, in order. */
     private static List<String> costs(Path run, String policy) throws IOException {
         List<String> lines = Files.readAllLines(run.resolve("runs.csv"));
         int cost = List.of(lines.get(0).split(",")).indexOf("cost_mean");
@@ -74,7 +74,7 @@ class WiringsInAndOutTest {
         assertEquals(List.of(true, false, false), List.of(warns(one, 2), warns(one, 1), warns(each, 2)));
     }
 
-    /** The list of policies has no brackets, as people type it. */
+    /** Returns whether the run warns about placement. The policies are listed without brackets, as users type them. */
     private boolean warns(String policy, int seeds) {
         return Run.egoist(
                         "run",
@@ -97,7 +97,7 @@ class WiringsInAndOutTest {
         assertTrue(said.contains("any table with columns from,to, or GraphML") && said.contains("whose links"), said);
     }
 
-    /** Most rivals use a link both ways, which a file has to say. */
+    /** Most rival policies use links in both directions, and the file must record that. */
     @Test
     void linksUsedBothWaysAreSoAgain() throws IOException {
         Path rivals = run("rivals", 2, "perigee-subset, x-bot");
@@ -106,7 +106,7 @@ class WiringsInAndOutTest {
         assertNotEquals(costs(rivals, "x-bot"), costs(again, "wirings"));
     }
 
-    /** Two files of links beside each other, of which one is edited. */
+    /** Of two link files in the same folder, only one is edited. */
     @Test
     void anotherFileOfLinksRunsTheCellsOfItsPolicyAlone() throws IOException {
         Path links = run.resolve("wirings.csv");
@@ -136,7 +136,7 @@ class WiringsInAndOutTest {
         assertEquals(costs(run, "k-closest").subList(0, 1), costs(again, "wirings"));
     }
 
-    /** Links that are used both ways are so at any moment: those after an epoch cost what the run says of it. */
+    /** The exported links of an epoch, used both ways, must cost what the run reported for that epoch. */
     @Test
     void theLinksAfterAnEpochCostWhatTheyDidThen() throws IOException {
         Path rivals = runOf("rivals", "peers: 12\nk: 6\nseeds: 1\npolicies: [perigee-subset]");

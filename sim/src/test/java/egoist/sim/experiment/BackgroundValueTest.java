@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import org.junit.jupiter.api.Test;
 
-/** Work done aside ends as it would on the caller's thread. */
+/** A background computation returns or fails as it would on the caller's thread. */
 class BackgroundValueTest {
     @Test
     void itsOwnThreadComputesTheValue() {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stopped, broken and resumed simulations of one cell against one that was left alone. */
+/** Compares stopped, damaged and resumed simulations of one cell with an uninterrupted one. */
 class CheckpointedRunTest {
     @TempDir
     private Path folder;
@@ -55,7 +55,9 @@ class CheckpointedRunTest {
         cell = Grid.of(scenario).cells().get(0);
     }
 
-    /** Saves every third second, in {@code file}, for {@code owner}. */
+    /**
+     * Returns a watch that saves a checkpoint to {@code file} every third virtual second, under the key {@code owner}.
+     */
     private CellWatch watch(String owner) {
         AtomicInteger asked = new AtomicInteger();
         return new CellWatch() {
@@ -151,7 +153,9 @@ class CheckpointedRunTest {
         assertEquals(3, told.size(), told.toString());
     }
 
-    /** Among so many peers a further thread computes the paths of a sample, also while the run is stopped. */
+    /**
+     * With this many peers a background thread computes the paths of a sample, even while the run is being stopped.
+     */
     @Test
     void samplesComputedAsideAreTheSameAndNoneIsLost() throws IOException {
         plan("""

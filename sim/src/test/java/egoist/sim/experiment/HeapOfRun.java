@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The most live heap that the first cell of a scenario takes. It is measured in a process of its own: in a shared one, what other
- * tests left behind is freed at any moment and would be subtracted.
+ * Measures the peak live heap of a scenario's first cell. It uses a separate process, because in a shared one the
+ * garbage of other tests could be freed at any moment and distort the result.
  */
 final class HeapOfRun implements CellWatch {
-    /** A run of so few peers loads the classes, whose memory is no part of a run's. */
+    /** A small warm-up run loads the classes, so that their memory is not counted. */
     private static final String REHEARSAL = "peers=25";
 
     private final int peers;
@@ -30,7 +30,7 @@ final class HeapOfRun implements CellWatch {
                         ProcessHandle.current().info().command().orElseThrow(),
                         "-Xmx1g",
                         "-XX:+UseSerialGC",
-                        // The collector would leave dead objects where moving the others costs time.
+                        // By default the collector leaves some dead objects in place to avoid moving live ones.
                         "-XX:MarkSweepDeadRatio=0",
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
@@ -75,7 +75,7 @@ final class HeapOfRun implements CellWatch {
         }
     }
 
-    /** A game asks it once a turn. */
+    /** Samples the heap periodically; a game calls this once per turn. */
     private boolean stopped() {
         if (turns.incrementAndGet() % (2 * peers) == peers) {
             look();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The estimate of what a run keeps on the heap, against the heap itself. */
+/** Compares the memory estimate of a run with its measured heap. */
 class MemoryEstimateTest {
     @TempDir
     private Path folder;
@@ -33,7 +33,10 @@ class MemoryEstimateTest {
         compare(300, 5, "best-response", "mode: protocol", "engine: plain", "duration: 200s", "warmup: 60s");
     }
 
-    /** The hour of ten-thousand.yaml keeps 630 MiB at most, and of -Xmx1200m the parallel collector offers 1,068 MiB. */
+    /**
+     * The hour of ten-thousand.yaml needs at most 630 MiB, and with -Xmx1200m the parallel collector provides 1,068
+     * MiB.
+     */
     @Test
     void letsTenThousandPeersRunInAHeapThatIsEnough() {
         long mebibytes = MemoryEstimate.simulationBytes(10_000, 5) >> 20;

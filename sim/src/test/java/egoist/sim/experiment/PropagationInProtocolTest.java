@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Messages among living peers: where nothing disturbs them they arrive when the game says. */
+/** In an undisturbed simulation, flooded messages arrive at the times that the game computes. */
 class PropagationInProtocolTest {
     private static final int PEERS = 50;
     private static final Relaying BARE = new Relaying(0, 0, false, false);
@@ -43,7 +43,7 @@ class PropagationInProtocolTest {
     @TempDir
     private Path folder;
 
-    /** Real peers flood their announcements: each first arrival, of every source at every peer, is the computed one. */
+    /** Real peers flood their announcements, and every first arrival must equal the computed one. */
     @Test
     void announcementsOfRealPeersArriveWhenComputed() {
         FloodWorkload workload = new FloodWorkload(PEERS, true);
@@ -71,7 +71,7 @@ class PropagationInProtocolTest {
             FirstArrivals computed =
                     new FirstArrivals(simulator.overlay(), workload, simulator.nowMicros(), BARE, SendingOrder.BY_ID);
             for (int origin = 0; origin < PEERS; origin++) {
-                // A peer knows its own announcement at once, but keeps it elsewhere.
+                // A peer knows its own announcement at once, but stores it separately.
                 arrivals[origin][origin] = 0;
                 assertArrayEquals(computed.from(origin).arrivalMicros(), arrivals[origin], "from " + origin);
             }
@@ -100,7 +100,7 @@ class PropagationInProtocolTest {
                 .toList();
     }
 
-    /** The same figures for the final links as if they stood still, which they do where no peer re-wires. */
+    /** Computes the same measures on a static copy of the final links, which is exact if no peer rewires. */
     private static List<Measured> standingStill(Replication run, World world) {
         Surroundings end = new Surroundings(
                         run.overlay(), world.delays(), world.bandwidths(), null, 4 * 60 * 1_000_000L)
@@ -135,7 +135,7 @@ class PropagationInProtocolTest {
         assertTrue(later > 0, later + " ms later than without loss");
     }
 
-    /** All copies under way at once, while the simulation under them goes on. */
+    /** All messages are in flight at once while the simulation continues. */
     @Test
     void aLivingOverlayCarriesEveryMessage() {
         FloodWorkload workload = new FloodWorkload(PEERS, true);

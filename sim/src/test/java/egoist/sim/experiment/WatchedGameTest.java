@@ -18,7 +18,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who watches a game is told of each turn, between its beginning and its end. */
+/** A watch is notified of every turn of a game, between the cell's start and end. */
 class WatchedGameTest {
     @TempDir
     private Path folder;

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Deciding by what coordinates foretell, and looking only at candidates that are near by them. */
+/** Tests games in which peers choose links or filter candidates by predicted delays. */
 class CoordinatesTest {
     private static final int PEERS = 40;
 

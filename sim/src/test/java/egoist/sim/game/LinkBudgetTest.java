@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The rule that makes the comparison of rivals fair: nobody spends more than k directed links a peer. */
+/** Checks that no policy uses more than k directed links per peer, which makes comparisons fair. */
 class LinkBudgetTest {
     private static final int PEERS = 24;
 

@@ -55,7 +55,7 @@ class MisbehaviourTest {
         assertTrue(few.isEmpty());
     }
 
-    /** Where everyone tells the truth, what is believed is what is, and routing by it is the best there is. */
+    /** If all peers are honest, the announced overlay is the true one, so routing by it is optimal. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void routingByTheTruthIsOptimal(long seed) {
@@ -68,7 +68,10 @@ class MisbehaviourTest {
         assertArrayEquals(best.perMember(), routed.perMember(), 1e-9, "seed " + seed);
     }
 
-    /** The papers: all costs within some per cent, because a peer known to be dear is avoided, and so is its load. */
+    /**
+     * As in the papers, costs change by only a few per cent, because other peers avoid a peer that announces high
+     * costs.
+     */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void liesOfTwiceTheCostDoLittle(long seed) {
@@ -77,7 +80,7 @@ class MisbehaviourTest {
         assertEquals(1, lied / honest, 0.12, "seed " + seed);
     }
 
-    /** A lie is found where one end of the link is honest; what two liars say of a link between them is believed. */
+    /** The audit detects a lie if one end of the link is honest, but not on a link between two lying peers. */
     @Test
     void theAuditRecoversMuchOfWhatLiesOfTenTimesCost() {
         double lies = 0;
@@ -94,7 +97,7 @@ class MisbehaviourTest {
         assertTrue(audits < 0.75 * lies, "audited " + audits / 5 + " against " + lies / 5);
     }
 
-    /** One peer that hides all it has is on nobody's way but its own. */
+    /** A peer that hides all its links is never used as a relay. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void whoHidesAllLinksRelaysNothingAndAllArrivesStill(long seed) {

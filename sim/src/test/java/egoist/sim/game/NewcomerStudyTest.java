@@ -29,7 +29,7 @@ class NewcomerStudyTest {
     private static final int DEGREE = 2;
     private static final long PENALTY = 1_000_000_000;
 
-    /** The first members of a larger world. */
+    /** The link costs among the first peers of a larger world. */
     private record Members(CostTable all) implements LinkCosts {
         @Override
         public int peers() {
@@ -82,7 +82,7 @@ class NewcomerStudyTest {
         return result.overlay();
     }
 
-    /** Cost of a newcomer with these links, by JGraphT. */
+    /** Computes the cost of a newcomer with the given links, using JGraphT. */
     private static double cost(Overlay members, CostTable world, int newcomer, int[] links) {
         Overlay joined = new Overlay(MEMBERS + 1, members.stride());
         for (int from = 0; from < MEMBERS; from++) {
@@ -99,7 +99,7 @@ class NewcomerStudyTest {
         return Arrays.stream(paths, 0, MEMBERS).average().orElseThrow();
     }
 
-    /** The exact best of all pairs of links, and the two closest, for one newcomer after the other. */
+    /** Compares, for each newcomer, the optimal pair of links with the two closest. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void ratiosAreThoseOfTheDefinition(long seed) {

@@ -5,7 +5,7 @@ import egoist.sim.measure.CostTable;
 import egoist.sim.network.LinkCosts;
 import java.util.SplittableRandom;
 
-/** Small worlds for tests: points in the plane, the cost of a link is its length. */
+/** Small worlds for tests: points in the plane, where the cost of a link is its length. */
 final class PlaneWorld {
     private PlaneWorld() {}
 
@@ -18,7 +18,7 @@ final class PlaneWorld {
         return new CostTable(world(peers, false, (from, to, at) -> distance(points, from, to)), PathAlgebra.ADDITIVE);
     }
 
-    /** As many far-apart clusters, peers dealt to them in turn. */
+    /** Returns a world of widely separated clusters, with peers assigned to them in rotation. */
     static CostTable clusters(int peers, int clusters) {
         int[][] points = points(peers, 1);
         for (int peer = 0; peer < peers; peer++) {
@@ -27,7 +27,7 @@ final class PlaneWorld {
         return new CostTable(world(peers, false, (from, to, at) -> distance(points, from, to)), PathAlgebra.ADDITIVE);
     }
 
-    /** Each cost swings by up to a half, each on its own beat. */
+    /** Returns a world in which each cost varies over time by up to a half, independently of the others. */
     static CostTable drifting(int peers, long seed) {
         int[][] points = points(peers, seed);
         return new CostTable(

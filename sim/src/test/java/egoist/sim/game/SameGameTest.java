@@ -20,9 +20,12 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What makes games fast changes nothing in them, held to games in which every peer decides in each turn, one after the other. */
+/**
+ * Checks that the game's optimizations do not change results, by comparing with games in which every peer decides
+ * sequentially in every turn.
+ */
 class SameGameTest {
-    /** Decides anew in every turn and by walks alone. */
+    /** Wraps a policy to disable the shortcuts: it decides in every turn and uses no cached path sums. */
     private record Plain(WiringPolicy policy) implements WiringPolicy {
         @Override
         public Wiring choose(WiringProblem problem) {

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CoordinateErrorTest {
-    /** Delays from a table, the same for each row but for the way to oneself. */
+    /** Link costs that depend only on the target. */
     private record Rows(int... values) implements LinkCosts {
         @Override
         public int peers() {

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MeshOverheadTest {
-    /** The paper's timers: T = 60 s, T_announce = 20 s. */
+    /** Returns the paper's timers: T = 60 s, T_announce = 20 s. */
     private static PeerConfig config() {
         Parameters protocol = new Parameters(
                 PeerConfig.parameters(), Map.of("ping", "60s", "announce", "periodic", "announce-period", "20s"));
@@ -40,7 +40,7 @@ class MeshOverheadTest {
         assertEquals(14 * (192 + 32 * 49 + 192 + 32 * 14) / 20.0, value(quorum, "paper-bits-per-s", "routing"), 1e-9);
     }
 
-    /** Four times the peers: sixteen times the traffic of RON's routing, eight times that of quorums. */
+    /** With four times the peers, RON's routing traffic grows sixteenfold and that of quorums eightfold. */
     @Test
     void growsAsPublished() {
         for (String name : List.of("paper-bits-per-s", "message-bits-per-s")) {

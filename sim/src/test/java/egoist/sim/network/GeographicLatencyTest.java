@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The generated world looks like the measured ones. */
+/** The generated network has the statistics of measured ones. */
 class GeographicLatencyTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
@@ -31,7 +31,7 @@ class GeographicLatencyTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void smallWorldsHaveDetoursWorthTakingToo(long seed) {
-        // A sample of 50 scatters: random 50-node subsets of the PlanetLab matrix have 4 to 8 %.
+        // Small samples vary: random 50-node subsets of the PlanetLab matrix have 4 to 8 %.
         int[][] delays = Worlds.delays(Worlds.world("geographic", Map.of(), 50, seed));
         between(0.02, 0.08, Worlds.triangleViolations(delays), "triangle violations", seed);
     }

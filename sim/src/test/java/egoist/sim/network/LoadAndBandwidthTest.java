@@ -16,7 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Loads and bandwidths: generated ones are distributed as they say, measured ones are what the files hold. */
+/**
+ * Generated loads and bandwidths have their documented distributions, and measured ones equal the values in their
+ * files.
+ */
 class LoadAndBandwidthTest {
     private static final SeedStreams SEEDS = new SeedStreams(6);
 
@@ -112,7 +115,8 @@ class LoadAndBandwidthTest {
         BandwidthModel.Bandwidths access =
                 BandwidthModels.registry().get("synthetic").create(idle).start(placement(300), SEEDS);
         for (int a = 0; a < 296; a++) {
-            // Where only uplinks and downlinks count, both ways to pair two senders with two receivers are as narrow.
+            // If only uplinks and downlinks matter, both pairings of two senders with two receivers have the same
+            // minimum.
             int straight = Math.min(access.kbps(a, a + 1, 0), access.kbps(a + 2, a + 3, 0));
             assertEquals(straight, Math.min(access.kbps(a, a + 3, 0), access.kbps(a + 2, a + 1, 0)));
         }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Matrix files that are fine are read exactly, however they are written. */
+/** Valid matrix files are read exactly, in every spelling. */
 class MatrixFormsTest {
     private static final Wanted ONE_WAY =
             new Wanted(Quantity.LATENCY, null, Kind.ONE_WAY, Statistic.MEDIAN, null, null);

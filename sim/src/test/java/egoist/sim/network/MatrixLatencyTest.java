@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which rows peers sit on, what happens to pairs nobody measured, and series of snapshots. */
+/** Tests the placement of peers on rows, missing measurements, and series of snapshots. */
 class MatrixLatencyTest {
     @TempDir
     Path folder;
@@ -26,7 +26,7 @@ class MatrixLatencyTest {
         return Files.writeString(folder.resolve(name), content).toString();
     }
 
-    /** Round trips of 10 a + b, so that every delay tells its rows. */
+    /** Writes a matrix whose round trip from a to b is 10 a + b, so that every delay identifies its rows. */
     private String telling(int size) throws IOException {
         StringBuilder text = new StringBuilder();
         for (int a = 0; a < size; a++) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The shared measurements, read by our models, have the figures that are published with them. */
+/** The public measurements, read by our models, have the statistics that are published with them. */
 @Tag("public-data")
 class MeasuredMatricesTest {
     @ParameterizedTest
@@ -154,7 +154,7 @@ class MeasuredMatricesTest {
                 sum += loads.thousandths(peer, sample * 300_000_000L);
             }
         }
-        // All machines once: the mean of the day, published as 9 to 12 %.
+        // Each machine is used once, so this is the day's mean, published as 9 to 12 %.
         assertEquals(0.105, sum / 1000 / (1052 * 288), 0.02);
         assertEquals(loads.thousandths(7, 0), loads.thousandths(7, 86_400_000_000L));
     }

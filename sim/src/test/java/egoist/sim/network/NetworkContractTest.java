@@ -26,7 +26,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every registered model promises, tried on every one of them: a new model is tested the day it is registered. */
+/** Checks the common contract on every registered model, so that a new model is tested as soon as it is registered. */
 class NetworkContractTest {
     private static final int PEERS = 12;
     private static final int QUESTIONS = 400;
@@ -56,7 +56,7 @@ class NetworkContractTest {
         return text.toString();
     }
 
-    /** The parameters an entry cannot do without. */
+    /** Creates a model with only its required parameters. */
     private static <T> T create(Registry.Entry<T> entry) {
         boolean needsFile = entry.parameters().stream().anyMatch(p -> p.kind() == Parameter.Kind.FILE);
         String file = switch (entry.name()) {
@@ -166,7 +166,7 @@ class NetworkContractTest {
 
     @TestFactory
     Stream<DynamicTest> seedsMakeDifferentWorlds() {
-        // What does not depend on chance at all.
+        // These models use no random numbers.
         List<String> fixed = List.of("jitter none", "load constant");
         return networks().entrySet().stream()
                 .filter(entry -> !fixed.contains(entry.getKey()))

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Generated networks of routers: connected, metric, and shaped as their inventors say. */
+/** Generated router networks are connected, satisfy the triangle inequality, and have their published structure. */
 class RouterTopologiesTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A scenario names a file of any form as its network, and peers sit on the nodes that have all delays between them. */
+/** A scenario can use a file of any format as its network; peers are placed on the nodes with complete delays. */
 @Tag("public-data")
 class SampleNetworksTest {
     @ParameterizedTest

@@ -20,7 +20,7 @@ class TrueCostsTest {
 
     private final World world = Worlds.world("geographic", Map.of(), PEERS, 5);
 
-    /** A metric that the simulator has not heard of: another one, and so much more for each link. */
+    /** A custom metric that adds a constant to each link's cost under another metric. */
     private record Own(Metric of, int more) implements Metric {
         @Override
         public String name() {

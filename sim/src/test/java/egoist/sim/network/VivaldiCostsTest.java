@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class VivaldiCostsTest {
-    /** Points in the plane, each with a delay of its own on the way out. */
+    /** Returns the delays between points in the plane, each with its own access delay. */
     private static LinkCosts plane(int peers, long seed) {
         SplitMix64 random = new SplitMix64(seed);
         double[][] points = new double[peers][];

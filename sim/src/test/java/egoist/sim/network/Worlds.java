@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Worlds for tests, and what they look like from outside. */
+/** Creates worlds for tests and computes their statistics. */
 final class Worlds {
     private Worlds() {}
 
@@ -27,7 +27,7 @@ final class Worlds {
         return network(latency, parameters).world(peers, new SeedStreams(seed));
     }
 
-    /** All one-way delays; the diagonal and missing pairs are -1. */
+    /** Returns all one-way delays; the diagonal and missing pairs are -1. */
     static int[][] delays(World world) {
         int[][] delays = new int[world.peers()][world.peers()];
         for (int from = 0; from < delays.length; from++) {
@@ -36,7 +36,7 @@ final class Worlds {
         return delays;
     }
 
-    /** Round trips, twice the one-way delay, in milliseconds, ascending. */
+    /** Returns the round trips (twice the one-way delays) in milliseconds, ascending. */
     static double[] roundTripsMillis(int[][] delays) {
         return Arrays.stream(delays)
                 .flatMapToInt(Arrays::stream)
@@ -54,7 +54,10 @@ final class Worlds {
         return sorted.get((int) Math.min(sorted.size() - 1, share * sorted.size()));
     }
 
-    /** Share of random triples (i, j, k) in which the detour over k is shorter than going from i to j. */
+    /**
+     * Returns the share of random triples (i, j, k) in which the detour through k is shorter than the direct delay
+     * from i to j.
+     */
     static double triangleViolations(int[][] delays) {
         SplittableRandom random = new SplittableRandom(7);
         int shorter = 0;
@@ -71,7 +74,7 @@ final class Worlds {
         return (double) shorter / triples;
     }
 
-    /** Share of pairs whose two directions differ by more than 10 % of the smaller. */
+    /** Returns the share of pairs whose two directions differ by more than 10 % of the smaller. */
     static double asymmetry(int[][] delays) {
         int different = 0;
         int pairs = 0;

@@ -17,16 +17,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Bitcoin from 2015 to 2019 (Nagayama, Banno and Shudo, ISCC 2020): how much sooner the peers have a block through faster lines, and
- * how much sooner through compact blocks. 1,000 peers with 8 out-links announce a block and send it to those who ask, one after
- * another. Half a minute on one core.
+ * Reproduces how much faster links and compact blocks sped up Bitcoin's block propagation from 2015 to 2019 (Nagayama,
+ * Banno and Shudo, ISCC 2020). 1,000 peers with 8 out-links announce a block and send it, one after another, to the
+ * peers that request it. Takes half a minute on one core.
  */
 @Tag("experiment")
 @Tag("public-data")
 class BitcoinClaimsTest {
     private static final int PEERS = 1000;
 
-    /** An announcement and a request take 10 ms each beside their way. */
+    /** An announcement and a request each take 10 ms in addition to the network delay. */
     private static final String RELAYED = "application: propagation, relay: announce, validation: 20ms";
 
     @TempDir
@@ -35,9 +35,9 @@ class BitcoinClaimsTest {
     /**
      * The peers of one region in one year.
      *
-     * @param share of all peers
-     * @param uplinkMbps of each
-     * @param millis mean one-way delay to each region
+     * @param share their share of all peers
+     * @param uplinkMbps the uplink rate of each peer
+     * @param millis the mean one-way delay to each region
      */
     private record Region(String name, double share, double uplinkMbps, int[] millis) {
         static List<Region> of(int year) throws IOException {
@@ -69,7 +69,10 @@ class BitcoinClaimsTest {
         return placed;
     }
 
-    /** Delays of pairs follow a Pareto law around the mean of their regions, as in the paper's simulator. */
+    /**
+     * Writes a network whose delays follow a Pareto distribution around their regions' mean, as in the paper's
+     * simulator.
+     */
     private String network(List<Region> regions, String name) throws IOException {
         int[] placed = placed(regions);
         SplittableRandom random = new SplittableRandom(1);
@@ -95,7 +98,7 @@ class BitcoinClaimsTest {
                 + ", kind: one-way, choose: first}";
     }
 
-    /** The times in ms until half and nine tenths of the peers have a block. */
+    /** Returns the times in ms until 50 % and 90 % of the peers have a block. */
     private double[] times(int year, int kbytes) throws IOException {
         List<Region> regions = Region.of(year);
         String uplinks = regions.stream()
@@ -118,7 +121,7 @@ class BitcoinClaimsTest {
         };
     }
 
-    /** How many per cent less the times are. */
+    /** Prints and returns the reductions of the times, in per cent. */
     private static double[] gains(String what, double[] before, double[] after) {
         double[] gains = {100 * (1 - after[0] / before[0]), 100 * (1 - after[1] / before[1])};
         System.out.printf(
@@ -128,8 +131,8 @@ class BitcoinClaimsTest {
     }
 
     /**
-     * Each gain is one over the year 2015. The paper's summary does not say whether that of compact blocks is; over the lines of 2019
-     * they gain 81 and 75 %.
+     * Both gains are relative to 2015. The paper's summary does not state the baseline for compact blocks; relative to
+     * the links of 2019 they gain 81 and 75 %.
      */
     @Test
     void fasterLinesAndCompactBlocks() throws IOException {

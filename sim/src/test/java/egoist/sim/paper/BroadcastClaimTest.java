@@ -8,7 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The claim of the INFOCOM 2008 paper at reduced size: wiring for the least of the flows has the least bad worst transfer. */
+/**
+ * Checks a claim of the INFOCOM 2008 paper at reduced size: maximizing the minimum flow gives the fastest worst-case
+ * transfer.
+ */
 class BroadcastClaimTest {
     @TempDir
     private Path folder;

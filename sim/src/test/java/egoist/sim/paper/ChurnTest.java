@@ -18,16 +18,16 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * What the churn sweep of the paper (EGOIST, CoNEXT 2008, section 4.4 and figure 4) shows here too, at reduced size: peers that
- * donate links to a ring are worth more than selfish ones once many come and go, as fewer are out of reach, while in quiet
- * times the donated links cost something.
+ * Reproduces the paper's churn sweep (EGOIST, CoNEXT 2008, section 4.4 and figure 4) at reduced size. Under high
+ * churn, peers that donate links to a ring do better than selfish ones because fewer are unreachable. Under low churn,
+ * the donated links raise the cost.
  */
 @Tag("experiment")
 class ChurnTest {
     @TempDir
     private Path folder;
 
-    /** Means over the seeds by policy and measure. */
+    /** Runs the scenario and returns the means over the seeds, by policy and measure. */
     private Map<String, Double> run(String compression) throws IOException {
         CommandLine commandLine = SimCli.commandLine();
         StringWriter err = new StringWriter();

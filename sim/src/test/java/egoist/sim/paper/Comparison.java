@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** A comparison of policies as the paper tests state it: only what differs from the paper's setting is named. */
+/** A comparison of policies in the paper's setting. A test specifies only what differs from that setting. */
 record Comparison(
         String metric, List<Integer> degrees, List<String> policies, int seeds, Network network, Map<String, ?> game) {
 
@@ -52,7 +52,7 @@ record Comparison(
         return values;
     }
 
-    /** The five policies of Figure 1. */
+    /** Returns the five policies of Figure 1. */
     static List<String> figureOnePolicies() {
         return List.of("k-random", "k-closest", "k-regular", "best-response", "full-mesh");
     }
@@ -62,7 +62,7 @@ record Comparison(
                 new Selection(name, name, Map.of()), registry.get(name).create(Map.of()));
     }
 
-    /** Plays it with 50 peers and returns the summary. */
+    /** Plays the games with 50 peers and returns the summary. */
     List<Summary.Row> run() {
         Scenario scenario = new Scenario(
                 "paper",
@@ -117,7 +117,7 @@ record Comparison(
         }
     }
 
-    /** The row of a policy. */
+    /** Returns the summary row of a policy and degree. */
     static Summary.Row row(List<Summary.Row> rows, String policy, int degree) {
         return stream(rows, policy)
                 .filter(row -> row.degree() == degree)

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Figure 1 of the CoNEXT 2008 paper on measured data: 50 peers, ratio of the mean individual cost to best response. The
- * expected delay figures at k = 2 are the paper's with its error bars; at the other degrees an independent computation on the
- * same matrix, with three times its spread between subsets.
+ * Reproduces Figure 1 of the CoNEXT 2008 paper on measured data: the mean individual cost of 50 peers relative to best
+ * response. For delay at k = 2, the expected values are the paper's, with its error bars. At other degrees they come
+ * from an independent computation on the same matrix, with a tolerance of three times its spread between subsets.
  */
 @Tag("public-data")
 class FigureOneTest {
@@ -46,7 +46,7 @@ class FigureOneTest {
         return Comparison.row(rows, policy, degree).ratio().mean();
     }
 
-    /** Policies from the least to the greatest cost, or width, at a degree. */
+    /** Returns the policies in ascending order of cost, or bandwidth, at a degree. */
     private static List<String> order(List<Summary.Row> rows, int degree) {
         List<Summary.Row> group = new ArrayList<>(
                 rows.stream().filter(row -> row.degree() == degree).toList());

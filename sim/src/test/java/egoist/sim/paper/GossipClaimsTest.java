@@ -16,13 +16,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What simulators of publish-subscribe overlays report, from the same meshes of random links. */
+/** Reproduces published results of publish-subscribe simulators on equivalent random meshes. */
 class GossipClaimsTest {
     private static final int MOST_LINKS = 12;
     private static final int MESSAGES = 60;
     private static final int SEEDS = 3;
 
-    /** 7.3 links a peer in the mean; the delay of a pair is 10 to 150 ms, and up to a tenth more each time. */
+    /**
+     * Returns a mesh with a mean of 7.3 links per peer. A pair's delay is 10 to 150 ms, plus up to 10 % for each
+     * message.
+     */
     private static RandomMesh mesh(int peers, long seed) {
         return RandomMesh.of(peers, peer -> peer % 3 == 2 ? 5 : 6, MOST_LINKS, seed, (from, to, atMicros) -> {
             long pair = (long) Math.min(from, to) * peers + Math.max(from, to);
@@ -32,7 +35,7 @@ class GossipClaimsTest {
         });
     }
 
-    /** What it takes to send a copy. */
+    /** Returns the transmission time of one copy. */
     private static long micros(double kbytes, double uplinkMbps) {
         return Math.round(8_000 * kbytes / uplinkMbps);
     }
@@ -45,8 +48,8 @@ class GossipClaimsTest {
     }
 
     /**
-     * GossipSub 1.0 in gerbil-simsub (August 2022): per cent of deliveries within 100, 200, 300 and 400 ms. The degree is known for
-     * 1,000 peers only.
+     * Expects gerbil-simsub's results for GossipSub 1.0 (August 2022): the per cent of deliveries in each 100 ms
+     * interval up to 400 ms. The degree is known only for 1,000 peers.
      */
     @ParameterizedTest
     @CsvSource({"1000, 2.2, 34.7, 60.9, 2.1, 4", "500, 3.4, 43.4, 50.9, 2.3, 6", "250, 5.9, 67.7, 26.2, 0.3, 4"})
@@ -67,7 +70,7 @@ class GossipClaimsTest {
         }
     }
 
-    /** The mean time in ms until 95 % of the peers have a message of 1 kB. */
+    /** Returns the mean time in ms until 95 % of the peers have a message of 1 kB. */
     private static double time(boolean announced) {
         Relaying relaying = new Relaying(0, micros(1, 50), false, announced);
         return Arrays.stream(spreads(mesh(1000, 1), relaying, 1))
@@ -90,9 +93,10 @@ class GossipClaimsTest {
     }
 
     /**
-     * Waku (waku-org/research, October 2023): 95 % of the deliveries of 10 kB come within 627 ms where a peer has 6 links on average,
-     * and within 849 ms where it has 3. A publisher needs 150 ms to make a proof and sends to its 50 connections, not to its mesh
-     * alone; everybody else needs 12 ms to check the proof. All delays are 100 ms, all uplinks 38 Mbit/s.
+     * Waku (waku-org/research, October 2023): 95 % of the deliveries of 10 kB arrive within 627 ms with a mean of 6
+     * links per peer, and within 849 ms with 3. A publisher needs 150 ms to create a proof and sends to all its 50
+     * connections, not only to its mesh. Other peers need 12 ms to check the proof. All delays are 100 ms and all
+     * uplinks 38 Mbit/s.
      */
     @Test
     void halfTheLinksTakeAThirdLonger() {

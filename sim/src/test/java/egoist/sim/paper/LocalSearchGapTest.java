@@ -99,7 +99,7 @@ class LocalSearchGapTest {
         assertTrue(optimalOfSix >= decisions * 0.98, "six starts: " + optimalOfSix + " of " + decisions);
     }
 
-    /** A fresh decision: the peer has no links yet, so nothing is known of the answer. */
+    /** Returns the problem of a peer that has no links yet, so that the search starts from scratch. */
     private static WiringProblem problem(int peer, Overlay overlay, CostTable costs) {
         int[] members = IntStream.range(0, PEERS).toArray();
         int[] row = costs.row(peer, 0, new int[PEERS]);

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 
-/** The means in {@code measures-summary.csv} and {@code summary.csv} of a shipped scenario that was run with some settings changed. */
+/**
+ * The means in {@code measures-summary.csv} and {@code summary.csv} of a shipped scenario that was run with overrides.
+ */
 record Measures(Map<String, Double> means) {
 
     /**
@@ -55,12 +57,12 @@ record Measures(Map<String, Double> means) {
         }
     }
 
-    /** The mean of a measure. */
+    /** Returns the mean of a measure. */
     double of(String policy, int degree, String measure, String at) {
         return known(policy + " " + degree + " " + measure + " " + at);
     }
 
-    /** Cost over best response's. */
+    /** Returns a policy's cost relative to best response. */
     double ratio(String policy, int degree) {
         return known(policy + " " + degree);
     }

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Claims of the later study (ToN 2011) about newcomers and about wiring for the worst target, and of the report about samples. */
+/**
+ * Checks the claims of the later study (ToN 2011) about newcomers and min-max wiring, and of the technical report
+ * about sampling.
+ */
 class NewcomersTest {
     private static final List<String> POLICIES = List.of("k-random", "k-regular", "k-closest", "best-response");
 
@@ -21,7 +24,7 @@ class NewcomersTest {
         return "network.latency={model: matrix, file: " + PublicData.file("planetlab-490-t01.csv.gz") + "}";
     }
 
-    /** Nobody does better than best response; the closest are nearly as good in overlays of best response and of chance. */
+    /** No policy beats best response; k-closest is nearly as good in best-response and random overlays. */
     @Test
     @Tag("public-data")
     void newcomersDoBestByBestResponse() throws IOException {

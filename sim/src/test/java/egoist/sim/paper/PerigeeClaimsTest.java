@@ -13,14 +13,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Perigee (PODC 2020) among 1,000 peers with 8 out-links, each taking 20 in-links at most and 50 ms to pass a block on: how much sooner
- * than with random links nine tenths of the peers have a block. Some minutes on one core.
+ * Reproduces how much sooner 90 % of the peers receive a block with Perigee (PODC 2020) than with random links. There
+ * are 1,000 peers with 8 out-links, at most 20 in-links and a forwarding delay of 50 ms. Takes a few minutes on one
+ * core.
  */
 @Tag("experiment")
 class PerigeeClaimsTest {
     private static final int PEERS = 1000;
 
-    /** The paper's peers in Europe, North America, Asia and elsewhere, as Bitcoin's were in 2019. */
+    /** The paper's numbers of peers in Europe, North America, Asia and elsewhere, following Bitcoin in 2019. */
     private static final int[] REGIONS = {514, 331, 107, 48};
 
     private static final double[] SHARES = {0, 0.01, 0.03, 0.05, 0.1, 0.25, 0.5, 0.75, 0.9, 0.99, 1};
@@ -60,10 +61,10 @@ class PerigeeClaimsTest {
         }
         double between = (share - SHARES[above - 1]) / (SHARES[above] - SHARES[above - 1]);
         double millis = quantiles[above - 1] + between * (quantiles[above] - quantiles[above - 1]);
-        return Math.max(0.1, 10 * Math.floor(millis / 10)); // the authors' steps
+        return Math.max(0.1, 10 * Math.floor(millis / 10)); // the step size of the authors' histograms
     }
 
-    /** A matrix of one-way delays, each pair's drawn independently of all others. */
+    /** Writes a matrix of one-way delays, drawn independently for each pair. */
     private String world() throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         double[][] millis = new double[PEERS][PEERS];
@@ -111,13 +112,16 @@ class PerigeeClaimsTest {
         assertEquals(after32, late, 0.05);
     }
 
-    /** The paper states a third, and plots no value of one round; an independent program finds 21 and 31 %, and 36 % after 96 rounds. */
+    /**
+     * The paper reports a gain of a third, without values for single rounds. An independent program finds 21 and 31 %,
+     * and 36 % after 96 rounds.
+     */
     @Test
     void aThirdInItsOwnWorld() throws IOException {
         gains(world(), 0.21, 0.31);
     }
 
-    /** Half of that where delays were measured, as those of a pair tell of those of others. */
+    /** With measured delays, which are correlated between pairs, the gain is half as large. */
     @Test
     @Tag("public-data")
     void halfOfThatBetweenMeasuredCities() throws IOException {

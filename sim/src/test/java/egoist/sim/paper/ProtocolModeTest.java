@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What is decided on stale, measured views must come to the same as what is decided on true costs, when nothing moves. */
+/** In a static network, decisions on stale, measured views must reach the same costs as decisions on true costs. */
 class ProtocolModeTest {
     @TempDir
     private Path folder;

@@ -10,22 +10,22 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Links both ways between random peers, as those of one topic in GossipSub.
+ * Bidirectional links between random peers, like the mesh of one topic in GossipSub.
  *
- * @param partners of each peer, ascending
+ * @param partners the neighbours of each peer, ascending
  */
 record RandomMesh(int[][] partners, Delay delay) implements Carriage {
-    /** How long a message takes between two peers. */
+    /** Gives the delay of a message between two peers. */
     @FunctionalInterface
     interface Delay {
         long micros(int from, int to, long atMicros);
     }
 
     /**
-     * Every peer in turn links to random ones until it has enough.
+     * Builds a mesh in which each peer in turn links to random peers until it has enough links.
      *
-     * @param least what is enough for a peer
-     * @param most how many links a peer takes
+     * @param least the minimum number of links of a given peer
+     * @param most the maximum number of links of any peer
      */
     static RandomMesh of(int peers, IntUnaryOperator least, int most, long seed, Delay delay) {
         SplittableRandom random = new SplittableRandom(seed);
@@ -47,7 +47,7 @@ record RandomMesh(int[][] partners, Delay delay) implements Carriage {
                 delay);
     }
 
-    /** The same where a publisher also sends to other random peers, which pass nothing back. */
+    /** Returns a copy in which the publisher also has one-way links to other random peers. */
     RandomMesh flooding(int publisher, int others, long seed) {
         int[][] more = partners.clone();
         more[publisher] = IntStream.concat(

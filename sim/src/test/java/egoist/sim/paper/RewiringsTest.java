@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * Figures 2 and 3 of the CoNEXT 2008 paper at reduced length: re-wirings fall to a plateau that grows with k, and a threshold
- * of 10 % saves most of them for a few per cent of cost.
+ * Reproduces Figures 2 and 3 of the CoNEXT 2008 paper with fewer epochs. Rewirings fall to a plateau that grows with
+ * k, and a threshold of 10 % avoids most of them for a few per cent more cost.
  */
 @Tag("experiment")
 class RewiringsTest {

@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What lies do to neighbour rules, at reduced size: boasting does far more harm than complaining, most of all to best response. */
+/**
+ * Tests the effect of false announcements at reduced size: understating costs does far more harm than overstating
+ * them, above all to best response.
+ */
 @Tag("experiment")
 class RivalsUnderLiesTest {
     private static final List<String> POLICIES = List.of("best-response", "k-random", "perigee-subset", "scramble");

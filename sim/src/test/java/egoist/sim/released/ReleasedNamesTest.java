@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Command lines, scenarios, and programs that read results go on working when they were written for a released version. */
+/** Command lines, scenarios and result readers that were written for a released version keep working. */
 class ReleasedNamesTest {
     private static final String SMALL = """
         name: small
@@ -96,7 +96,10 @@ class ReleasedNamesTest {
         ReleasedList.of("scenario-keys.txt", keys).assertAllIn(keys, "read the old name as well, as the new one");
     }
 
-    /** Adds the keys of a part of the schema; those that depend on a choice stand behind it, as in {@code churn[pareto].shape}. */
+    /**
+     * Adds the keys of a part of the schema. Keys that depend on a choice include it, as in
+     * {@code churn[pareto].shape}.
+     */
     private static void list(JsonNode schema, JsonNode part, String path, Set<String> keys) {
         String choice = part.path("if").path("properties").findValuesAsString("const").stream()
                 .findFirst()
@@ -122,7 +125,7 @@ class ReleasedNamesTest {
         }
     }
 
-    /** Columns are counted too: new ones go behind those there are. */
+    /** Column positions are checked too: new columns go at the end. */
     @Test
     void columnsAndFieldsOfResults() throws IOException {
         Path scenario = Files.writeString(folder.resolve("small.yaml"), SMALL);

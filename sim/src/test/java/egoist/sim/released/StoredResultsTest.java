@@ -23,12 +23,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Results, parts, checkpoints and journals that released versions left go on working. */
+/** Results, shards, checkpoints and journals of released versions remain usable. */
 class StoredResultsTest {
     private static final String COMMIT = "915b12169b98";
     private static final Path SAMPLES = Path.of("src/test/resources/released/915b121");
 
-    /** Runs nothing: for what is said before the first cell. */
+    /** An engine that runs nothing, for testing the messages before the first cell. */
     private static final Engine IDLE = new Engine() {
         @Override
         public String place() {
@@ -69,7 +69,7 @@ class StoredResultsTest {
         return outcome;
     }
 
-    /** A sample that may be written to. */
+    /** Returns a writable copy of a sample. */
     private Path copy(String name) throws IOException {
         Path from = SAMPLES.resolve(name);
         Path to = folder.resolve(name);
@@ -86,7 +86,7 @@ class StoredResultsTest {
         return to;
     }
 
-    /** The command that made a folder: its scenario and overrides as the manifest keeps them. */
+    /** Rebuilds the command that created a result folder from its manifest. */
     private List<String> command(Path results) throws IOException {
         JsonNode manifest = JsonMapper.shared().readTree(results.resolve("manifest.json"));
         Path scenario = folder.resolve("scenario.yaml");
@@ -133,7 +133,7 @@ class StoredResultsTest {
         assertEquals(List.of(), runs);
     }
 
-    /** Keys of cells follow from all settings, of which a later version has more. */
+    /** Cell keys depend on all settings, so they change when a later version adds one. */
     @Test
     void partsAreMergedWhenTheirCellsHaveOtherKeys() throws IOException {
         for (String part : List.of("part-1", "part-2")) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Shipped scenarios, made small, write the same files on both engines. */
+/** Reduced versions of the shipped scenarios write the same files with both engines. */
 class SameFilesTest {
     @TempDir
     private Path folder;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is left of a run whose first cells are over at once and whose others take long. */
+/** Tests the estimate of the remaining time for a run with fast first cells and slow later ones. */
 class TimeLeftTest {
     @TempDir
     private Path folder;
@@ -47,7 +47,7 @@ class TimeLeftTest {
         return left;
     }
 
-    /** A slow cell that began after the quick ones and has come so far, as told again and again. */
+    /** Starts a slow cell after the fast ones and reports the given progress for it. */
     private void underWay(TimeLeft left, Cell cell, double... shares) {
         left.began(cell, quick.size());
         for (double share : shares) {

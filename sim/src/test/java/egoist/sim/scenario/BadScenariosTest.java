@@ -26,10 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Broken scenarios and, beside each, what is said about it: {@code src/test/resources/bad/NAME.yaml} and {@code NAME.txt}.
- * First lines {@code # --set key=value} are overrides. After a change of wording write the texts anew with {@code
- * -Degoist.golden=write} and review the difference. Of a list of allowed names only the first three are compared, so that a
- * new policy or key changes no text.
+ * Compares the errors for invalid scenarios, {@code src/test/resources/bad/NAME.yaml}, with the expected text in
+ * {@code NAME.txt}. Leading lines {@code # --set key=value} are overrides. After rewording a message, regenerate the
+ * texts with {@code -Degoist.golden=write} and review the difference. Only the first three names in a list of allowed
+ * names are compared, so that a new policy or key changes no text.
  */
 class BadScenariosTest {
     private static final Path DIRECTORY = Path.of("src/test/resources/bad");
@@ -75,7 +75,7 @@ class BadScenariosTest {
                 .anyMatch(code -> ScenarioCodes.find(code.id()).isEmpty()));
     }
 
-    /** Without what differs between machines and grows with the product. */
+    /** Removes machine-specific paths and shortens the lists of allowed names. */
     private static String portable(String text) {
         Path home = Path.of("").toAbsolutePath();
         Matcher allowed = ALLOWED.matcher(text.replace(home.toString(), "$HOME"));

@@ -62,7 +62,11 @@ class EverySettingTest {
         }
     }
 
-    /** @param selection the override that chooses the model or policy to which the key belongs */
+    /**
+     * One key to change.
+     *
+     * @param selection the override that chooses the model or policy to which the key belongs
+     */
     private record Leaf(String path, String id, List<String> selection, Parameter parameter) {}
 
     /** A line of {@code every-setting.txt}. */
@@ -132,7 +136,11 @@ class EverySettingTest {
         return leaves;
     }
 
-    /** @param path the key, or its first item if it holds a list */
+    /**
+     * Collects the scalar keys below a key.
+     *
+     * @param path the key, or its first item if it holds a list
+     */
     private static void collect(String key, String path, Shape shape, List<Leaf> leaves) {
         if (shape instanceof Shape.Scalar scalar) {
             leaves.add(new Leaf(path, path, List.of(), scalar.parameter()));
@@ -279,7 +287,7 @@ class EverySettingTest {
                     leaf.selection,
                     hints(leaf).stream().flatMap(hint -> hint.context.stream()).toList());
             Optional<String> fault = fault(mode, leaf, context);
-            // A refusal is an answer, but only of a mode that cannot have the key or its circumstances.
+            // Rejection is acceptable only in a mode that does not support the key or its prerequisites.
             boolean mayRefuse = mode == Mode.FLOOD
                     || (mode == Mode.GAME && leaf.id.matches("(churn|faults|protocol|misbehaviour.d).*"));
             fault.filter(text -> !(mayRefuse && text.equals("refused")))

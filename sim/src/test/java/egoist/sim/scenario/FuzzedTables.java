@@ -14,8 +14,8 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * What a scenario makes of tables that are no network: loads, labels, preferences and sessions. A file may be refused with an
- * {@link IllegalArgumentException}; anything else is a finding.
+ * A fuzz target for the tables of loads, labels, preferences and sessions. A file may be rejected with an
+ * {@link IllegalArgumentException}; any other exception is a bug.
  */
 public final class FuzzedTables {
     private static final ScenarioRegistries REGISTRIES = ScenarioRegistries.standard();
@@ -23,7 +23,7 @@ public final class FuzzedTables {
     private static final int PEERS = 3;
     private static final long UNTIL = 100_000_000;
 
-    /** What a table can be given as. */
+    /** The roles in which a scenario can use a table. */
     enum Use {
         LOADS,
         LOADS_OF_PAIRS,
@@ -35,12 +35,14 @@ public final class FuzzedTables {
 
     private FuzzedTables() {}
 
-    /** What Jazzer calls first: it instruments all classes then, which takes longer than any input may. */
+    /**
+     * Warms up before fuzzing, because instrumenting all classes takes longer than Jazzer's time limit for an input.
+     */
     public static void fuzzerInitialize() throws IOException {
         fuzzerTestOneInput("index,name\n0,Oslo\n".getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** What Jazzer calls for each input. */
+    /** Jazzer's entry point for each input. */
     public static void fuzzerTestOneInput(byte[] input) throws IOException {
         Path folder = Files.createTempDirectory("tables");
         for (Use use : Use.values()) {
@@ -54,7 +56,7 @@ public final class FuzzedTables {
         Files.delete(folder);
     }
 
-    /** Whether a table is understood. */
+    /** Returns whether a table is accepted. */
     static boolean isRead(Use use, Path folder, byte[] table) {
         try {
             return !meaning(use, folder, table).isEmpty();
@@ -66,7 +68,7 @@ public final class FuzzedTables {
         }
     }
 
-    /** All that follows from a table, as text. */
+    /** Returns all values that the simulator derives from a table, as text. */
     static String meaning(Use use, Path folder, byte[] table) {
         Map<String, Object> file =
                 Map.of("file", write(folder, "m.nodes.csv", table).toString());

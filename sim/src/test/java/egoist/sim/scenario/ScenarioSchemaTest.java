@@ -53,7 +53,7 @@ class ScenarioSchemaTest {
                 .noneMatch(setting -> setting.origin().isDefault()));
     }
 
-    /** Brings in the blocks that are commented out, as the template's heading says one may. */
+    /** Enables the settings that are commented out, as the template's header describes. */
     private static String uncomment(String template) {
         StringBuilder text = new StringBuilder();
         for (String line : template.lines().toList()) {

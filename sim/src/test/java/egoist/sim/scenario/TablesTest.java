@@ -16,7 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Loads, labels, preferences and sessions mean the same however their table is written, and damaged ones are refused. */
+/**
+ * Tables of loads, labels, preferences and sessions give the same values in every spelling, and damaged ones are
+ * rejected.
+ */
 class TablesTest {
     @TempDir
     private Path folder;

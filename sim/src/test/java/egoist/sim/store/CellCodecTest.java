@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Stored cells of every version open whole. */
+/** Stored cells of every format version are read completely. */
 class CellCodecTest {
     private static final Path RELEASED = Path.of("src/test/resources/released/915b121");
     private static final Cell ANY = new Cell(0, 10, "delay", 2, 0, "any", 0);

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A figure of a replication is one declaration, which every output reads. */
+/** A figure that is declared once appears in every output. */
 class ResultColumnTest {
     private static final Path MANUAL = Path.of("docs/result-files.md");
     private static final String HEAD = """
@@ -53,7 +53,7 @@ class ResultColumnTest {
     @TempDir
     private Path folder;
 
-    /** A run of two peers, one of which pays {@code cost} ms. */
+    /** Returns a run of two peers, one of which has a cost of {@code cost} ms. */
     private static Replication run(int index, String policy, int seed, int cost, List<ResultColumn> columns) {
         OverlayCosts costs = new OverlayCosts(cost * 500.0, new double[] {0, cost * 1000}, Double.NaN, 0);
         List<EpochSample> samples = List.of(new EpochSample(1, costs, 0, 0, List.of()));
