@@ -36,7 +36,7 @@ class SchemaAgreesTest {
     private static final Path SCENARIOS = Path.of("../scenarios");
 
     /** The errors that a JSON Schema can detect too. */
-    private static final Set<Code> OF_SCHEMAS =
+    private static final Set<Code> SCHEMA_ERRORS =
             Set.of(ConfigCodes.UNKNOWN_KEY, ConfigCodes.WRONG_TYPE, ConfigCodes.NOT_ALLOWED, ConfigCodes.WRONG_COUNT);
 
     private final Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
@@ -77,7 +77,7 @@ class SchemaAgreesTest {
                 .problems();
         Set<String> all = problems.stream().map(Problem::path).collect(Collectors.toCollection(TreeSet::new));
         Set<String> schematic = problems.stream()
-                .filter(problem -> OF_SCHEMAS.contains(problem.code()))
+                .filter(problem -> SCHEMA_ERRORS.contains(problem.code()))
                 .map(Problem::path)
                 .collect(Collectors.toCollection(TreeSet::new));
         Set<String> missed = new TreeSet<>(bySchema);

@@ -31,7 +31,7 @@ class LauncherTest {
 
     private Path project;
 
-    private record Outcome(int code, String said) {}
+    private record Outcome(int code, String output) {}
 
     @BeforeEach
     void makeProject() throws IOException {
@@ -67,9 +67,9 @@ class LauncherTest {
         builder.environment().put("JAVA_HOME", home.toString());
         Process process = builder.start();
         process.getOutputStream().close();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertTrue(process.waitFor(30, TimeUnit.SECONDS), said);
-        return new Outcome(process.exitValue(), said);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertTrue(process.waitFor(30, TimeUnit.SECONDS), output);
+        return new Outcome(process.exitValue(), output);
     }
 
     private Outcome egoist(Path where) throws IOException, InterruptedException {
@@ -78,21 +78,21 @@ class LauncherTest {
 
     @Test
     void buildsWhenSourcesHaveOtherContentNotWhenTheyHaveOtherTimes() throws Exception {
-        assertTrue(egoist(project).said.contains("building sim (there is none yet"));
-        assertEquals("program\n", egoist(project).said);
+        assertTrue(egoist(project).output.contains("building sim (there is none yet"));
+        assertEquals("program\n", egoist(project).output);
         Path copy = folder.resolve("copy of it");
         assertEquals(0, run(folder, List.of("cp", "-r", project.toString(), copy.toString())).code);
         FileTime later = FileTime.fromMillis(System.currentTimeMillis() + 10_000);
         Path source = copy.resolve("protocol/src/main/java/A.java");
         Files.setLastModifiedTime(source, later);
-        assertEquals("program\n", egoist(copy).said);
+        assertEquals("program\n", egoist(copy).output);
         Files.writeString(source, "changed");
         Files.setLastModifiedTime(source, later);
-        assertTrue(egoist(copy).said.contains("building sim (the sources have changed"));
+        assertTrue(egoist(copy).output.contains("building sim (the sources have changed"));
     }
 
     @Test
-    void aFailedBuildShowsWhatTheCompilerSays() throws Exception {
+    void aFailedBuildShowsTheCompilerOutput() throws Exception {
         Files.writeString(project.resolve("log"), """
             [INFO] Compiling 2 source files
             [WARNING] COMPILATION WARNING :
@@ -107,16 +107,16 @@ class LauncherTest {
             """);
         Outcome outcome = egoist(project);
         assertEquals(1, outcome.code);
-        List<String> lines = outcome.said.lines().toList();
+        List<String> lines = outcome.output.lines().toList();
         assertEquals(
                 "/p/sim/src/main/java/B.java:[3,9] [ReferenceEquality] Comparison using reference equality",
                 lines.get(1));
         assertEquals("  Did you mean 'a.equals(b)'?", lines.get(2));
-        assertTrue(lines.get(3).startsWith("egoist: the build failed"), outcome.said);
+        assertTrue(lines.get(3).startsWith("egoist: the build failed"), outcome.output);
         Files.writeString(
                 project.resolve("log"),
                 "[ERROR] no such artifact -> [Help 1]\n[ERROR]\n[ERROR] To see the full stack trace\n");
-        assertFalse(egoist(project).said.contains("stack trace"));
+        assertFalse(egoist(project).output.contains("stack trace"));
     }
 
     /**
@@ -125,7 +125,7 @@ class LauncherTest {
      */
     @Test
     @Timeout(60)
-    void nobodyWaitsForQuickStarts() throws Exception {
+    void theClassArchiveIsBuiltInTheBackground() throws Exception {
         Path archive = project.resolve("sim/target/egoist-sim-17.jsa");
         Path tries = folder.resolve("tries");
         Path busy = Files.createDirectory(folder.resolve("busy"));
@@ -136,12 +136,12 @@ class LauncherTest {
               *) echo program ;;
             esac
             """.formatted(tries, busy));
-        assertTrue(egoist(project).said.endsWith("program\n"), "while it is being made");
-        assertEquals("program\n", egoist(project).said);
+        assertTrue(egoist(project).output.endsWith("program\n"), "while it is being made");
+        assertEquals("program\n", egoist(project).output);
         FileTime hoursAgo = FileTime.fromMillis(System.currentTimeMillis() - 7_200_000);
         Files.setLastModifiedTime(project.resolve("sim/target/egoist-sim.jar"), hoursAgo);
         Files.setLastModifiedTime(archive, hoursAgo);
-        assertEquals("program\n", egoist(project).said);
+        assertEquals("program\n", egoist(project).output);
         while (Files.notExists(tries) || Files.readAllLines(tries).size() < 2) {
             Thread.sleep(20);
         }
@@ -174,9 +174,9 @@ class LauncherTest {
         script(folder.resolve("java/bin/java"), """
             case $1 in -version) echo 'openjdk version "17"' >&2 ;; *) echo "$@" ;; esac
             """);
-        assertTrue(egoist(project).said.contains("-XX:+UseParallelGC"));
+        assertTrue(egoist(project).output.contains("-XX:+UseParallelGC"));
         for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
-            String arguments = shell(variable + "='-Xmx1g -XX:+UseG1GC' project/egoist sim list").said;
+            String arguments = shell(variable + "='-Xmx1g -XX:+UseG1GC' project/egoist sim list").output;
             assertTrue(arguments.contains("-jar") && !arguments.contains("UseParallelGC"), arguments);
         }
     }
@@ -186,7 +186,7 @@ class LauncherTest {
         script(folder.resolve("java/bin/java"), "echo 'Could not reserve enough space' >&2; exit 1");
         Outcome outcome = egoist(project);
         assertEquals(2, outcome.code);
-        assertTrue(outcome.said.endsWith("printed:\nCould not reserve enough space\n"), outcome.said);
+        assertTrue(outcome.output.endsWith("printed:\nCould not reserve enough space\n"), outcome.output);
     }
 
     @Test
@@ -196,9 +196,9 @@ class LauncherTest {
         script(folder.resolve("java/bin/java"), """
             case $1 in -version) echo 'openjdk version "17"' >&2 ;; *) locale charmap ;; esac
             """);
-        assertEquals("UTF-8\n", shell("LC_ALL=C project/egoist sim list").said);
+        assertEquals("UTF-8\n", shell("LC_ALL=C project/egoist sim list").output);
         assertTrue(shell("LC_ALL= LC_TIME=xx_XX.UTF-8 project/egoist sim list")
-                .said
+                .output
                 .matches("(.*warning.*\n)*UTF-8\n"));
     }
 }

@@ -45,14 +45,14 @@ class AssertionsInRunTest {
     }
 
     @Test
-    void allHold() throws IOException {
+    void passingAssertionsExitWithZero() throws IOException {
         assertEquals(ExitCodes.OK, run(">"), err.toString());
         assertTrue(
                 err.toString().contains("✓ cost.best-response < cost.k-random (in the one setting)"), err.toString());
     }
 
     @Test
-    void oneDoesNotHold() throws IOException {
+    void aFailedAssertionFailsTheRun() throws IOException {
         assertEquals(SimExitCodes.FAILED, run("<"));
         assertTrue(
                 err.toString().contains("✗ cost.best-response < 0 (not in 1 of 1: at delay, n = 8, k = 2:"),
@@ -60,7 +60,7 @@ class AssertionsInRunTest {
     }
 
     @Test
-    void oneSaysNothing() throws IOException {
+    void anInvalidAssertionIsAnError() throws IOException {
         assertEquals(ExitCodes.USAGE, run("is about"));
         assertTrue(err.toString().contains("E107"), err.toString());
         assertTrue(err.toString().contains("at column 20 there is 'is about 0', not <, <=, > or >="), err.toString());

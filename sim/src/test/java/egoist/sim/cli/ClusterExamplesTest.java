@@ -28,19 +28,19 @@ class ClusterExamplesTest {
     @TempDir
     private Path folder;
 
-    private Path teller = Path.of("");
+    private Path fakeEgoist = Path.of("");
 
     @BeforeEach
     void write() throws IOException {
         assumeTrue(Files.isExecutable(BASH), "no bash");
-        teller = Files.writeString(folder.resolve("egoist"), "#!/bin/sh\necho \"$@\"\n");
-        assertTrue(teller.toFile().setExecutable(true));
+        fakeEgoist = Files.writeString(folder.resolve("egoist"), "#!/bin/sh\necho \"$@\"\n");
+        assertTrue(fakeEgoist.toFile().setExecutable(true));
     }
 
     private String told(Map<String, String> environment, String... arguments) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(arguments).redirectErrorStream(true);
         builder.environment().putAll(environment);
-        builder.environment().put("EGOIST", teller.toString());
+        builder.environment().put("EGOIST", fakeEgoist.toString());
         Process process = builder.start();
         String told = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertTrue(process.waitFor(30, TimeUnit.SECONDS), "still running");

@@ -32,7 +32,7 @@ class CompareNamesTest {
     }
 
     @Test
-    void whoIsMeantIsSaidInTheColumnsAndWhoFailsCanBeChosen() throws IOException {
+    void columnsNameThePoliciesAndTheFailingOutcomeIsSelectable() throws IOException {
         Path run = new SampleRun().sizes(16).degrees(2).seeds(6).write(folder.resolve("before"));
         Outcome rivals = compare(run, "--against", "best-response");
         assertEquals(3, rivals.code, "a rival is worse: as ever " + rivals.out);

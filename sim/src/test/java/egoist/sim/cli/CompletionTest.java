@@ -35,7 +35,7 @@ class CompletionTest {
             egoist sim run x.yaml --format m            | markdown
             egoist sim list m                           | metrics models
             """)
-    void bashOffersWhatFits(String line, String offered) throws Exception {
+    void bashOffersMatchingCompletions(String line, String offered) throws Exception {
         assumeTrue(runs("bash"), "needs bash");
         assertEquals(offered, complete("bash", line));
     }

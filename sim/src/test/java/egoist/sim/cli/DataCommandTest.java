@@ -32,7 +32,7 @@ class DataCommandTest {
     }
 
     @Test
-    void showsWhatIsUnderstoodAndWhatIsOddRowByRow() throws IOException {
+    void showsTheSummaryAndSuspiciousRows() throws IOException {
         String rows = " %% of its pairs are not measured in both directions%n";
         String expected =
                 ("rtt.csv: matrix, 5 nodes, names from the first row and column, round trips in ms, 41.5 to 313"
@@ -47,7 +47,7 @@ class DataCommandTest {
     }
 
     @Test
-    void writesThePlainFormWithItsLabels() throws IOException {
+    void writesThePlainFormatWithItsLabels() throws IOException {
         String pairs = file("pairs.csv", "from,to,us,lat\nOslo,Rome,41500,1\nRome,Oslo,41700,1\nOslo,Lima,201326,1\n");
         Path plain = folder.resolve("plain.csv");
         Run.egoist("data", pairs, "--out", plain.toString()).expect(ExitCodes.OK);
@@ -93,7 +93,7 @@ class DataCommandTest {
     }
 
     @Test
-    void settingsSayWhatAFileLeavesOpen() throws IOException {
+    void settingsResolveAnAmbiguousFile() throws IOException {
         String zeros = file("zeros.csv", "0,0,50,80,60\n0,0,58,70,66\n50,58,0,40,30\n80,70,40,0,20\n60,66,30,20,0\n");
         Run refused = Run.egoist("data", zeros).expect(ExitCodes.USAGE);
         assertTrue(refused.err().contains("'missing: 0'") && refused.err().contains("'missing: none'"), refused.err());
@@ -108,7 +108,7 @@ class DataCommandTest {
     }
 
     @Test
-    void everyErrorOfDataLeadsToTheForms() throws IOException {
+    void everyDataErrorRefersToTheFormats() throws IOException {
         Run refused = Run.egoist("data", file("words.csv", "no,numbers\n")).expect(ExitCodes.USAGE);
         assertTrue(refused.err().contains("'egoist sim explain E019'"), refused.err());
         String forms = Run.egoist("explain", "E019").expect(ExitCodes.OK).out();

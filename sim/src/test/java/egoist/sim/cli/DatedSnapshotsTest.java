@@ -27,7 +27,7 @@ class DatedSnapshotsTest {
      * two hours of the run.
      */
     @Test
-    void goOnOverTheEndOfAMonthAndSayWhenTheyBeginAgain() throws IOException {
+    void continueAcrossMonthsAndReportWhenTheyRepeat() throws IOException {
         snapshot("net-2024-01-30.csv", 10);
         snapshot("net-2024-01-31.csv", 20);
         snapshot("net-2024-02-01.csv", 30);

@@ -33,7 +33,7 @@ class FloodScenarioTest {
 
     @ParameterizedTest
     @CsvSource({"100, 2460s, 5940437", "300, 180s, 2676836"})
-    void otherSizesDeliverTheirs(int peers, String duration, String messages) throws IOException {
+    void otherSizesDeliverTheirPublishedCounts(int peers, String duration, String messages) throws IOException {
         flood("peers=" + peers, "duration=" + duration);
         assertEquals(messages, delivered());
     }
@@ -50,7 +50,7 @@ class FloodScenarioTest {
     }
 
     @Test
-    void whatItHasNoUseForIsNoted() {
+    void unusedSettingsAreReported() {
         Run run = flood("peers=100", "network.loss=0.1", "protocol.ping=5s");
         assertTrue(run.err().contains("the flood workload does not use network.loss"), run.err());
         assertTrue(run.err().contains("protocol.ping"), run.err());

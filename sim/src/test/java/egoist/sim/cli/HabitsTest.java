@@ -98,7 +98,7 @@ class HabitsTest {
     }
 
     @Test
-    void withoutAnythingItSaysWhatItIs() {
+    void withoutArgumentsItPrintsAnIntroduction() {
         Outcome outcome = egoist();
         assertEquals(0, outcome.code());
         assertTrue(outcome.out().lines().count() <= 12, outcome.out());
@@ -120,7 +120,7 @@ class HabitsTest {
         config shwo                               | there is no command 'shwo'                           | show
         run x.yaml -j two                         | 'two' is not an int                                  |
         """)
-    void aMistypedCommandLineIsToldInThreeLines(String line, String told, String meant) {
+    void aMistypedCommandLineIsReportedInThreeLines(String line, String told, String meant) {
         Outcome outcome = egoist(line.split(" "));
         assertEquals(ExitCodes.USAGE, outcome.code(), outcome.err());
         assertEquals("", outcome.out());
@@ -132,7 +132,7 @@ class HabitsTest {
     }
 
     @Test
-    void aMistypedFileOrConditionIsToldWithWhatThereIs(@TempDir Path folder) throws Exception {
+    void aMistypedFileOrConditionListsTheAlternatives(@TempDir Path folder) throws Exception {
         Path file =
                 Files.writeString(folder.resolve("mine.yaml"), "peers: 20\nk: 3\npolicies: [k-random, k-closest]\n");
         Files.writeString(folder.resolve("delays.csv"), "0,1\n1,0\n");
@@ -177,7 +177,7 @@ class HabitsTest {
     }
 
     @Test
-    void configShowTellsWhereEachValueComesFrom(@TempDir Path folder) throws Exception {
+    void configShowPrintsTheOriginOfEachValue(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(
                 folder.resolve("mine.yaml"), "peers: 20\nk: 3\npolicies: [k-random]\nnetwork:\n  latency: euclidean\n");
         String shown = egoist("config", "show", file.toString(), "--set", "k=2,4", "--origin")
@@ -197,7 +197,7 @@ class HabitsTest {
     }
 
     @Test
-    void whatIsNoTerminalGetsNoColours() {
+    void redirectedOutputHasNoColours() {
         for (List<String> command : everyCommand().toList()) {
             List<String> arguments = new ArrayList<>(command);
             arguments.add("--help");

@@ -27,7 +27,7 @@ class InterruptionTest {
     private Path folder;
 
     /** A condition on files that another process writes. */
-    private interface Seen {
+    private interface FileCondition {
         boolean now() throws IOException;
     }
 
@@ -93,7 +93,7 @@ class InterruptionTest {
 
     @Test
     @Tag("live")
-    void aSecondOneEndsAtOnce() throws IOException, InterruptedException {
+    void aSecondInterruptAborts() throws IOException, InterruptedException {
         Path out = folder.resolve("out");
         Process process = start(out);
         try {
@@ -115,7 +115,7 @@ class InterruptionTest {
 
     @Test
     @Tag("live")
-    void aLongSimulationIsKeptAndGoesOnFromThere() throws IOException, InterruptedException {
+    void aLongSimulationIsSavedAndResumes() throws IOException, InterruptedException {
         Path out = folder.resolve("out");
         String first = interruptedSimulation(out);
         Matcher kept = Pattern.compile("was saved at (.+) in (.+\\.checkpoint); the same command resumes from there")
@@ -172,7 +172,7 @@ class InterruptionTest {
         await(process, () -> Files.exists(file) && Files.readAllLines(file).size() >= 20);
     }
 
-    private void await(Process process, Seen seen) throws IOException, InterruptedException {
+    private void await(Process process, FileCondition seen) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
         while (!seen.now()) {
             assertTrue(process.isAlive(), "ended by itself: " + Files.readString(folder.resolve("log")));

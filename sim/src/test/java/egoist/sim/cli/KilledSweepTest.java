@@ -124,12 +124,12 @@ class KilledSweepTest {
 
     /** A file size limit simulates a full disk without special permissions. */
     @Test
-    void aFileThatMayNotGrowLosesNothingThatWasFinished() throws IOException, InterruptedException {
+    void aFileSizeLimitLosesNoFinishedCell() throws IOException, InterruptedException {
         assumeTrue(Files.isExecutable(Path.of("/bin/sh")), "no /bin/sh");
         Files.writeString(file, GRID.replace("peers: 45", "peers: 15"));
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "ulimit -f 100; exec \"$@\"", "sh"));
         command.addAll(command("small", "-j", "1"));
-        runsIntoTheWall(command, "small");
+        assertFailsAndKeepsFinishedCells(command, "small");
         runUndisturbed("small");
         compare("small");
     }
@@ -142,7 +142,7 @@ class KilledSweepTest {
         try {
             Path small = Files.createDirectory(disk.resolve("small"));
             Files.createSymbolicLink(folder.resolve("small"), small);
-            runsIntoTheWall(command("small", "-j", "1"), "small");
+            assertFailsAndKeepsFinishedCells(command("small", "-j", "1"), "small");
             assertTrue(mounted("mount", "-o", "remount,size=64m", disk.toString()), "the disk does not grow");
             finish("small");
             compare("small");
@@ -160,7 +160,8 @@ class KilledSweepTest {
     }
 
     /** Checks that the run fails with a message and keeps its finished cells. */
-    private void runsIntoTheWall(List<String> command, String name) throws IOException, InterruptedException {
+    private void assertFailsAndKeepsFinishedCells(List<String> command, String name)
+            throws IOException, InterruptedException {
         Process process = start("log", command);
         assertTrue(process.waitFor(2, TimeUnit.MINUTES), "still running");
         String log = Files.readString(folder.resolve("log"));
@@ -179,7 +180,7 @@ class KilledSweepTest {
 
     @Test
     @Tag("live")
-    void fourProcessesMakeTheWhole() throws IOException, InterruptedException {
+    void fourShardsMergeIntoTheWholeRun() throws IOException, InterruptedException {
         List<Process> parts = new ArrayList<>();
         for (int part = 1; part <= 4; part++) {
             parts.add(start("log-" + part, command("part-" + part, "--shard", part + "/4", "-j", "1")));

@@ -75,7 +75,7 @@ class ManPagesTest {
     }
 
     @Test
-    void nothingIsTakenForAMacroThatIsNone() throws IOException {
+    void textIsNeverParsedAsAMacro() throws IOException {
         for (Path page : pages()) {
             for (String line : Files.readAllLines(page)) {
                 assertTrue(

@@ -51,7 +51,7 @@ class MeasureComparisonTest {
     }
 
     @Test
-    void byAMeasureAndWhatItIsOf() throws IOException {
+    void comparesByMeasureAndSubject() throws IOException {
         for (String at : new String[] {"", "without-size"}) {
             Run run = compare("--measure", "propagation-p90-ms" + (at.isEmpty() ? "" : ":" + at));
             String[] row = run.out().lines().skip(1).findFirst().orElseThrow().split(",");
@@ -62,7 +62,7 @@ class MeasureComparisonTest {
     }
 
     @Test
-    void moreIsBetterIfSaid() {
+    void moreIsBetterReversesTheVerdict() {
         Run less = compare("--measure", "propagation-p90-ms", "--level", "0.99");
         Run more = compare("--measure", "propagation-p90-ms", "--level", "0.99", "--more-is-better");
         assertTrue(less.out().contains("worse"), less.out());

@@ -53,7 +53,7 @@ class OwnProgramsTest {
 
     /** The program writes a file when its class is loaded, which shows whether any of its code ran. */
     @Test
-    void nothingForeignStartsBeforeItsFolderIsAllowed() throws IOException {
+    void noProgramStartsBeforeItsFolderIsAllowed() throws IOException {
         Path trace = temporary.resolve("started");
         own.write(
                 "Closest.java",
@@ -196,10 +196,10 @@ class OwnProgramsTest {
             """);
         own.allowed();
         run("--set", set("lots: 2, share: 1, way: far")).expect(0);
-        mistake("lots: x", "E012 policies[0].lots: must be a whole number");
-        mistake("way: fa", "'fa' is not an allowed value\n", "did you mean 'far'?");
-        mistake("lot: 2", "'lot' is not a parameter of policy", "did you mean 'lots'?");
-        mistake("lots: 65", "E021 policies[0]: ", "'lots' is at most 64");
+        assertError("lots: x", "E012 policies[0].lots: must be a whole number");
+        assertError("way: fa", "'fa' is not an allowed value\n", "did you mean 'far'?");
+        assertError("lot: 2", "'lot' is not a parameter of policy", "did you mean 'lots'?");
+        assertError("lots: 65", "E021 policies[0]: ", "'lots' is at most 64");
         assertTrue(run("--set", set("lots: 7"))
                 .expect(2)
                 .err()
@@ -211,7 +211,7 @@ class OwnProgramsTest {
         return "policies=[{policy: " + own.folder + "/Drawn.java, " + parameters + "}]";
     }
 
-    private void mistake(String parameters, String... expected) {
+    private void assertError(String parameters, String... expected) {
         Run refused = run("--set", set(parameters)).expect(2);
         for (String text : expected) {
             assertTrue(refused.err().contains(text), refused.err());
@@ -219,7 +219,7 @@ class OwnProgramsTest {
     }
 
     @Test
-    void theCompilersWordsAreThoseOfTheFile() throws IOException {
+    void compilerErrorsReferToTheFile() throws IOException {
         own.allowed().write("Closest.java", OwnFiles.CLOSEST.replace("linkable", "linkabel"));
         Run broken = run().expect(2);
         assertTrue(broken.err().contains("E024 policies[1]: Closest.java:8:"), broken.err());

@@ -103,7 +103,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void identicalThenTamperedThenNoJournal() throws Exception {
+    void acceptsAJournalAndRejectsTamperedAndOtherFiles() throws Exception {
         List<String> lines = journal("best-response", RingOrder.BY_ID, LinkBias.Source.NOBODY);
         Path file = directory.resolve("journal");
         Files.write(file, lines);
@@ -183,7 +183,7 @@ class ReplayCommandTest {
 
     /** The policy is an operator's file, which must be unchanged at replay. */
     @Test
-    void aPolicyOfTheNodesOwnIsReplayedToo() throws Exception {
+    void aCustomPolicyIsReplayedToo() throws Exception {
         try (OwnFiles own = new OwnFiles(directory)) {
             Path policy = own.write("Closest.java", OwnFiles.CLOSEST);
             Path file = own.folder.resolve("journal");

@@ -72,7 +72,7 @@ class RightValuesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"game.start=joins", "metric=bandwidth", "network.jitter=heavy-tailed"})
-    void policiesThatNeverRewireAreAtRest(String setting) throws IOException {
+    void policiesThatNeverRewireConverge(String setting) throws IOException {
         Path scenario = Files.writeString(folder.resolve("rest.yaml"), """
             name: rest
             peers: 12

@@ -75,7 +75,7 @@ class RunCommandTest {
     }
 
     @Test
-    void tellsHowPopularPeersAreWhereThatDiffers() throws IOException {
+    void reportsPopularityIfItDiffers() throws IOException {
         Path alike = folder.resolve("alike");
         run(alike);
         assertTrue(Files.readAllLines(alike.resolve("peers.csv")).get(1).endsWith(","), "nothing to tell");
@@ -133,7 +133,7 @@ class RunCommandTest {
     }
 
     @Test
-    void refusesFoldersThatHoldOtherThings() throws IOException {
+    void refusesFoldersWithOtherContents() throws IOException {
         Path out = Files.createDirectory(folder.resolve("mine"));
         Files.writeString(out.resolve("thesis.tex"), "do not lose me");
         Outcome outcome = run(out);
@@ -229,7 +229,7 @@ class RunCommandTest {
     }
 
     @Test
-    void brokenMatricesAreToldWithTheirLine() throws IOException {
+    void brokenMatricesAreReportedWithTheirLine() throws IOException {
         Path matrix = Files.writeString(folder.resolve("rtt.csv"), "0,1,2\n1,0\n2,1,0\n");
         Outcome outcome = run(
                 folder.resolve("a"),

@@ -113,7 +113,7 @@ class SettingsInRunsTest {
     }
 
     @Test
-    void aMeanSaysHowManySeedsHaveAValue() {
+    void aMeanReportsHowManySeedsHaveAValue() {
         Run run = run("propagation-mean-of-lucky-seeds", "peers=10", "k=3", "duration=2m");
         long seeds = results.measureMeans().stream()
                 .filter(mean ->

@@ -68,7 +68,7 @@ class SweepTest {
     }
 
     @Test
-    void axesAreColumnsOfEveryFileAndConditionsThinThemOut() throws IOException {
+    void axesAreColumnsOfEveryFileAndConditionsSelectCells() throws IOException {
         Run outcome = run("whole").expect(ExitCodes.OK);
         assertTrue(outcome.out().contains("| game.epochs | eps |"), outcome.out());
         List<String> runs = Files.readAllLines(folder.resolve("whole/runs.csv"));
@@ -130,7 +130,7 @@ class SweepTest {
     }
 
     @Test
-    void partsMakeUpTheWholeAndNothingElseDoes() throws IOException {
+    void onlyACompleteSetOfPartsIsMerged() throws IOException {
         run("whole", "--quiet").expect(ExitCodes.OK);
         for (int part = 1; part <= 3; part++) {
             run("part-" + part, "--shard", part + "/3", "--quiet").expect(ExitCodes.OK);
@@ -159,7 +159,7 @@ class SweepTest {
     }
 
     @Test
-    void verifyTellsWhatDiffers() throws IOException {
+    void verifyListsTheDifferences() throws IOException {
         run("whole", "--only", "k=2,eps=0|0.1", "--quiet").expect(ExitCodes.OK);
         String whole = folder.resolve("whole").toString();
         assertTrue(egoist("verify", whole, "--quiet").expect(ExitCodes.OK).out().startsWith("same: 32 cells"));
@@ -195,7 +195,8 @@ class SweepTest {
     @Test
     void oneFailedCellDoesNotStopTheOthers() throws IOException {
         Path out = folder.resolve("partial");
-        Run partial = egoist(new Unlucky(), "run", file, "--only", "k=2,eps=0,game.epochs=3", "--out", out.toString());
+        Run partial =
+                egoist(new OneCellFails(), "run", file, "--only", "k=2,eps=0,game.epochs=3", "--out", out.toString());
         partial.expect(SimExitCodes.PARTIAL);
         assertTrue(partial.err().contains("8 cells: 7 ok, 1 failed, 0 skipped"), partial.err());
         assertTrue(partial.err().contains("failed: no luck today"), partial.err());
@@ -212,14 +213,21 @@ class SweepTest {
     void failFastStopsAtTheFirstFailure() {
         Path out = folder.resolve("fast");
         Run stopped = egoist(
-                new Doomed(), "run", file, "--only", "k=2,eps=0,game.epochs=3", "--fail-fast", "--out", out.toString());
+                new FirstCellFails(),
+                "run",
+                file,
+                "--only",
+                "k=2,eps=0,game.epochs=3",
+                "--fail-fast",
+                "--out",
+                out.toString());
         stopped.expect(ExitCodes.USAGE);
         assertTrue(stopped.err().contains("8 cells: 0 ok, 1 failed, 7 skipped"), stopped.err());
         assertTrue(stopped.err().contains("stopped at the first failure (--fail-fast)"), stopped.err());
     }
 
     /** An engine that fails the first cell and blocks the others until they are stopped. */
-    private static final class Doomed implements Engine {
+    private static final class FirstCellFails implements Engine {
         private final ExperimentRunner runner = new ExperimentRunner(2);
 
         @Override
@@ -251,7 +259,7 @@ class SweepTest {
     }
 
     /** An engine that fails one cell. */
-    private static final class Unlucky implements Engine {
+    private static final class OneCellFails implements Engine {
         private final ExperimentRunner runner = new ExperimentRunner(2);
 
         @Override
@@ -281,7 +289,7 @@ class SweepTest {
     }
 
     @Test
-    void badAxesAndConditionsAreTold() {
+    void badAxesAndConditionsAreReported() {
         Run axis = run("no", "--set", "sweep.network.loss=[0, 2]").expect(ExitCodes.USAGE);
         assertTrue(
                 axis.err().contains("axis network.loss: E014 network.loss: must be a number from 0 to 1"), axis.err());

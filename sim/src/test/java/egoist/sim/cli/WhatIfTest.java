@@ -23,7 +23,7 @@ class WhatIfTest {
      * as the line.
      */
     @Test
-    void tellsWhatMoreLinksWouldDo() throws IOException {
+    void showsTheEffectOfMoreLinks() throws IOException {
         Path file = Files.writeString(folder.resolve("mine.csv"), """
                 0.000,10.000,100.000,200.000
                 10.000,0.000,20.000,300.000

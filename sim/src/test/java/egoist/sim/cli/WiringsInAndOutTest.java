@@ -64,7 +64,7 @@ class WiringsInAndOutTest {
     }
 
     @Test
-    void linksOfOneWorldInOthersAreWarnedOf() throws IOException {
+    void reusingLinksWithOtherSeedsWarns() throws IOException {
         StringBuilder ring = new StringBuilder("from,to\n");
         for (int peer = 0; peer < 12; peer++) {
             ring.append(peer).append(',').append((peer + 1) % 12).append('\n');
@@ -91,7 +91,7 @@ class WiringsInAndOutTest {
     }
 
     @Test
-    void theListTellsWhatTheParametersOfAPolicyAre() {
+    void listPrintsTheParametersOfAPolicy() {
         String said =
                 Run.egoist("list", "policies", "wirings").expect(ExitCodes.OK).out();
         assertTrue(said.contains("any table with columns from,to, or GraphML") && said.contains("whose links"), said);
@@ -99,7 +99,7 @@ class WiringsInAndOutTest {
 
     /** Most rival policies use links in both directions, and the file must record that. */
     @Test
-    void linksUsedBothWaysAreSoAgain() throws IOException {
+    void linksUsedBothWaysSurviveExport() throws IOException {
         Path rivals = run("rivals", 2, "perigee-subset, x-bot");
         Path again = run("again", 2, "{policy: wirings, file: rivals/wirings.csv, of: perigee-subset}");
         assertEquals(costs(rivals, "perigee-subset"), costs(again, "wirings"));
@@ -129,7 +129,7 @@ class WiringsInAndOutTest {
     }
 
     @Test
-    void graphsGoOutAndComeBack() throws IOException {
+    void graphsSurviveExportAndImport() throws IOException {
         Run.egoist("plot", run.toString(), "--format", "graphml").expect(ExitCodes.OK);
         String graph = "first/plots/links.delay.n12.k2.k-closest.seed-0.graphml";
         Path again = run("again", 1, "{policy: wirings, file: " + graph + "}");

@@ -15,7 +15,7 @@ class BackgroundValueTest {
     }
 
     @Test
-    void failuresKeepTheirKind() {
+    void failuresKeepTheirType() {
         BackgroundValue<String> starved = new BackgroundValue<>("starved", () -> {
             throw new OutOfMemoryError("Java heap space");
         });

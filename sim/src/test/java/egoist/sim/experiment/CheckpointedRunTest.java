@@ -29,7 +29,7 @@ class CheckpointedRunTest {
     private Path file;
     private Scenario scenario;
     private Cell cell;
-    private final List<String> told = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
 
     @BeforeEach
     void makePlan() throws IOException {
@@ -73,17 +73,17 @@ class CheckpointedRunTest {
 
             @Override
             public void resumed(Cell which, long nowMicros) {
-                told.add("resumed at " + nowMicros);
+                events.add("resumed at " + nowMicros);
             }
 
             @Override
             public void notWritten(Cell which, IOException cause) {
-                told.add("not written");
+                events.add("not written");
             }
 
             @Override
             public void notUsed(Cell which, IOException cause) {
-                told.add("not used: " + cause.getMessage());
+                events.add("not used: " + cause.getMessage());
             }
         };
     }
@@ -121,7 +121,7 @@ class CheckpointedRunTest {
     }
 
     @Test
-    void stoppedAgainAndAgainItGoesOnFromWhereItWas() {
+    void resumesAfterEveryStop() {
         Replication expected = run(CellWatch.NONE, Integer.MAX_VALUE);
         for (int stops = 0; stops < 4; stops++) {
             assertNull(run(watch("me"), 40));
@@ -129,11 +129,11 @@ class CheckpointedRunTest {
         assertSame(expected, run(watch("me"), Integer.MAX_VALUE));
         assertEquals(
                 List.of("resumed at 40000000", "resumed at 80000000", "resumed at 120000000", "resumed at 160000000"),
-                told);
+                events);
     }
 
     @Test
-    void soDoesTheFloodWorkload() throws IOException {
+    void theFloodWorkloadResumesToo() throws IOException {
         plan("""
             mode: protocol
             workload: flood
@@ -150,14 +150,14 @@ class CheckpointedRunTest {
             assertNull(run(watch("me"), 25));
         }
         assertSame(expected, run(watch("me"), Integer.MAX_VALUE));
-        assertEquals(3, told.size(), told.toString());
+        assertEquals(3, events.size(), events.toString());
     }
 
     /**
      * With this many peers a background thread computes the paths of a sample, even while the run is being stopped.
      */
     @Test
-    void samplesComputedAsideAreTheSameAndNoneIsLost() throws IOException {
+    void backgroundSamplesAreTheSameAndNoneIsLost() throws IOException {
         plan("""
             mode: protocol
             peers: 140
@@ -175,27 +175,28 @@ class CheckpointedRunTest {
         assertSame(expected, run(CellWatch.NONE, Integer.MAX_VALUE, 2));
         assertNull(run(watch("me"), 10, 2));
         assertSame(expected, run(watch("me"), Integer.MAX_VALUE, 2));
-        assertEquals(List.of("resumed at 10000000"), told);
+        assertEquals(List.of("resumed at 10000000"), events);
     }
 
     @Test
-    void whatCannotBeUsedIsToldAndStaysAndTheCellBeginsAnew() throws IOException {
+    void anUnusableCheckpointIsReportedAndKeptAndTheCellRestarts() throws IOException {
         Replication expected = run(CellWatch.NONE, Integer.MAX_VALUE);
         assertNull(run(watch("me"), 50));
         byte[] unused = Files.readAllBytes(file);
         assertSame(expected, run(watch("another"), Integer.MAX_VALUE));
-        assertTrue(told.get(0).contains("another scenario"), told.toString());
-        assertTrue(told.get(0).endsWith("; the file is kept as " + file + ".unused-1"), told.toString());
+        assertTrue(events.get(0).contains("another scenario"), events.toString());
+        assertTrue(events.get(0).endsWith("; the file is kept as " + file + ".unused-1"), events.toString());
         assertArrayEquals(unused, Files.readAllBytes(Path.of(file + ".unused-1")));
         Files.write(file, new byte[] {1, 2, 3});
         assertSame(expected, run(watch("me"), Integer.MAX_VALUE));
-        assertTrue(told.get(1).contains("damaged") && told.get(1).endsWith(".unused-2"), told.toString());
+        assertTrue(events.get(1).contains("damaged") && events.get(1).endsWith(".unused-2"), events.toString());
     }
 
     @Test
     void aDiskThatCannotBeWrittenToDoesNotStopTheRun() throws IOException {
         Files.writeString(folder.resolve("cells"), "a file where the folder should be");
         assertSame(run(CellWatch.NONE, Integer.MAX_VALUE), run(watch("me"), Integer.MAX_VALUE));
-        assertTrue(told.size() > 10 && told.stream().allMatch(each -> each.equals("not written")), told.toString());
+        assertTrue(
+                events.size() > 10 && events.stream().allMatch(each -> each.equals("not written")), events.toString());
     }
 }

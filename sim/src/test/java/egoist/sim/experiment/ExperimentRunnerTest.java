@@ -53,7 +53,7 @@ class ExperimentRunnerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4})
-    void handsResultsOverInOrderWhateverTheThreads(int threads) {
+    void deliversResultsInOrderOnAnyNumberOfThreads(int threads) {
         Recorder recorder = new Recorder();
         CountDownLatch last = new CountDownLatch(threads > 1 ? 1 : 0);
         boolean all = new ExperimentRunner(threads)

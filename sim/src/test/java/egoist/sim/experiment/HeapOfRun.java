@@ -19,7 +19,7 @@ final class HeapOfRun implements CellWatch {
 
     private final int peers;
     private final AtomicInteger turns = new AtomicInteger();
-    private long most;
+    private long peak;
 
     private HeapOfRun(int peers) {
         this.peers = peers;
@@ -60,7 +60,7 @@ final class HeapOfRun implements CellWatch {
         if (new Experiment(grid, grid.cells(), 1, heap).run(cell, heap::stopped) == null) {
             throw new IllegalStateException("the cell did not finish");
         }
-        return heap.most - before;
+        return heap.peak - before;
     }
 
     private static long usedBytes() {
@@ -71,19 +71,19 @@ final class HeapOfRun implements CellWatch {
     @Override
     public void advanced(Cell cell, Simulator simulator, long durationMicros) {
         if (simulator.nowMicros() * 10 % durationMicros == 0) {
-            look();
+            sampleHeap();
         }
     }
 
     /** Samples the heap periodically; a game calls this once per turn. */
     private boolean stopped() {
         if (turns.incrementAndGet() % (2 * peers) == peers) {
-            look();
+            sampleHeap();
         }
         return false;
     }
 
-    private void look() {
-        most = Math.max(most, usedBytes());
+    private void sampleHeap() {
+        peak = Math.max(peak, usedBytes());
     }
 }

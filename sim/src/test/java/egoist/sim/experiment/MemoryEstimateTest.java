@@ -22,14 +22,14 @@ class MemoryEstimateTest {
     @ParameterizedTest
     @CsvSource({"300, 2, best-response", "300, 5, best-response", "300, 20, best-response", "150, 5, full-mesh"})
     @Tag("live")
-    void ofASimulationIsWithinAFactorOfTwo(int peers, int links, String policy)
+    void isWithinAFactorOfTwoForASimulation(int peers, int links, String policy)
             throws IOException, InterruptedException {
         compare(peers, links, policy, "mode: protocol", "duration: 200s", "warmup: 60s");
     }
 
     @Test
     @Tag("live")
-    void ofThePlainEngineToo() throws IOException, InterruptedException {
+    void isWithinAFactorOfTwoForThePlainEngine() throws IOException, InterruptedException {
         compare(300, 5, "best-response", "mode: protocol", "engine: plain", "duration: 200s", "warmup: 60s");
     }
 
@@ -46,19 +46,20 @@ class MemoryEstimateTest {
     @Tag("experiment")
     @ParameterizedTest
     @CsvSource({"1000, 5, best-response"})
-    void ofALargeSimulationToo(int peers, int links, String policy) throws IOException, InterruptedException {
+    void isWithinAFactorOfTwoForALargeSimulation(int peers, int links, String policy)
+            throws IOException, InterruptedException {
         compare(peers, links, policy, "mode: protocol", "duration: 200s", "warmup: 60s");
     }
 
     @ParameterizedTest
     @CsvSource({"1000, 5, k-closest", "1500, 2, k-random", "600, 5, full-mesh", "300, 8, best-response"})
     @Tag("live")
-    void ofAGameIsWithinAFactorOfTwo(int peers, int links, String policy) throws IOException, InterruptedException {
+    void isWithinAFactorOfTwoForAGame(int peers, int links, String policy) throws IOException, InterruptedException {
         compare(peers, links, policy, "mode: game", "game: {epochs: 20}");
     }
 
     @Test
-    void tellsOfNoTablesWhereNoneAreKept() throws IOException {
+    void mentionsNoTablesIfNoneAreCached() throws IOException {
         Path file = Files.writeString(
                 folder.resolve("large.yaml"),
                 "mode: game\npeers: 5000\nk: 5\npolicies: [k-closest]\nnetwork: {latency: geographic}\n");

@@ -137,7 +137,7 @@ class PropagationInProtocolTest {
 
     /** All messages are in flight at once while the simulation continues. */
     @Test
-    void aLivingOverlayCarriesEveryMessage() {
+    void aRunningOverlayCarriesEveryMessage() {
         FloodWorkload workload = new FloodWorkload(PEERS, true);
         int[] sources = IntStream.range(0, PEERS).toArray();
         Relaying serial = new Relaying(20_000, 3_000, false, false);

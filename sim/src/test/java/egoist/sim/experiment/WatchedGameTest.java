@@ -24,7 +24,7 @@ class WatchedGameTest {
     private Path folder;
 
     private final List<GameProgress> seen = new ArrayList<>();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
 
     private Replication run(String more) throws IOException {
         Path written = Files.writeString(folder.resolve("s.yaml"), """
@@ -39,12 +39,12 @@ class WatchedGameTest {
         CellWatch watch = new CellWatch() {
             @Override
             public void began(Cell which) {
-                told.add("began");
+                events.add("began");
             }
 
             @Override
             public void ended(Cell which) {
-                told.add("ended after " + seen.size());
+                events.add("ended after " + seen.size());
             }
 
             @Override
@@ -57,12 +57,12 @@ class WatchedGameTest {
     }
 
     @Test
-    void everyTurnOfEveryEpochIsTold() throws IOException {
+    void everyTurnOfEveryEpochIsReported() throws IOException {
         Replication run = run("");
         assertTrue(run.value(ResultColumn.UNCONVERGED) == 1);
         assertEquals(20 * run.samples().size(), seen.size());
         assertEquals(new GameProgress(run.samples().size() - 1, 40, true, 20, 20, 0, 1), seen.get(seen.size() - 1));
-        assertEquals(List.of("began", "ended after " + seen.size()), told);
+        assertEquals(List.of("began", "ended after " + seen.size()), events);
         assertGrowing();
     }
 

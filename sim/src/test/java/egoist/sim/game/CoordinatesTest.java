@@ -24,10 +24,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CoordinatesTest {
     private static final int PEERS = 40;
 
-    private static GameResult play(WiringPolicy policy, CostTable world, CostTable foretold, Map<String, ?> values) {
+    private static GameResult play(WiringPolicy policy, CostTable world, CostTable predicted, Map<String, ?> values) {
         GameConfig config = GameConfig.from(new Parameters(GameConfig.parameters(), values));
         GameResult result = new WiringGame(config, policy, world, 3, null, 1_000_000_000, new SeedStreams(4))
-                .foreseeing(foretold)
+                .foreseeing(predicted)
                 .play(() -> false);
         assertNotNull(result);
         return result;
@@ -39,7 +39,7 @@ class CoordinatesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void decidesByTheCoordinatesAndPaysTheTruth(long seed) {
+    void decidesByCoordinatesAndPaysTrueCosts(long seed) {
         CostTable world = PlaneWorld.of(PEERS, seed);
         CostTable wrong = PlaneWorld.of(PEERS, seed + 100);
         Map<String, ?> values = Map.of("source", "coordinates", "epochs", 3);
@@ -77,7 +77,7 @@ class CoordinatesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void candidatesAreHalfTheNearestHalfByLot(long seed) {
+    void candidatesAreHalfNearestAndHalfRandom(long seed) {
         CostTable world = PlaneWorld.of(PEERS, seed);
         int[] present = IntStream.range(0, PEERS).toArray();
         int[] row = world.row(5, 0, new int[PEERS]);

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class GameProgressTest {
     @Test
-    void aGameThatMayRestIsForetoldToDoSoAndCountsOnWhenItDoesNot() {
+    void assumesConvergenceAndKeepsAdvancingWithoutIt() {
         assertEquals((5 + 4) / (5 + 9.0), new GameProgress(4, 40, true, 300, 300).share(), 1e-9);
         double before = 0;
         for (int epoch = 0; epoch < 40; epoch++) {
@@ -33,7 +33,7 @@ class GameProgressTest {
     }
 
     @Test
-    void tellsEpochAndTurnAsPeopleCount() {
+    void printsEpochsCountedFromOne() {
         GameProgress progress = new GameProgress(2, 40, true, 1200, 5000);
         assertEquals("epoch 3 of 40, turn 1200 of 5000", progress.toString());
         assertEquals("epoch 3/40, turn 1200/5000", progress.brief());

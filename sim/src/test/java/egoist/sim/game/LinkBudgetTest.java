@@ -58,7 +58,7 @@ class LinkBudgetTest {
 
     @ParameterizedTest
     @MethodSource("thoseThatKeepToK")
-    void linksUsedBothWaysStandBothWaysAndOthersDoNot(Registry.Entry<WiringPolicy> entry) {
+    void onlyLinksUsedBothWaysAppearInBothDirections(Registry.Entry<WiringPolicy> entry) {
         WiringPolicy policy = entry.create(Map.of());
         GameResult result = play(policy, PlaneWorld.of(PEERS, 6), 4);
         Overlay overlay = result.overlay();

@@ -46,7 +46,7 @@ class MisbehaviourTest {
     }
 
     @Test
-    void aLargerShareHoldsASmallerOne() {
+    void aLargerShareIncludesThePeersOfASmallerOne() {
         BitSet few = misbehaviour(Map.of("share", 0.1)).peers(50, new SeedStreams(3));
         BitSet many = misbehaviour(Map.of("share", 0.4)).peers(50, new SeedStreams(3));
         assertEquals(5, few.cardinality());
@@ -100,7 +100,7 @@ class MisbehaviourTest {
     /** A peer that hides all its links is never used as a relay. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void whoHidesAllLinksRelaysNothingAndAllArrivesStill(long seed) {
+    void aPeerThatHidesAllLinksRelaysNothingAndLosesNothing(long seed) {
         GameResult result = play(seed, claims(seed, Map.of("share", 0.1, "hide", 1.0, "relay", false)));
         EpochSample last = result.samples().get(result.samples().size() - 1);
         assertEquals(0, last.costs().unreachablePairs(), "seed " + seed);
@@ -108,7 +108,7 @@ class MisbehaviourTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void whoRefusesToRelayCutsPathsThatOthersBelieveIn(long seed) {
+    void aPeerThatRefusesToRelayBreaksAnnouncedPaths(long seed) {
         GameResult result = play(seed, claims(seed, Map.of("share", 0.1, "relay", false)));
         EpochSample last = result.samples().get(result.samples().size() - 1);
         assertTrue(last.costs().unreachablePairs() > 0, "seed " + seed);

@@ -62,7 +62,7 @@ class WiringGameTest {
     }
 
     @Test
-    void heuristicsComeToRestAtOnce() {
+    void heuristicsConvergeAtOnce() {
         CostTable world = PlaneWorld.of(20, 7);
         for (WiringPolicy policy : new WiringPolicy[] {new KRandom(), new KClosest(), new KRegular(), new FullMesh()}) {
             GameResult result = play(policy, world, 3, 7, Map.of());
@@ -194,7 +194,7 @@ class WiringGameTest {
     }
 
     @Test
-    void startsOfAPolicyThatNeedsTheRingStayItsOwn() {
+    void aPolicyThatNeedsTheRingIgnoresTheStartSetting() {
         CostTable world = PlaneWorld.of(20, 3);
         assertArrayEquals(
                 play(new KRandom(), world, 3, 3, Map.of()).wirings(),

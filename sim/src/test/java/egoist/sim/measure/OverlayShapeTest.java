@@ -74,7 +74,7 @@ class OverlayShapeTest {
     }
 
     @Test
-    void noPathsNoFigures() {
+    void withoutPathsThereAreNoFigures() {
         OverlayShape shape = OverlayShape.of(
                 new Overlay(2, 1), new int[] {0, 1}, world(new int[][] {{-1, 5}, {5, -1}}), 0, Integer.MAX_VALUE);
         assertEquals(0, shape.directedLinks());

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class PathQuantilesTest {
     @Test
-    void ofALineOneWay() {
+    void measuresADirectedLine() {
         // 0 -> 1 -> 2: three of six ordered pairs have a path, costing 10, 20 and 30.
         Overlay line = new Overlay(3, 1);
         line.add(0, 1, 10);
@@ -26,7 +26,7 @@ class PathQuantilesTest {
     }
 
     @Test
-    void ofWidths() {
+    void measuresBandwidths() {
         Overlay ring = new Overlay(3, 1);
         ring.add(0, 1, 5);
         ring.add(1, 2, 7);
@@ -37,7 +37,7 @@ class PathQuantilesTest {
     }
 
     @Test
-    void ofNothing() {
+    void isEmptyWithoutLinks() {
         assertArrayEquals(new long[0], PathQuantiles.of(new Overlay(4, 1), PathAlgebra.ADDITIVE));
     }
 
@@ -51,7 +51,7 @@ class PathQuantilesTest {
     }
 
     @Test
-    void sampledSourcesStandForAll() {
+    void sampledSourcesApproximateAll() {
         int n = 2000;
         Overlay ring = new Overlay(n, 1);
         for (int peer = 0; peer < n; peer++) {

@@ -74,7 +74,7 @@ class GeographicLatencyTest {
     }
 
     @Test
-    void cityTableIsSound() {
+    void cityTableIsValid() {
         Set<String> names = new HashSet<>();
         for (City city : Cities.WORLD.all()) {
             assertTrue(names.add(city.name()), "twice: " + city.name());
@@ -89,7 +89,7 @@ class GeographicLatencyTest {
     }
 
     @Test
-    void tenThousandPeersNeedNoSquareOfThem() {
+    void tenThousandPeersNeedNoQuadraticMemory() {
         World world = Worlds.world("geographic", Map.of(), 10_000, 1);
         int[] row = new int[10_000];
         world.delayRow(9_999, 0, row);

@@ -88,7 +88,7 @@ class HeavyTailedJitterTest {
     }
 
     @Test
-    void messagesMeetQueuesThatNeverSaveTime() {
+    void queueingDelayIsNeverNegative() {
         JitterModel.Jitter jitter = jitter(Map.of(), 4);
         double[] extra = new double[50_000];
         for (int i = 0; i < 50_000; i++) {
@@ -117,7 +117,7 @@ class HeavyTailedJitterTest {
     }
 
     @Test
-    void settingsThatDoNotGoTogetherAreRefused() {
+    void conflictingSettingsAreRefused() {
         assertThrows(IllegalArgumentException.class, () -> jitter(Map.of("median", 0.5, "p90", 0.1), 1));
         assertThrows(IllegalArgumentException.class, () -> jitter(Map.of("p90", 5, "p99", 1), 1));
         assertThrows(

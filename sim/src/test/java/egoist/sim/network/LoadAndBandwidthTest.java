@@ -140,7 +140,7 @@ class LoadAndBandwidthTest {
     }
 
     @Test
-    void measuredBandwidthsKeepTheirGapsAndSaySo() throws IOException {
+    void missingBandwidthsAreKeptAndReported() throws IOException {
         BandwidthModel model = BandwidthModels.registry()
                 .get("matrix")
                 .create(Map.of("file", write("nan,2.5,nan\n1,nan,3\n0,7,nan\n")));

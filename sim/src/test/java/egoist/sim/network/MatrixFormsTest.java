@@ -52,7 +52,7 @@ class MatrixFormsTest {
                 "0,1.500000000000000000000000\n0020,0\n",
                 "999,1.5\n20,999\n"
             })
-    void formsOfTheSameMatrix(String content) throws IOException {
+    void allSpellingsGiveTheSameMatrix(String content) throws IOException {
         Matrix matrix = Matrix.read(write(content), Wanted.LATENCY);
         assertEquals(2, matrix.size());
         assertArrayEquals(new int[] {-1, 750}, matrix.row(0));

@@ -27,7 +27,7 @@ class MatrixLatencyTest {
     }
 
     /** Writes a matrix whose round trip from a to b is 10 a + b, so that every delay identifies its rows. */
-    private String telling(int size) throws IOException {
+    private String identifyingMatrix(int size) throws IOException {
         StringBuilder text = new StringBuilder();
         for (int a = 0; a < size; a++) {
             for (int b = 0; b < size; b++) {
@@ -41,7 +41,7 @@ class MatrixLatencyTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
     void peersSitOnDifferentRowsAndHaveTheirDelays(long seed) throws IOException {
-        World world = Worlds.world("matrix", Map.of("file", telling(9)), 6, seed);
+        World world = Worlds.world("matrix", Map.of("file", identifyingMatrix(9)), 6, seed);
         int[] rows = world.rows();
         assertEquals(6, Arrays.stream(rows).distinct().count());
         for (int a = 0; a < 6; a++) {
@@ -53,7 +53,7 @@ class MatrixLatencyTest {
 
     @Test
     void everyRowIsDrawnAboutEquallyOften() throws IOException {
-        Network network = Worlds.network("matrix", Map.of("file", telling(9)));
+        Network network = Worlds.network("matrix", Map.of("file", identifyingMatrix(9)));
         int[] drawn = new int[9];
         for (long seed = 0; seed < 900; seed++) {
             for (int row : network.world(3, new SeedStreams(seed)).rows()) {
@@ -67,13 +67,13 @@ class MatrixLatencyTest {
 
     @Test
     void firstRowsComeInOrder() throws IOException {
-        World world = Worlds.world("matrix", Map.of("file", telling(9), "choose", "first"), 4, 1);
+        World world = Worlds.world("matrix", Map.of("file", identifyingMatrix(9), "choose", "first"), 4, 1);
         assertArrayEquals(new int[] {0, 1, 2, 3}, world.rows());
     }
 
     @Test
     void virtualPeersShareRowsEvenlyAndAddAccessDelays() throws IOException {
-        World world = Worlds.world("matrix", Map.of("file", telling(5), "choose", "virtual"), 23, 1);
+        World world = Worlds.world("matrix", Map.of("file", identifyingMatrix(5), "choose", "virtual"), 23, 1);
         int[] rows = world.rows();
         for (int row = 0; row < 5; row++) {
             int at = row;
@@ -111,7 +111,7 @@ class MatrixLatencyTest {
     }
 
     @Test
-    void linksNobodyMeasuredCannotBeChosenUnderAnyMetric() throws IOException {
+    void unmeasuredLinksCannotBeChosenUnderAnyMetric() throws IOException {
         String file = write("gaps.csv", "0,1,2,nan\n1,0,3,nan\n2,3,0,nan\n4,4,4,0\n");
         World world = Worlds.world("matrix", Map.of("file", file, "choose", "first"), 4, 1);
         assertEquals(-1, world.delayMicros(0, 3, 0));

@@ -39,7 +39,7 @@ class SampleNetworksTest {
         "wondernetwork-pings-grouped-cut-40.csv, 40",
         "wonderproxy-names-matrix-cut-50.csv, 50"
     })
-    void everyFormIsANetworkOfItsOwn(String file, int peers) {
+    void everyFormatCanBeTheNetwork(String file, int peers) {
         Path path = PublicData.path("data-forms/" + file);
         Network network = Worlds.network("matrix", Map.of("file", path.toString()));
         assertEquals(peers, network.latency().maxPeers());

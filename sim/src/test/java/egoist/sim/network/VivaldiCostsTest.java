@@ -57,7 +57,7 @@ class VivaldiCostsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void foretellsDelaysOfAPlane(long seed) {
+    void predictsDelaysInAPlane(long seed) {
         LinkCosts truth = plane(80, seed);
         double error = medianError(truth, new VivaldiCosts(truth, new SplitMix64(seed)));
         assertTrue(error < 0.08, "seed " + seed + ": " + error);

@@ -17,7 +17,7 @@ class BroadcastClaimTest {
     private Path folder;
 
     @Test
-    void maxMinHasTheLeastBadWorstTransfer() throws IOException {
+    void maxMinHasTheFastestWorstTransfer() throws IOException {
         Measures measures = Measures.of("broadcast.yaml", folder, "seeds=4", "game.epochs=5");
         double worst = measures.of("max-min-broadcast", 4, "broadcast-finish-s", "worst");
         double flow = measures.of("max-min-broadcast", 4, "broadcast-flow-mbps", "least");

@@ -73,7 +73,7 @@ class ChurnTest {
     }
 
     @Test
-    void donatedLinksPayOnceManyComeAndGo() throws IOException {
+    void donatedLinksPayOffUnderHighChurn() throws IOException {
         Map<String, Double> restless = run("5");
         double cost = toBestResponse(restless, "hybrid-best-response", "cost");
         double unreachable = toBestResponse(restless, "hybrid-best-response", "unreachable-share");
@@ -90,7 +90,7 @@ class ChurnTest {
     }
 
     @Test
-    void inQuietTimesTheyCostSomething() throws IOException {
+    void donatedLinksRaiseTheCostUnderLowChurn() throws IOException {
         Map<String, Double> quiet = run("0.01");
         double cost = toBestResponse(quiet, "hybrid-best-response", "cost");
         double efficiency = toBestResponse(quiet, "hybrid-best-response", "efficiency-per-ms");

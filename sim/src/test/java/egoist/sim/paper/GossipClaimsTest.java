@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reproduces published results of publish-subscribe simulators on equivalent random meshes. */
 class GossipClaimsTest {
-    private static final int MOST_LINKS = 12;
+    private static final int MAX_LINKS = 12;
     private static final int MESSAGES = 60;
     private static final int SEEDS = 3;
 
@@ -27,7 +27,7 @@ class GossipClaimsTest {
      * message.
      */
     private static RandomMesh mesh(int peers, long seed) {
-        return RandomMesh.of(peers, peer -> peer % 3 == 2 ? 5 : 6, MOST_LINKS, seed, (from, to, atMicros) -> {
+        return RandomMesh.of(peers, peer -> peer % 3 == 2 ? 5 : 6, MAX_LINKS, seed, (from, to, atMicros) -> {
             long pair = (long) Math.min(from, to) * peers + Math.max(from, to);
             double base = 10_000 + 140_000 * new SplittableRandom(seed + pair).nextDouble();
             double more = new SplittableRandom(seed ^ (pair << 32) + 2 * atMicros + (from < to ? 1 : 0)).nextDouble();
@@ -109,7 +109,7 @@ class GossipClaimsTest {
 
     private static double deliveries(IntUnaryOperator least) {
         Relaying relaying = new Relaying(12_000, micros(10, 38), false, false);
-        RandomMesh mesh = RandomMesh.of(1000, least, MOST_LINKS, 1, (from, to, atMicros) -> 100_000);
+        RandomMesh mesh = RandomMesh.of(1000, least, MAX_LINKS, 1, (from, to, atMicros) -> 100_000);
         LongStream.Builder times = LongStream.builder();
         for (int message = 0; message < MESSAGES; message++) {
             int publisher = message * mesh.peers() / MESSAGES;

@@ -117,14 +117,14 @@ class PerigeeClaimsTest {
      * and 36 % after 96 rounds.
      */
     @Test
-    void aThirdInItsOwnWorld() throws IOException {
+    void gainsAThirdOnThePapersNetwork() throws IOException {
         gains(world(), 0.21, 0.31);
     }
 
     /** With measured delays, which are correlated between pairs, the gain is half as large. */
     @Test
     @Tag("public-data")
-    void halfOfThatBetweenMeasuredCities() throws IOException {
+    void gainsHalfAsMuchBetweenMeasuredCities() throws IOException {
         String cities = PublicData.file("wondernetwork-2018-242-avg.csv.gz");
         gains("{model: matrix, file: " + cities + ", choose: virtual}", 0.12, 0.15);
     }

@@ -33,7 +33,7 @@ class RivalsUnderLiesTest {
     }
 
     @Test
-    void boastingDoesMoreHarmThanComplaining() throws IOException {
+    void understatingCostsDoesMoreHarmThanOverstating() throws IOException {
         Measures boasts = under("0.1");
         Measures complaints = under("10");
         for (String policy : POLICIES) {

@@ -56,7 +56,7 @@ class TimeLeftTest {
     }
 
     @Test
-    void aLongCellUnderWayForetellsItsOwnRestAndThatOfItsLike() {
+    void aRunningCellPredictsItsOwnTimeAndThatOfSimilarCells() {
         TimeLeft left = afterTheQuickOnes(1);
         underWay(left, slow.get(0), 0.001, 0.1);
         assertEquals(540 + 2 * 600, left.seconds(63), 1e-6);
@@ -64,7 +64,7 @@ class TimeLeftTest {
     }
 
     @Test
-    void cellsRunElsewhereForetellTheirLike() {
+    void remoteCellsPredictSimilarCells() {
         TimeLeft left = new TimeLeft(grid, grid.cells(), 2);
         assertTrue(Double.isNaN(left.seconds(20)), "starting up tells nothing");
         quick.forEach(cell -> left.ran(cell, 1));
@@ -87,14 +87,14 @@ class TimeLeftTest {
     }
 
     @Test
-    void aCellThatWentOnFromACheckpointIsForetoldByItsPaceSince() {
+    void aResumedCellIsPredictedFromItsSpeedSinceResuming() {
         TimeLeft left = afterTheQuickOnes(1);
         underWay(left, slow.get(0), 0.8, 0.9);
         assertEquals(60 + 2 * 600, left.seconds(63), 1e-6);
     }
 
     @Test
-    void aCellOfWhichNothingIsKnownYetTakesAsLongAsItsLike() {
+    void aCellWithoutProgressTakesAsLongAsSimilarCells() {
         TimeLeft left = afterTheQuickOnes(1);
         underWay(left, slow.get(0), 1);
         left.ended(slow.get(0), 103);
@@ -103,7 +103,7 @@ class TimeLeftTest {
     }
 
     @Test
-    void nothingIsToldBeforeAnythingIsKnown() {
+    void thereIsNoEstimateWithoutData() {
         TimeLeft left = new TimeLeft(grid, grid.cells(), 1);
         left.began(slow.get(0), 0);
         assertTrue(Double.isNaN(left.seconds(5)));

@@ -111,7 +111,7 @@ class BadScenariosTest {
     }
 
     @Test
-    void aLineOfOneMebibyteIsReadWithoutTrouble(@TempDir Path directory) throws IOException {
+    void aLineOfOneMebibyteIsRead(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("long.yaml");
         Files.writeString(file, "name: " + "x".repeat((1 << 20) - 6));
         assertEquals(
@@ -125,14 +125,14 @@ class BadScenariosTest {
     }
 
     @Test
-    void missingFilesAndDirectoriesAreTold(@TempDir Path directory) {
+    void missingFilesAndDirectoriesAreReported(@TempDir Path directory) {
         Path missing = directory.resolve("none.yaml");
         assertEquals(missing + ": E001: no such file", only(missing));
         assertEquals(directory + ": E001: is a directory, not a file", only(directory));
     }
 
     @Test
-    void anUnreadableFileIsTold(@TempDir Path directory) throws IOException {
+    void anUnreadableFileIsReported(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("secret.yaml"), "peers: 20");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("---------"));
         assumeFalse(Files.isReadable(file), "this user may read every file");

@@ -300,7 +300,7 @@ class EverySettingTest {
     /** The links of k-regular depend on no setting, so that a change of the measures is the application's own. */
     @ParameterizedTest
     @EnumSource(names = {"GAME", "PROTOCOL"})
-    void everyApplicationUsesTheWorldOrSaysThatItDoesNot(Mode mode) {
+    void everyApplicationUsesTheWorldOrReportsThatItDoesNot(Mode mode) {
         Map<String, String> changes = Map.of(
                 "misbehaviour.relay", "misbehaviour={share: 0.4, relay: false}",
                 "network.bandwidth.mbps", "network.bandwidth={model: constant, mbps: 1}",

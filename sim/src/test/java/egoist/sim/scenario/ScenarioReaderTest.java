@@ -107,7 +107,7 @@ class ScenarioReaderTest {
     }
 
     @Test
-    void everyShippedScenarioIsSound() throws IOException {
+    void everyShippedScenarioIsValid() throws IOException {
         List<Path> files;
         try (Stream<Path> listing = Files.list(Path.of("../scenarios"))) {
             files = listing.filter(file -> file.toString().endsWith(".yaml"))
@@ -140,14 +140,14 @@ class ScenarioReaderTest {
     }
 
     @Test
-    void timesMatterOnlyWhereTimePasses() throws IOException {
+    void timesAreCheckedOnlyInModeProtocol() throws IOException {
         assertEquals(List.of(), codes(SMALL, "duration=5m"));
         assertEquals(List.of("E104"), codes(SMALL, "duration=5m", "mode=protocol"));
         assertEquals(List.of("E104"), codes(SMALL, "sample=51m", "mode=protocol"));
     }
 
     @Test
-    void settingsOfTheOtherModeAreTold() throws IOException {
+    void settingsOfTheOtherModeAreReported() throws IOException {
         assertEquals(List.of(), unused("k=2"));
         assertEquals(List.of(), unused("duration=1h"));
         assertEquals(
@@ -164,7 +164,7 @@ class ScenarioReaderTest {
     }
 
     @Test
-    void theOptimumIsRefusedWhereItIsOutOfReach() throws IOException {
+    void theOptimumIsRefusedWhenTooSlow() throws IOException {
         assertEquals(List.of(), codes(SMALL, "policies=[best-response, optimal]", "peers=12", "k=3"));
         assertEquals(List.of("E120"), codes(SMALL, "policies=[best-response, optimal]", "peers=[12, 60]", "k=[2, 10]"));
     }

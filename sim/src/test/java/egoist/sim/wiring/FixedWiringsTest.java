@@ -55,7 +55,7 @@ class FixedWiringsTest {
     }
 
     @Test
-    void peersGoByNumberOrNameInTablesAsPeopleSaveThem() throws IOException {
+    void peersAreFoundByNumberOrNameInCommonSpellings() throws IOException {
         String expected = "[1][2][0, 1]";
         assertEquals(expected, links(read("from,to\n0,1\n1,2\n2,0\n2,1\n", "", 2, 0)));
         assertEquals(
@@ -97,7 +97,7 @@ class FixedWiringsTest {
                 "0,1;1,1;2,0 |:3: peer 1 has a link to itself",
                 "0,1;1,;2,0 |:3: a link needs two ends; one is empty",
             })
-    void mistakesAreTold(String rows, String message) {
+    void errorsAreReported(String rows, String message) {
         assertFails(message, "from,to\n" + rows.strip().replace(';', '\n') + "\n", "", 1, 0);
     }
 
