@@ -511,7 +511,7 @@
             </executions>
             <configuration>
               <notimestamp>true</notimestamp>
-              <excludePackageNames>egoist.protocol.wire,egoist.node.wire</excludePackageNames><!-- generated -->
+              <excludePackageNames>*.wire,*.internal</excludePackageNames><!-- generated code, and implementation -->
               <doclint>all,-missing</doclint>
               <quiet>true</quiet>
             </configuration>

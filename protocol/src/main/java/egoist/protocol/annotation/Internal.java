@@ -1,0 +1,18 @@
+package egoist.protocol.annotation;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a type or method that is public only because another package of Egoist needs it. It is left out of the Javadoc, and new
+ * programs should not use it. Those that were part of a release keep working.
+ *
+ * <p>Types in a package named {@code internal} are implementation too, and may change in any version.
+ */
+@Documented
+@Retention(RetentionPolicy.CLASS)
+@Target({ElementType.TYPE, ElementType.METHOD})
+public @interface Internal {}
