@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: applications
 description: >
-  What would applications get out of the overlay (technical report BUCS-TR-2007-013, section 6): transfers through all neighbours at once
-  and the most there can be, disjoint paths, and how long a game's updates travel? Wired for bandwidth and for delay.
+  How well does the overlay serve applications? Measures transfers through all neighbours at once and their upper bound, disjoint
+  paths, and the delay of a multiplayer game's updates, with links chosen for bandwidth and for delay. After section 6 of the
+  technical report BUCS-TR-2007-013.
 mode: game
 peers: 50
 k: [2, 5, 8]

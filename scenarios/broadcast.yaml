@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: broadcast
 description: >
-  n-way broadcast (INFOCOM 2008): everybody sends a large file to everybody by swarming over one overlay of links used both ways. Each
-  peer opens k / 2 links, so k = 4 is the paper's k = 2. Which wiring finishes first on average, and which has the least bad worst transfer?
+  Which policy is fastest, on average and in the worst case, when every peer sends a large file to all others by swarming? After
+  the INFOCOM 2008 paper on n-way broadcast. Links are used in both directions and each peer opens k / 2, so k = 4 here is the
+  paper's k = 2.
 mode: game
 peers: 15
 k: 4

@@ -1,11 +1,16 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: cheaters
 description: >
-  Figure 5 of the CoNEXT 2008 paper: what do peers gain that announce their links at twice the true cost, and what do the others lose?
-  Sixteen of 50 by default; --set misbehaviour.share=0.02 for one. Lies of ten times with --set misbehaviour.cost-factor=10,
-  costs made look good with 0.5, hidden links with --set misbehaviour.hide=0.5, peers that relay nothing with
-  --set misbehaviour.relay=false; the audit with --set misbehaviour.audit=far-end or coordinates. With --set mode=protocol every message
-  is simulated: there far ends speak up against links made look good, unless --set protocol.two-way=false, as in the paper.
+  What do peers gain by announcing twice the true cost of their links, and what do the others lose? After Figure 5 of the CoNEXT
+  2008 paper, with 16 of 50 peers cheating.
+# Variations, each with --set:
+#   misbehaviour.share=0.02        only one peer cheats
+#   misbehaviour.cost-factor=10    announce ten times the true cost; 0.5 makes links look better than they are
+#   misbehaviour.hide=0.5          hide half of the links
+#   misbehaviour.relay=false       forward nothing
+#   misbehaviour.audit=far-end     audit announcements; also misbehaviour.audit=coordinates
+#   mode=protocol                  simulate every message. The far end of a link then objects if its cost is understated,
+#                                  unless you also set protocol.two-way=false, as in the paper.
 mode: game
 peers: 50
 k: [2, 5, 8]

@@ -1,10 +1,12 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: churn
 description: >
-  Figure 4 of the CoNEXT 2008 paper: what is an overlay worth while peers come and go? Sessions of 1,000 s on average are a
-  churn rate of 2e-3 per second; --set churn.compression=0.01 to 10 covers the paper's 2e-5 to 2e-2. As in the paper
-  peers go without a word, links are looked after once an epoch but donated links every second, only lost donated links are
-  replaced at once, and by the letter of the cost everyone who decides links to peers out of reach before all else.
+  How efficient is the overlay while peers join and leave? After Figure 4 of the CoNEXT 2008 paper. Sessions last 1,000 s on
+  average, which is a churn rate of 0.002 per second.
+# Values of --set churn.compression from 0.01 to 10 cover the paper's churn rates, 0.00002 to 0.02 per second.
+# As in the paper, peers leave without notice. Links are checked once in each epoch, except that donated links (those that keep
+# the overlay connected) are checked every second and replaced at once. Peers follow the cost function strictly, so linking to
+# an unreachable peer takes priority over everything else.
 mode: protocol
 peers: 50
 k: 5

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: cloud-measured
 description: >
-  Figure 1 of the CoNEXT 2008 paper for node load and available bandwidth. Delays and bandwidths are measured between 60
-  regions of AWS, Azure and GCP and downloaded on first use; loads are generated.
+  How do the policies compare for node load and available bandwidth? After Figure 1 of the CoNEXT 2008 paper. Delays and
+  bandwidths are measured between 60 regions of AWS, Azure and GCP and are downloaded on first use; loads are generated.
 mode: game
 peers: 50
 k: 2..8

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: cloud
 description: >
-  Figure 1 of the CoNEXT 2008 paper for node load and available bandwidth. On generated worlds as it stands; measured
-  matrices are given by --set network.latency=..., network.load=..., network.bandwidth=..., or see cloud-measured.yaml.
+  How do the policies compare for node load and available bandwidth, on generated networks? After Figure 1 of the CoNEXT 2008
+  paper.
+# For measured data, see cloud-measured.yaml, or set network.latency, network.load and network.bandwidth.
 mode: game
 peers: 50
 k: 2..8

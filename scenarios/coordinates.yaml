@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: coordinates
 description: >
-  What does it cost to decide by Vivaldi coordinates instead of pings to everybody (C08 section 4.1, the panel by Pyxida)? Peers choose by what the
-  coordinates foretell and pay what is true; coordinate-error in measures-summary.csv is how wrong those are, as a share of the delay. Measured
-  delays with --set network.latency='{model: matrix, data: planetlab}'.
+  What does it cost to predict delays from Vivaldi network coordinates instead of pinging every peer? After section 4.1 of the
+  CoNEXT 2008 paper, which used the Pyxida coordinate system. Peers choose by predicted delays and are evaluated by true ones. The
+  measure coordinate-error in measures-summary.csv is the error of the predictions, as a share of the delay.
+# For measured delays, add --set network.latency='{model: matrix, data: planetlab}'.
 mode: game
 peers: 50
 k: [2, 5, 8]

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: faults
 description: >
-  How well does the overlay heal? A fifth of the peers is cut off for four minutes, then one message in five is lost
-  everywhere, then a tenth of the peers stands still for a minute; clocks drift all the time. After each trouble the cost
-  returns to what it was: see timeseries.csv, and overhead.csv for the messages lost.
+  How well does the overlay recover from faults? A fifth of the peers is cut off for four minutes, then one message in five is
+  lost, then a tenth of the peers pauses for a minute; clocks drift throughout. timeseries.csv shows the cost returning to its
+  earlier level after each fault, and overhead.csv counts the lost messages.
 mode: protocol
 peers: 50
 k: 5

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: five-thousand
 description: >
-  Five thousand peers, a hundred times the paper's deployment: best response by every peer against the heuristics. The full
-  mesh, with 25 million links, is left out.
+  Does best response keep its lead over simple policies with 5,000 peers, a hundred times as many as in the CoNEXT 2008 paper? The
+  full mesh, which would have 25 million links, is left out.
 mode: game
 peers: 5000
 k: 5

@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: newcomers
 description: >
-  Table I and Figure 3 of the later study (ToN 2011, section V): what overlays of one policy cost everybody, and what a newcomer pays who
-  wires by one policy into an overlay of another (newcomer-cost-ratio in measures-summary.csv, over best response). Preferential
-  attachment as in BRITE; the PlanetLab column by --set network.latency.model=matrix.
+  What is the cost in an overlay built by each policy, and what is the cost for a peer that joins it with another policy? After
+  Table I and Figure 3 in section V of the journal paper (IEEE/ACM Transactions on Networking, 2011). The measure
+  newcomer-cost-ratio in measures-summary.csv is relative to best response. The network grows by preferential attachment, as in
+  the BRITE topology generator.
+# For the table's PlanetLab column, add --set network.latency='{model: matrix, data: planetlab}'.
 mode: game
 peers: 50
 k: [2, 3, 5, 11, 23]

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: overhead
 description: >
-  What does control traffic cost (C08 section 4.3 and Fig. 3), by kind of message, originated and passed on, as encoded on the wire?
-  measures-summary.csv sets the papers' formulas, both versions, beside it. The paper's timers; larger overlays with
-  --set peers=200, 500, 1000 or 2000.
+  How much control traffic do peers originate and forward, by kind of message and as encoded on the wire? After section 4.3 and
+  Figure 3 of the CoNEXT 2008 paper, with its timers. For comparison, measures-summary.csv also has the values of both published
+  versions of the formulas.
+# For larger overlays, add --set peers=200,500,1000,2000. The label BR(0.1) is best response that changes links only for a gain of 10 %.
 mode: protocol
 peers: [20, 50, 100]
 k: 5

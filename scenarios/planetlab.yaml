@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: planetlab
 description: >
-  Figure 1 of the CoNEXT 2008 paper (delay by ping) on a measured matrix: random subsets of 50 of 490 PlanetLab hosts.
-  The data set is downloaded on first use; --set network.latency.file=FILE replaces it with your own round-trip times.
+  How do the policies compare on measured delays? After Figure 1 of the CoNEXT 2008 paper. Each seed draws 50 of 490 PlanetLab
+  hosts. The data set is downloaded on first use; --set network.latency.file=FILE replaces it with your own round-trip times.
 mode: game
 peers: at most 50
 k: 2..8

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: quickstart
 description: >
-  Does selfish best response beat the simple heuristics, and how close does it come to a full mesh? Fifty peers in cities
-  of the world, each with k links, on generated Internet-like delays.
+  Does best response beat simple policies, and how close does it come to a full mesh? Fifty peers in cities around the world each
+  choose k links, on generated delays that resemble those of the Internet.
 mode: game
 peers: 50
 k: 2..8

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: real-time
 description: >
-  Figure 8 of the later study (ToN 2011, section VIII): the longest path when peers wire for their worst target (path-cost at worst-target in
-  measures-summary.csv: mean over peers of the longest path of each), and how few links keep the longest path of each within 220 ms (directed-links).
+  How short are the longest paths when each peer optimizes for its farthest target, and how few links keep every peer's longest
+  path within 220 ms? After Figure 8 in section VIII of the journal paper (IEEE/ACM Transactions on Networking, 2011). In
+  measures-summary.csv, path-cost at worst-target answers the first question and directed-links the second.
 mode: game
 peers: 50
 k: [2, 3, 5, 11, 23]

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: rewirings
 description: >
-  Figures 2 and 3 of the CoNEXT 2008 paper: how often do peers re-wire when delays drift with a heavy tail, and what does
-  a threshold of 10 % save and cost? Ten hours of epochs of 60 s.
+  How often do peers change links when delays vary with a heavy tail, and what happens if they change only for a gain of at least
+  10 %? After Figures 2 and 3 of the CoNEXT 2008 paper. Simulates ten hours in epochs of 60 s.
 mode: game
 peers: 50
 k: [2, 3, 5, 8]

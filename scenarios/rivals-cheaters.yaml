@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: rivals-cheaters
 description: >
-  Neighbour selection of other overlays beside EGOIST's where 16 of 50 peers announce their links at a tenth, twice and ten times the true cost. Everybody
-  decides and routes by what is announced and pays what is true: others-cost-to-honest in measures-summary.csv is what that costs those
-  who tell the truth, over the same game without lies.
+  What do false announcements cost honest peers, under Egoist's policies and those of other overlay systems? 16 of 50 peers
+  announce a tenth of, twice or ten times their true link costs. Peers route by announced costs and are evaluated by true ones.
+  The measure others-cost-to-honest in measures-summary.csv is the honest peers' cost, relative to the same game without cheating.
 mode: game
 peers: 50
 k: 8

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: rivals-churn
 description: >
-  The rivals of rivals.yaml while peers come and go, with every message simulated: what paths cost, how often links change
-  and what control messages cost, at an equal budget of k directed links a peer.
+  How do the policies of other overlay systems compare while peers join and leave? Simulates every message and measures path
+  costs, changes of links and control traffic. Every policy has k directed links for each peer.
 mode: protocol
 peers: 50
 k: 4

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: rivals-messages
 description: >
-  How soon do all peers have a message that everybody passes on? Rules of rivals.yaml at an equal budget of k directed links a peer:
-  a link used both ways counts two, so those policies open k / 2, and nobody takes more than 2.5 in-links for each link it opens, as
-  in Perigee. Rules that judge paths or deliveries count the 50 ms that a peer takes. Copies of 62 kB leave one after another;
-  without-size is the time of a message that takes no time to send. Compare with egoist sim compare RESULTS --against
-  perigee-subset --measure propagation-p90-ms.
+  Which policy spreads a flooded message to all peers fastest? Every policy has k directed links for each peer; a link used in
+  both directions counts twice. A peer needs 50 ms to validate a message, and sends copies of 62 kB one after another.
+# As in Perigee, in-links: 2.5 lets a peer accept at most 2.5 incoming links for each link that it opens. With validation: 50ms,
+# policies that evaluate paths or deliveries take the time to validate into account. In the results, without-size is the time for a
+# message that takes no time to send. To test the differences:
+#   egoist sim compare results/rivals-messages --against perigee-subset --measure propagation-p90-ms
 mode: game
 peers: 100
 k: [8, 16]

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: rivals-thousand
 description: >
-  The question of rivals-messages.yaml among a thousand peers: how soon do all have a message that everybody passes on? Best
-  response over everybody stops at gains below a thousandth here. Rules that learn have 20 rounds. An hour on one core.
+  Which policy spreads a flooded message to 1,000 peers fastest? A larger version of rivals-messages.yaml. Best response ignores
+  gains below 0.1 %, and policies that learn have 20 epochs to do so. Takes about an hour on one core.
 mode: game
 peers: 1000
 k: [8, 16]

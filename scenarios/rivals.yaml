@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: rivals
 description: >
-  Neighbour selection of other overlays beside EGOIST's at an equal budget of k directed links a peer: a link used both
-  ways counts two, so those policies open k / 2. Full mesh, RON's one relay and the direct paths are the bounds. Compare
-  with egoist sim compare RESULTS --against best-response.
+  How do the policies of other overlay systems compare with Egoist's? Every policy has k directed links for each peer; a link used
+  in both directions counts twice, so such policies open k / 2. The full mesh, routing through at most one relay (as in Resilient
+  Overlay Networks) and the direct paths serve as bounds.
+# To test the differences: egoist sim compare results/rivals --against best-response
 mode: game
 peers: 50
 k: [4, 8]

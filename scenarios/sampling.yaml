@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: sampling
 description: >
-  Figures 5 to 8 of the technical report BUCS-TR-2007-013: what does a newcomer lose that looks at m of 295 peers only, evenly drawn or biased by
-  topology (BRtp), in overlays of each policy? Best response of the whole is 1; newcomer-cost-ratio in measures-summary.csv.
+  What does a joining peer lose by considering only a sample of 295 peers? After Figures 5 to 8 of the technical report
+  BUCS-TR-2007-013. In the labels, BR is best response on a uniform sample, BRtp on a sample biased by topology, and the number
+  after m is the sample size. The measure newcomer-cost-ratio in measures-summary.csv is relative to best response on all peers.
 mode: game
 peers: 295
 k: 3

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: seed-client
 description: >
-  The 2009 client's own settings: ping every 35 s with a timeout of 3 s, re-wiring every 60 s by replacing one link drawn
-  at random, control messages sent along out-links only; beside full best response under the same timers.
+  How good are the settings of the original EGOIST client of 2009? It pings every 35 s with a timeout of 3 s, replaces one
+  randomly drawn link every 60 s, and sends control messages only along outgoing links. Full best response runs with the same
+  timers for comparison.
 mode: protocol
 peers: 50
 k: 3

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: staleness
 description: >
-  The same peers with every join, ping, announcement and link simulated, each deciding on its own, possibly stale view of
-  the overlay. Compare with mode game: what does it cost not to know everything at once?
+  What does it cost to decide on an outdated view of the overlay? Simulates every join, ping, announcement and link, so that each
+  peer knows only what has reached it. Compare with --set mode=game, in which peers know everything at once.
 mode: protocol
 peers: 50
 k: 5

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: ten-thousand
 description: >
-  Ten thousand peers with every join, announcement, link and decision simulated, while they come and go as in thousand-live.yaml.
-  Each decision looks at a sample of 300 peers. A target out of reach counts as a second.
+  Does the protocol work with 10,000 peers that join and leave as in thousand-live.yaml? Simulates every join, announcement, link
+  and decision. Each decision considers a sample of 300 peers. An unreachable peer counts as a delay of one second.
 mode: protocol
 peers: 10000
 k: 5

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: thousand-live
 description: >
-  A thousand peers with every join, ping, announcement, link and decision simulated, while peers come and go as often as the
-  paper's heaviest churn at which plain best response still does well (1e-3 events per peer and second). For the whole hour
-  say --set duration=1h; for three thousand peers --set peers=3000. A target out of reach counts as a second.
+  Does the protocol work with 1,000 peers that join and leave? Simulates every join, ping, announcement, link and decision. The
+  churn rate, 0.001 events per peer and second, is the highest at which plain best response does well in the CoNEXT 2008 paper. An
+  unreachable peer counts as a delay of one second.
+# For a whole hour, add --set duration=1h; for 3,000 peers, --set peers=3000.
 mode: protocol
 peers: 1000
 k: 5

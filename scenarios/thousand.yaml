@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: thousand
 description: >
-  The comparison of quickstart.yaml with a thousand peers, twenty times the size of the paper's deployment.
+  Does best response keep its lead with 1,000 peers, twenty times as many as in the CoNEXT 2008 paper? A larger version of
+  quickstart.yaml.
 mode: game
 peers: 1000
 k: 2..8

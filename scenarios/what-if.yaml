@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: what-if
 description: >
-  What another number of links or another policy would do for a running overlay: 'egoist node measurements --out mine.csv' asks its
-  members for the round trips they measured, --set network.latency.file=mine.csv gives them to this scenario. Without a file it
-  runs on 21 AWS regions, a data set that is downloaded on first use.
+  What would more links or another policy do for the overlay that you operate? Collect its round-trip times with 'egoist node
+  measurements --out mine.csv' and pass them with --set network.latency.file=mine.csv. Without a file, the scenario uses 21 AWS
+  regions, a data set that is downloaded on first use.
 mode: game
 peers: all
 k: 2..4
