@@ -23,6 +23,7 @@ for page in "$@"; do
     scenarios/docs/*) folder=$(mktemp -d "$scratch/guide.XXXXXX") ;;
     *) folder=. ;;
   esac
+  # shellcheck disable=SC2094 # the loop only reads the page
   while IFS= read -r line; do
     case $line in
       '<!-- $ '*' -->')

@@ -25,6 +25,7 @@ class TidyTest {
     private static final Pattern UNFINISHED = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X|HA" + "CK)\\b");
     private static final Pattern COMMENT = Pattern.compile("(?ms)^[ ]*(//[^\\n]*|/\\*.*?\\*/)");
     private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:|#)([^)#]+)[^)]*\\)");
+    private static final Pattern SECTION_LINK = Pattern.compile("]\\(((?:[^):#]+\\.md)?)#([^)]+)\\)");
     private static final Pattern BANNED_NAME =
             Pattern.compile("(Manager|Helper|Utils?|Impl|Abstract[A-Z]\\w*)\\.java$|/Abstract\\w+\\.java$");
 
@@ -172,6 +173,30 @@ class TidyTest {
             }
         }
         assertEquals(List.of(), broken);
+    }
+
+    @Test
+    void linksToSectionsFindTheirHeading() throws IOException {
+        List<String> broken = new ArrayList<>();
+        for (Path page : pages()) {
+            Matcher link = SECTION_LINK.matcher(Files.readString(page));
+            while (link.find()) {
+                Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
+                if (!anchors(target).contains(link.group(2))) {
+                    broken.add(ROOT.relativize(page) + ": " + link.group());
+                }
+            }
+        }
+        assertEquals(List.of(), broken);
+    }
+
+    /** Returns the anchors that GitHub derives from a page's headings. */
+    private static List<String> anchors(Path page) throws IOException {
+        return Files.readAllLines(page).stream()
+                .filter(line -> line.matches("#+ .*"))
+                .map(line -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT))
+                .map(heading -> heading.replaceAll("[^\\p{L}\\d _-]", "").replace(' ', '-'))
+                .toList();
     }
 
     @Test
