@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Reports events to listeners: those of the transport, and the differences between two pictures of a node. */
+/**
+ * Publishes events to a node's listeners: the transport's events, and those derived by comparing consecutive snapshots
+ * of the node.
+ */
 final class Announcer implements Reporter {
     private final CopyOnWriteArrayList<NodeListener> listeners = new CopyOnWriteArrayList<>();
 
@@ -47,7 +50,7 @@ final class Announcer implements Reporter {
         listeners.forEach(listener -> listener.decided(micros));
     }
 
-    /** Reports the differences to the last picture. */
+    /** Publishes an event for each difference between two consecutive snapshots. */
     void changed(NodePicture before, NodePicture now) {
         if (before.peer().digest() != now.peer().digest()) {
             announced(before, now);

@@ -10,8 +10,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The data directory of a running node, locked against other nodes. Two nodes with the same key and the same stored times would
- * replace each other's announcements in the whole overlay. The lock ends with the process.
+ * The data directory of a running node, locked against use by other nodes. Two nodes sharing a directory would have
+ * the same identity and would overwrite each other's announcements throughout the overlay. The lock is released when
+ * the process exits.
  */
 final class DataDirectory implements AutoCloseable {
     private static final String LOCK = "lock";
@@ -25,9 +26,9 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Creates the directory if it is missing.
+     * Opens and locks the directory, creating it if necessary.
      *
-     * @throws IOException if it cannot be created or written, or another node uses it; the message names it
+     * @throws IOException if it cannot be created or written, or another node uses it; the message names the directory
      */
     static DataDirectory open(Path path) throws IOException {
         try {
@@ -48,7 +49,7 @@ final class DataDirectory implements AutoCloseable {
                 return new DataDirectory(path, channel);
             }
         } catch (OverlappingFileLockException e) {
-            // A node of this process holds the lock. The error is the same as for another process.
+            // Another node in this process holds the lock. Report the same error as for another process.
         } catch (IOException e) {
             channel.close();
             throw new IOException("the data directory " + path + " cannot be locked: " + FileTrouble.reason(e), e);
@@ -58,14 +59,14 @@ final class DataDirectory implements AutoCloseable {
                 + "; each node needs one of its own (data-dir)");
     }
 
-    /** Records which process holds the lock. A full disk is no reason to stop. */
+    /** Writes this process's id into the lock file for error messages. Failures, such as a full disk, are ignored. */
     private static void sign(FileChannel channel) {
         byte[] text = (ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII);
         try {
             channel.truncate(0);
             channel.write(ByteBuffer.wrap(text));
         } catch (IOException e) {
-            // The error message will lack the process.
+            // The only consequence is that another node's error message lacks the process id.
         }
     }
 
@@ -88,7 +89,7 @@ final class DataDirectory implements AutoCloseable {
         try {
             lock.close();
         } catch (IOException e) {
-            // The lock ends with the process at the latest.
+            // The system releases the lock when the process exits.
         }
     }
 }

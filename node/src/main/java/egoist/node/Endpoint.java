@@ -34,7 +34,10 @@ public record Endpoint(String host, int port) {
         }
     }
 
-    /** The JDK parses such text as a numeric address and never looks it up. */
+    /**
+     * Returns whether the host is a valid IPv6 literal. Never causes a DNS lookup, because the JDK treats such text as
+     * numeric.
+     */
     private static boolean isIpv6(String host) {
         int scope = host.indexOf('%');
         String address = scope < 0 ? host : host.substring(0, scope);
@@ -46,17 +49,17 @@ public record Endpoint(String host, int port) {
         }
     }
 
-    /** Whether a host is a numeric address, which needs no look-up. */
+    /** Returns whether a host is an IP literal, which needs no DNS lookup. */
     public static boolean isNumeric(String host) {
         return host.indexOf(':') >= 0 || IPV4.matcher(host).matches();
     }
 
-    /** The numeric address. */
+    /** Creates an endpoint whose host is an IP literal. */
     public static Endpoint of(InetAddress address, int port) {
         return new Endpoint(text(address), port);
     }
 
-    /** The short form of an IPv6 address, without the longest run of zeros (RFC 5952). */
+    /** Formats an address, compressing the longest run of zeros in an IPv6 address (RFC 5952). */
     private static String text(InetAddress address) {
         String text = address.getHostAddress();
         for (int zeros = GROUPS; zeros > 1 && address instanceof Inet6Address; zeros--) {
@@ -68,12 +71,16 @@ public record Endpoint(String host, int port) {
         return text;
     }
 
-    /** @throws IllegalArgumentException if the text is invalid; the message says why */
+    /**
+     * Parses an endpoint, using {@link #DEFAULT_PORT} if the text has no port.
+     *
+     * @throws IllegalArgumentException if the text is invalid; the message says why
+     */
     public static Endpoint parse(String text) {
         return parse(text, DEFAULT_PORT);
     }
 
-    /** The same with another default port. */
+    /** Parses an endpoint, using {@code defaultPort} if the text has no port. */
     public static Endpoint parse(String text, int defaultPort) {
         if (text.matches(":?[0-9]{1,5}")) {
             String port = text.replace(":", "");
@@ -102,7 +109,7 @@ public record Endpoint(String host, int port) {
         }
     }
 
-    /** Looks the name up. The result is unresolved if the name is unknown. May block. */
+    /** Resolves the host, which may block. The result is unresolved if the name is unknown. */
     public InetSocketAddress resolve() {
         return new InetSocketAddress(host, port);
     }

@@ -7,16 +7,16 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
-/** Explains exceptions about files. Those of the JDK often contain only the name of the file. */
+/** Turns file exceptions into readable messages. The JDK's messages often contain only the file name. */
 public final class FileTrouble {
     private FileTrouble() {}
 
-    /** The file and the reason. */
+    /** Returns the file name and the reason for the failure. */
     public static String text(IOException e) {
         return e instanceof FileSystemException about ? about.getFile() + ": " + reason(e) : reason(e);
     }
 
-    /** The reason, without the name of the file if possible. */
+    /** Returns the reason for the failure, without the file name where possible. */
     public static String reason(IOException e) {
         if (e instanceof NoSuchFileException) {
             return "no such file";

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The file with the logged inputs of a peer. At the start of a node, and when the file has grown large, the journal turns over: the file
- * becomes an earlier piece, named as {@link JournalPieces} says, and the oldest piece is deleted. If writing fails, the journal ends with
- * a report, and the node goes on.
+ * Writes the journal of a peer's inputs to a rotating set of files. The journal rotates at startup and whenever the
+ * current file reaches its size limit: older pieces are renamed as {@link JournalPieces} specifies, and the oldest is
+ * deleted. If a write fails, the failure is reported and journaling stops, but the node keeps running.
  */
 final class JournalFile implements AutoCloseable {
-    /** Most bytes of all pieces together. */
+    /** The maximum total size of all pieces, in bytes. */
     static final long GREATEST = 1L << 30;
 
     private static final int PIECES = 4;
@@ -30,8 +30,10 @@ final class JournalFile implements AutoCloseable {
     private boolean ended;
 
     /**
-     * @param greatest most bytes of all pieces together
-     * @param report receives the reason why the journal ended; must be quick
+     * Opens a journal.
+     *
+     * @param greatest the maximum total size of all pieces, in bytes
+     * @param report receives the reason if journaling stops; must not block
      */
     JournalFile(Path file, long greatest, Consumer<String> report) throws IOException {
         this.file = file;
@@ -44,7 +46,7 @@ final class JournalFile implements AutoCloseable {
         }
     }
 
-    /** Begins a new piece. Each earlier piece gets the next number, and the oldest is deleted. */
+    /** Rotates the existing pieces, dropping the oldest, and opens a new one. */
     private static BufferedWriter open(Path file) throws IOException {
         if (Files.isRegularFile(file)) {
             List<Path> pieces = new ArrayList<>(List.of(file));
@@ -60,7 +62,10 @@ final class JournalFile implements AutoCloseable {
         return Files.newBufferedWriter(file, StandardCharsets.US_ASCII);
     }
 
-    /** Never throws. An exception would keep the input from the peer, and the peer might wait for it forever. */
+    /**
+     * Appends a line. Never throws, because an exception would prevent the input from reaching the peer, which might
+     * wait for it forever.
+     */
     synchronized void line(String text) {
         attempt(() -> {
             long bytes = text.length() + 1L;
@@ -75,7 +80,7 @@ final class JournalFile implements AutoCloseable {
         });
     }
 
-    /** Hands the logged lines to the system, so that they survive the end of this process. */
+    /** Flushes buffered lines to the operating system, so that they survive a crash of this process. */
     synchronized void flush() {
         attempt(writer::flush);
     }
@@ -103,7 +108,7 @@ final class JournalFile implements AutoCloseable {
         try {
             writer.close();
         } catch (IOException e) {
-            // The missing end was reported.
+            // A failure to write the remaining lines was already reported.
         }
     }
 }

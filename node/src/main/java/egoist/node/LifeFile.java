@@ -8,12 +8,15 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Stores the latest time that a node may have used in its announcements. Its next run starts at a later time, even if the clock
- * of the machine was set back.
+ * The file {@code life} in the data directory, which stores an upper bound on the timestamps that the node has used in
+ * announcements. The next run starts its clock above this bound, even if the system clock was set back.
  */
 final class LifeFile {
     private static final long MARGIN_MICROS = 60_000_000;
-    /** Microseconds since 1970 in the year 2001. A smaller number is the start of a truncated one. */
+    /**
+     * Matches a complete timestamp in microseconds since 1970: at least 16 digits, as for any date since 2001. Fewer
+     * digits indicate a truncated file.
+     */
     private static final String WHOLE = "[0-9]{16,18}";
 
     private final Path file;
@@ -22,7 +25,7 @@ final class LifeFile {
         this.file = dataDirectory.resolve("life");
     }
 
-    /** Whether the file exists but has no valid content. */
+    /** Returns whether the file exists but holds no valid timestamp. */
     boolean isDamaged() throws IOException {
         return Files.exists(file) && !text().matches(WHOLE);
     }
@@ -32,8 +35,8 @@ final class LifeFile {
     }
 
     /**
-     * The earliest start of the next run, in microseconds since 1970; 0 for the first run. A damaged file counts with its time
-     * of modification.
+     * Returns the earliest time at which this run's clock may start, in microseconds since 1970, or 0 on the first
+     * run. If the file is damaged, the bound is derived from its modification time.
      */
     long earliestMicros() throws IOException {
         if (!Files.exists(file)) {

@@ -5,7 +5,10 @@ import egoist.node.view.NodeEvent;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The clock of one run of a node. It starts later than all clocks of previous runs, and stores its time for the next one. */
+/**
+ * Owns the clock of one run (incarnation) of a node. The clock starts later than any time used by earlier runs, and
+ * its value is saved periodically for the next run.
+ */
 final class Lifetime {
     private static final long REMEMBER_MILLIS = 20_000;
     private static final long DAY_MICROS = 86_400_000_000L;
@@ -36,7 +39,7 @@ final class Lifetime {
         }
     }
 
-    /** Writes on a thread of its own, because a slow disk would block the peer's thread. */
+    /** Sleeps, then saves the clock. Runs on its own thread, so that a slow disk cannot block the peer. */
     private void remember() throws IOException, InterruptedException {
         Thread.sleep(REMEMBER_MILLIS);
         file.lived(clock.micros());
@@ -50,7 +53,7 @@ final class Lifetime {
         keeper.start();
     }
 
-    /** Waits for a write under way, because the data directory is given up next. */
+    /** Stops saving and waits for a write in progress, because the data directory is unlocked next. */
     void end() {
         keeper.end();
         keeper.join();

@@ -40,10 +40,10 @@ public final class LinkRules {
     }
 
     /**
-     * Parses rules as settings contain them.
+     * Parses the settings {@code links.exclude} and {@code links.bias}.
      *
      * @param exclude nodes, separated by commas or line breaks
-     * @param bias such as {@code n3=+20ms, n5=x1.5}
+     * @param bias biases, such as {@code n3=+20ms, n5=x1.5}
      * @throws IllegalArgumentException if a rule is invalid; the message says why
      */
     public static LinkRules of(String exclude, String bias) {
@@ -62,7 +62,11 @@ public final class LinkRules {
         return new LinkRules(rules);
     }
 
-    /** @throws IllegalArgumentException if a rule is invalid; the message says why */
+    /**
+     * Parses the list of excluded nodes.
+     *
+     * @throws IllegalArgumentException if an entry is invalid; the message says why
+     */
     private static List<String> excluded(String text) {
         List<String> nodes = parts(text);
         for (String node : nodes) {
@@ -105,12 +109,12 @@ public final class LinkRules {
         return new LinkBias(false, (int) (added.group(1).equals("-") ? -micros : micros), 1000);
     }
 
-    /** Whether a rule adds a duration, which is possible for delays only. */
+    /** Returns whether any rule adds a duration to a cost, which is valid only with the metric delay. */
     public boolean addDelays() {
         return rules.stream().anyMatch(rule -> rule.bias.addedCost() != 0);
     }
 
-    /** The bias of links to that node. */
+    /** Returns the bias of the first rule that matches a node, or {@link LinkBias#NONE}. */
     public LinkBias to(String id, String name) {
         for (Rule rule : rules) {
             if (rule.isAbout(id, name)) {
@@ -120,7 +124,10 @@ public final class LinkRules {
         return LinkBias.NONE;
     }
 
-    /** The bias as text: {@code excluded}, {@code +20ms}, {@code x1.5}; empty for none. */
+    /**
+     * Returns a node's rule as text, such as {@code excluded}, {@code +20ms} or {@code x1.5}, or an empty string if
+     * none matches.
+     */
     public String text(String id, String name) {
         for (Rule rule : rules) {
             if (rule.isAbout(id, name)) {
@@ -130,7 +137,7 @@ public final class LinkRules {
         return "";
     }
 
-    /** Rules that match none of these members, each with the nearest name. */
+    /** Returns a warning for each rule that matches none of the members, with the nearest name as a suggestion. */
     public List<String> aboutNobody(List<Member> members) {
         List<String> names = members.stream().map(Member::name).toList();
         return rules.stream()

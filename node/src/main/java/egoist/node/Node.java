@@ -39,16 +39,18 @@ import org.jspecify.annotations.Nullable;
 
 /** A running node: one peer, its links and its threads. Safe for use by many threads. */
 public final class Node implements NodeView, AutoCloseable {
-    /** Pause between two pictures of a node that is not ready yet, or whose links have changed. */
+    /** The minimum interval between snapshots while the node is not ready or its links have changed. */
     private static final long PICTURE_MICROS = 250_000;
 
-    /** Otherwise: an idle node spends most of its time on pictures. */
+    /**
+     * The interval between snapshots at other times. It is longer because snapshots dominate an idle node's CPU use.
+     */
     private static final long IDLE_PICTURE_MICROS = 1_000_000;
 
     private static final long MICROS_PER_MILLI = 1000;
     private static final Duration LEAVING = Duration.ofSeconds(3);
     private static final long FLUSH_MILLIS = 200;
-    /** Time limit for the start of the peer's thread on a busy machine. */
+    /** The timeout for the first snapshot, long enough for the peer's thread to start on a busy machine. */
     private static final long FIRST_PICTURE_SECONDS = 10;
 
     private final NodeSettings settings;
@@ -128,7 +130,7 @@ public final class Node implements NodeView, AutoCloseable {
         return local > 0 && rules.bias(local).excluded();
     }
 
-    /** Of a node that measures delays; others find no relays by what they measure. */
+    /** Returns the source of round-trip times for choosing relays. It has none unless the node's metric is delay. */
     private Distances distances(ToDriver toDriver) {
         if (!settings.peer().metric().equals("delay")) {
             return Distances.NONE;
@@ -142,19 +144,19 @@ public final class Node implements NodeView, AutoCloseable {
         announcer.roundTrip(transport.global(from).toString(), roundTripMicros);
     }
 
-    /** What the node carries for applications; nothing before streams are configured. */
+    /** Returns the component that carries application streams. It is idle until stream rules are set. */
     public Streams streams() {
         return streams;
     }
 
-    /** Sets the rules for links. They apply within an epoch. */
+    /** Sets the operator's link rules. They take effect within one epoch. */
     public void follow(LinkRules about) {
         rules.follow(about);
     }
 
     /**
-     * Returns a line for each word in the rules for links and streams that may not mean the intended member. Listeners receive
-     * the new ones as warnings.
+     * Returns a warning for each name or id prefix in the link and stream rules that may not refer to the intended
+     * member. New warnings are also published to the listeners.
      */
     public List<String> checkRules() {
         List<Member> members = members();
@@ -175,12 +177,16 @@ public final class Node implements NodeView, AutoCloseable {
         return start(settings, event -> {});
     }
 
-    /** The same with a listener that receives all events from the start. */
+    /**
+     * Starts a node like {@link #start(NodeSettings)}, with a listener that receives all events from the beginning.
+     */
     public static Node start(NodeSettings settings, NodeListener listener) throws IOException {
         return start(settings, listener, UnaryOperator.identity());
     }
 
-    /** The same with a peer whose environment is wrapped in a lens, for tests that need a misbehaving node. */
+    /**
+     * Starts a node whose peer's environment is wrapped by {@code lens}. Tests use this to create misbehaving nodes.
+     */
     static Node start(NodeSettings settings, NodeListener listener, UnaryOperator<Environment> lens)
             throws IOException {
         Node node = make(settings, listener, lens);
@@ -242,7 +248,7 @@ public final class Node implements NodeView, AutoCloseable {
         announcer.happened(NodeEvent.Kind.WARNING, "", "peer-failed", e + (trace.length > 0 ? " at " + trace[0] : ""));
     }
 
-    /** Whether the peer still uses that small id, according to the last picture. */
+    /** Returns whether a local id belongs to no member in the latest snapshot, and can therefore be reused. */
     private boolean unknown(int local) {
         NodePicture now = picture.get();
         if (now == null) {
@@ -252,18 +258,18 @@ public final class Node implements NodeView, AutoCloseable {
         return now.members().stream().noneMatch(member -> member.id().equals(id));
     }
 
-    // Methods for all threads.
+    // The methods below may be called from any thread.
 
     /**
-     * Reads changed files of secrets at once and describes the changes; empty for none.
+     * Reloads the secret files that have changed, and returns a description of the changes or an empty string.
      *
-     * @throws IOException if a file cannot be used; the message names it, and the former secrets stay valid
+     * @throws IOException if a file cannot be used; the message names it, and the previous secrets stay in effect
      */
     public String readSecrets() throws IOException {
         return transport.readSecrets();
     }
 
-    /** The settings that it was started with. */
+    /** Returns the settings that the node was started with. */
     public NodeSettings settings() {
         return settings;
     }
@@ -272,18 +278,18 @@ public final class Node implements NodeView, AutoCloseable {
         return settings.credentials().identity().id();
     }
 
-    /** The name of that node; empty if it is unknown. */
+    /** Returns the name of the node with that global id, or an empty string if it is unknown. */
     public String name(String id) {
         NodePicture now = picture.get();
         return now == null ? "" : now.name(id);
     }
 
-    /** The endpoint where others reach it, with its actual port. */
+    /** Returns the primary advertised endpoint, with the actual port. */
     public Endpoint endpoint() {
         return transport.endpoint();
     }
 
-    /** All endpoints where others reach it, the best for unknown nodes first. */
+    /** Returns all advertised endpoints in order of preference. */
     public List<Endpoint> endpoints() {
         return transport.endpoints();
     }
@@ -414,8 +420,9 @@ public final class Node implements NodeView, AutoCloseable {
     }
 
     /**
-     * Leaves the overlay: drains as long as configured, says good-bye to all partners, waits up to {@code patience} until that
-     * is sent, and closes. A restarting node announces its restart instead, see {@link StateMachine#leave}.
+     * Leaves the overlay: drains traffic for the configured time, notifies all neighbours, waits up to
+     * {@code patience} for the notifications to be sent, and closes. If {@code restarts} is true, the node announces a
+     * restart instead of a departure; see {@link StateMachine#leave}.
      */
     public void leave(Duration patience, boolean restarts) {
         if (closed || leaving) {
@@ -442,7 +449,7 @@ public final class Node implements NodeView, AutoCloseable {
         close();
     }
 
-    /** Closes everything at once without a message, like a crash. A second call has no effect. */
+    /** Closes the node immediately without notifying others, as in a crash. A second call has no effect. */
     @Override
     public void close() {
         if (closed) {

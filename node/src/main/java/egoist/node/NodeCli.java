@@ -11,7 +11,7 @@ public final class NodeCli {
     public static void main(String[] args) {
         HangUps hangUps = new HangUps();
         if (args.length > 0 && NodeCommand.isService(args[0])) {
-            hangUps.listen(); // must be first: until then, a SIGHUP ends the process
+            hangUps.listen(); // install early: without a handler, SIGHUP terminates the process
         }
         System.exit(NodeCommand.commandLine(System.getenv(), hangUps).execute(args));
     }

@@ -6,7 +6,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The counters of the transport. Their names come from small fixed sets. Any thread may add. */
+/**
+ * Thread-safe counters of the transport. Their keys come from small fixed sets, so they can serve as metric labels.
+ */
 public final class NodeCounters {
     private final ConcurrentHashMap<String, LongAdder> rejected = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, LongAdder> sent = new ConcurrentHashMap<>();
@@ -18,7 +20,7 @@ public final class NodeCounters {
         add(rejected, reason, 1);
     }
 
-    /** Counts the bytes of a sent message of that kind, above TCP and UDP. */
+    /** Counts the bytes of a sent message of that kind, excluding TCP and UDP headers. */
     public void sent(String kind, long bytes) {
         add(sent, kind, bytes);
     }
@@ -32,7 +34,7 @@ public final class NodeCounters {
         add(handshakes, result, 1);
     }
 
-    /** The sums so far. They are not read atomically. */
+    /** Returns the current totals. The counters are not read atomically. */
     public Traffic traffic(int connections) {
         return new Traffic(sums(rejected), sums(received), sums(sent), sums(handshakes), connections);
     }

@@ -3,22 +3,22 @@ package egoist.node;
 import java.time.Duration;
 
 /**
- * Bounds on resources and waiting times. Every rejection is counted.
+ * Resource limits and timeouts of a node. Every rejection caused by a limit is counted.
  *
- * @param members nodes with a stored record
- * @param connections open connections
- * @param handshakes connections in their handshake
- * @param perAddress connections and handshakes with one address
- * @param outboxBytes bytes that may wait for one partner; beyond, it is disconnected as too slow
- * @param handshakeTime for TLS and the hello together
- * @param frameTime from the first byte of a frame to its last
- * @param silence time without data after which a connection is closed; at least three keep-alive intervals of the peer
- * @param writeTime for one write
- * @param controlBitsPerSecond greatest rate of sent control traffic, in bursts of {@code controlBurstBytes}
- * @param controlBurstBytes bytes sent at once before the rate applies
- * @param verificationsPerSecond signatures checked for one partner
- * @param joinsPerSecond served join requests
- * @param clockSkew greatest accepted difference between the clocks of a newcomer and this node
+ * @param members the maximum number of nodes whose records are stored
+ * @param connections the maximum number of open connections
+ * @param handshakes the maximum number of incoming handshakes in progress
+ * @param perAddress the maximum number of connections and handshakes from one IP address
+ * @param outboxBytes the maximum bytes queued for one connection; a slower receiver is disconnected
+ * @param handshakeTime the timeout for the TLS handshake and the hello together
+ * @param frameTime the timeout from the first byte of a frame to its last
+ * @param silence the idle time after which a connection is closed; raised to at least three keep-alive intervals
+ * @param writeTime the timeout for one write
+ * @param controlBitsPerSecond the maximum sustained rate of outgoing control traffic
+ * @param controlBurstBytes the bytes that may be sent in a burst before that rate applies
+ * @param verificationsPerSecond the maximum rate of signature checks for one connected node
+ * @param joinsPerSecond the maximum rate at which join requests are served
+ * @param clockSkew the maximum accepted difference between a connecting node's clock and this node's
  */
 public record NodeLimits(
         int members,
@@ -35,7 +35,7 @@ public record NodeLimits(
         int verificationsPerSecond,
         int joinsPerSecond,
         Duration clockSkew) {
-    /** The defaults. */
+    /** The default limits. */
     public static final NodeLimits DEFAULT = new NodeLimits(
             4096,
             1024,
@@ -52,7 +52,7 @@ public record NodeLimits(
             10,
             Duration.ofSeconds(300));
 
-    /** The same with other limits for members and join requests. */
+    /** Returns a copy with different limits on members and join requests. */
     public NodeLimits withMembers(int most, int joins) {
         return new NodeLimits(
                 most,
@@ -71,7 +71,7 @@ public record NodeLimits(
                 clockSkew);
     }
 
-    /** The same with other limits for connections, because tests open many from one address. */
+    /** Returns a copy with different connection limits, for example to run many nodes on one address. */
     public NodeLimits withConnections(int open, int shaking, int fromOneAddress) {
         return new NodeLimits(
                 members,
@@ -90,7 +90,7 @@ public record NodeLimits(
                 clockSkew);
     }
 
-    /** The same with another rate of control traffic. */
+    /** Returns a copy with a different rate limit for control traffic. */
     public NodeLimits withControl(int bitsPerSecond, int burstBytes) {
         return new NodeLimits(
                 members,
@@ -109,7 +109,7 @@ public record NodeLimits(
                 clockSkew);
     }
 
-    /** The same with other timeouts. */
+    /** Returns a copy with different timeouts. */
     public NodeLimits withTimes(Duration handshake, Duration frame, Duration silent, Duration write) {
         return new NodeLimits(
                 members,

@@ -20,19 +20,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a node at one moment, with global ids. The peer's thread creates it, and all threads read it.
+ * An immutable snapshot of a node's state, in terms of global ids. The peer's thread creates it, and any thread may
+ * read it.
  *
- * @param peer status of the peer
+ * @param peer the status of the peer
  * @param members all known members, this node first
- * @param links this node's own links, then those of others to it
- * @param database newest announcement of each origin
- * @param notReady why the node is not ready, or empty
+ * @param links the outgoing links, then the incoming links
+ * @param database the latest announcement of each origin
+ * @param notReady the reason why the node is not ready, or empty
  */
 record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List<Announced> database, String notReady) {
     private static final int[] NONE = {};
     private static final int MOST_REFUSALS = 3;
 
-    /** The picture of a roster keeper, which knows members but has no links. */
+    /** Creates the snapshot of a bootstrap node, which knows members but has no links. */
     static NodePicture ofRoster(int[] present, NodeTransport transport, NodeSettings settings) {
         PeerStatus.Counts counts = new PeerStatus.Counts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         PeerStatus status = new PeerStatus(
@@ -45,7 +46,11 @@ record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List
         return new NodePicture(status, members, List.of(), List.of(), "");
     }
 
-    /** @param excluded small ids of nodes that the operator excluded from links */
+    /**
+     * Creates the snapshot of an ordinary node.
+     *
+     * @param excluded tests whether the operator has excluded the node with a local id
+     */
     static NodePicture of(
             Peer peer,
             NodeTransport transport,
@@ -167,7 +172,7 @@ record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List
         return List.copyOf(all);
     }
 
-    /** The name of that node; empty if it is unknown. */
+    /** Returns the name of the node with that global id, or an empty string if it is unknown. */
     String name(String id) {
         return members.stream()
                 .filter(member -> member.id().equals(id))
@@ -176,7 +181,7 @@ record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List
                 .orElse("");
     }
 
-    /** Global ids of the live members, without this node. */
+    /** Returns the global ids of the live members other than this node. */
     Set<String> alive() {
         Set<String> alive = new TreeSet<>();
         for (Member member : members) {
@@ -187,7 +192,10 @@ record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List
         return alive;
     }
 
-    /** Global ids of the other ends of own links, or of links to this node. */
+    /**
+     * Returns the global ids of the outgoing neighbours if {@code out} is true, otherwise those of the incoming
+     * neighbours.
+     */
     Set<String> ends(boolean out) {
         Set<String> ends = new TreeSet<>();
         for (Link link : links) {

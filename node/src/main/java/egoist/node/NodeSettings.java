@@ -10,19 +10,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * All settings of a {@link Node}. Create them with {@link #of} and change them with the {@code with} methods.
  *
- * @param role member of the overlay, or keeper of its roster
- * @param overlay name of the overlay; nodes of different overlays reject each other
- * @param listen address for connections (TCP) and probes (UDP); port 0 for any free one
- * @param advertise address where others reach it; null for {@code listen}, or for automatic discovery if that stands for all
- *     addresses
- * @param further more such addresses; only together with {@code advertise}
- * @param bootstraps roster keepers or members to join through, tried in turn; none if others connect first
- * @param dataDirectory files kept between runs: known nodes, the time of the last run
- * @param credentials its identity and the admission of others
- * @param peer configuration of the peer
- * @param limits bounds on resources
- * @param underlay emulated network conditions, {@link Underlay#REAL} outside of tests
- * @param journal file for the inputs of the peer, or null
+ * @param role whether the node is an ordinary member or a bootstrap node
+ * @param overlay the name of the overlay; nodes of different overlays reject each other
+ * @param listen the address for connections (TCP) and probes (UDP); port 0 selects a free port
+ * @param advertise the first address advertised to other nodes; null to use {@code listen}, or to detect the addresses
+ *     if {@code listen} is a wildcard
+ * @param further the remaining advertised addresses; used only together with {@code advertise}
+ * @param bootstraps the nodes to join through, tried in turn; empty to wait for others to connect
+ * @param dataDirectory the directory for state kept between runs, such as the known nodes
+ * @param credentials the node's identity and its rules for admitting others
+ * @param peer the configuration of the protocol peer
+ * @param limits the resource limits
+ * @param underlay emulated network conditions; {@link Underlay#REAL} in production
+ * @param journal the file that records the peer's inputs, or null
  */
 public record NodeSettings(
         Role role,
@@ -40,12 +40,12 @@ public record NodeSettings(
 
     /** The role of a node in its overlay. */
     public enum Role {
-        /** Has links, measures and rewires. */
+        /** An ordinary node, which measures costs, keeps links and rewires. */
         MEMBER,
-        /** Knows the members and sends their list to newcomers. It has no links of its own. */
+        /** A node that tracks the members and sends the list to joining nodes. It has no links of its own. */
         BOOTSTRAP;
 
-        /** {@code node} or {@code bootstrap}, as in commands. */
+        /** Returns the role's name as users see it: {@code node} or {@code bootstrap}. */
         public String label() {
             return this == MEMBER ? "node" : "bootstrap";
         }
@@ -60,7 +60,7 @@ public record NodeSettings(
         bootstraps = List.copyOf(bootstraps);
     }
 
-    /** The same with at most one advertised address. */
+    /** Creates settings with at most one advertised address. */
     public NodeSettings(
             Role role,
             String overlay,
@@ -88,14 +88,17 @@ public record NodeSettings(
                 journal);
     }
 
-    /** Configured endpoints where others reach it, the best for unknown nodes first; empty for automatic discovery. */
+    /**
+     * Returns the configured advertised endpoints in order of preference, or an empty list if the node detects them
+     * itself.
+     */
     public List<Endpoint> advertised() {
         return advertise == null
                 ? List.of()
                 : Stream.concat(Stream.of(advertise), further.stream()).toList();
     }
 
-    /** A member with default limits and without bootstrap nodes. The {@code with} methods change it. */
+    /** Creates the settings of an ordinary member with default limits and no bootstrap nodes. */
     public static NodeSettings of(
             String overlay, Endpoint listen, Path dataDirectory, Credentials credentials, PeerRecipe peer) {
         return new NodeSettings(
@@ -144,7 +147,7 @@ public record NodeSettings(
                 journal);
     }
 
-    /** Sets the advertised endpoints, the best for unknown nodes first; none for automatic discovery. */
+    /** Returns a copy that advertises these endpoints, in order of preference. An empty list enables detection. */
     public NodeSettings withAdvertised(List<Endpoint> at) {
         return new NodeSettings(
                 role,

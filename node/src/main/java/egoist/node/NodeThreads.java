@@ -9,12 +9,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All threads of a node. A standing thread repeats a round of work until it is stopped. A failed round is reported and followed
- * by a pause that grows from 5 ms to 1 s, so that no error stops the thread and no lasting error keeps a processor busy. A task
- * runs once. If the system has no thread left, the task is rejected.
+ * Creates and supervises the threads of a node.
+ *
+ * <p>A <em>standing thread</em> repeats a round of work until it is stopped. A failed round is reported and followed
+ * by a back-off that grows from 5 ms to 1 s, so that an error neither kills the thread nor makes it spin. A
+ * <em>task</em> runs once on its own thread, and is rejected if the system cannot create one.
  */
 public final class NodeThreads {
-    /** The counter of tasks rejected for lack of a thread. */
+    /** The name of the counter of tasks that were rejected because no thread could be created. */
     public static final String NO_THREAD = "no-thread";
 
     private static final String FAILED = "thread-failed";
@@ -27,20 +29,24 @@ public final class NodeThreads {
     private final Reporter reporter;
     private final Set<Standing> standing = ConcurrentHashMap.newKeySet();
 
-    /** @param name name of the node, the prefix of its threads' names */
+    /**
+     * Creates the thread group of a node.
+     *
+     * @param name the node's name, which is included in the thread names
+     */
     public NodeThreads(String name, NodeCounters counters, Reporter reporter) {
         this.name = name;
         this.counters = counters;
         this.reporter = reporter;
     }
 
-    /** One round of a standing thread's work. */
+    /** One iteration of a standing thread's loop. */
     @FunctionalInterface
     public interface Round {
         void run() throws IOException, InterruptedException;
     }
 
-    /** A thread that the node depends on. */
+    /** A long-lived thread that repeats a {@link Round} until it is stopped. */
     public final class Standing {
         private final String purpose;
         private final String failure;
@@ -75,7 +81,7 @@ public final class NodeThreads {
             }
         }
 
-        /** The cause of the failure may prevent the report as well. */
+        /** Reports a failed round. Only counts it if reporting fails too, for example for lack of memory. */
         private void tryToReport(Throwable trouble) {
             try {
                 report(failure, purpose, trouble);
@@ -95,14 +101,19 @@ public final class NodeThreads {
             }
         }
 
-        /** Starts no further round and interrupts the present one. The caller must close a socket that blocks it. */
+        /**
+         * Stops the loop and interrupts the current round. If the round is blocked on a socket, the caller must close
+         * that socket.
+         */
         public void end() {
             ended = true;
             standing.remove(this);
             thread.interrupt();
         }
 
-        /** Waits up to a second until the last round has ended. A port is free only when no thread blocks on its socket. */
+        /**
+         * Waits up to a second for the thread to end. A port is released only when no thread is blocked on its socket.
+         */
         public void join() {
             try {
                 thread.join(ENDING_MILLIS);
@@ -112,17 +123,23 @@ public final class NodeThreads {
         }
     }
 
-    /** A standing thread, not started yet. */
+    /** Creates a standing thread without starting it. */
     public Standing standing(String purpose, Round round) {
         return standing(purpose, FAILED, round);
     }
 
-    /** @param failure counter of failed rounds */
+    /**
+     * Creates a standing thread without starting it.
+     *
+     * @param failure the name of the counter of failed rounds
+     */
     public Standing standing(String purpose, String failure, Round round) {
         return new Standing(purpose, failure, round);
     }
 
-    /** Starts a task on a new thread. If the system has none left, it returns false, counts and reports that. */
+    /**
+     * Starts a task on a new thread. If no thread can be created, counts and reports the failure and returns false.
+     */
     public boolean begin(String purpose, Runnable task) {
         try {
             TaskThreads.of(title(purpose), () -> attempt(purpose, task)).start();
@@ -154,7 +171,7 @@ public final class NodeThreads {
         try {
             Thread.sleep(millis);
         } catch (InterruptedException e) {
-            // The loop checks whether it was stopped.
+            // The loop checks next whether the thread was stopped.
         }
     }
 
@@ -162,7 +179,7 @@ public final class NodeThreads {
         return "egoist " + name + " " + purpose;
     }
 
-    /** The work of standing threads that ended without being stopped. */
+    /** Returns the purposes of the standing threads that have died without being stopped. */
     public List<String> missing() {
         return standing.stream()
                 .filter(one -> !one.thread.isAlive())

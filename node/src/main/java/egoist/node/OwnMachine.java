@@ -15,7 +15,10 @@ import java.util.Arrays;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The state machine that a node runs: a peer, with a journal if one is configured, or the roster of a bootstrap. */
+/**
+ * Creates and holds the state machine that a node runs: a peer, with a journal if one is configured, or a bootstrap
+ * node's member list.
+ */
 final class OwnMachine {
     private final NodeSettings settings;
     private final PeerConfig config;
@@ -25,7 +28,7 @@ final class OwnMachine {
     private final @Nullable JournalFile journal;
     private @Nullable Peer peer;
     private @Nullable Bootstrap roster;
-    /** Whom the peer was linked with when the last picture was drawn. */
+    /** The local ids of the peer's incoming and outgoing neighbours at the last snapshot. */
     private int[] partners = {};
 
     OwnMachine(
@@ -68,13 +71,15 @@ final class OwnMachine {
         return made;
     }
 
-    /** Whether its peer has won or lost a link since the last picture. Called by the thread that runs the machine. */
+    /**
+     * Returns whether the peer's neighbours have changed since the last snapshot. Must be called on the peer's thread.
+     */
     boolean hasOtherLinks() {
         Peer now = peer;
         return now != null && !Arrays.equals(partners, now.floodTargets());
     }
 
-    /** Called by the thread that runs the machine. */
+    /** Takes a snapshot of the state machine. Must be called on the peer's thread. */
     NodePicture picture(Readiness readiness, long nowMicros) {
         Peer drawn = peer;
         if (drawn != null) {

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** Round trips as the peer measures them, and questions to others that pass the peer by. */
+/**
+ * Supplies the round-trip times needed to choose relays: this node's own measurements, and those of other members,
+ * which are requested directly without involving the peer.
+ */
 final class PeerDistances implements Distances {
     private final NodeTransport transport;
     private final PeerDriver driver;
@@ -47,7 +50,10 @@ final class PeerDistances implements Distances {
         }
     }
 
-    /** An answer came in; false if it is none to a question asked here. Link costs of this metric are half a round trip. */
+    /**
+     * Handles a member's reply and returns false if it matches no pending request. Doubles the link costs, which are
+     * one-way delays.
+     */
     boolean answered(int from, RttVector vector) {
         Question question = asked.get(from);
         if (question == null

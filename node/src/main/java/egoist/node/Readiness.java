@@ -3,33 +3,38 @@ package egoist.node;
 import egoist.protocol.PeerStatus;
 
 /**
- * Decides whether a node is ready to serve its overlay. A newcomer is ready when it has all its links and has measured all
- * members, or when it makes no further progress: it does not wait for members that never answer. A ready node stays ready while
- * others restart, sleep or refuse it, as long as it has a link.
+ * Decides whether a node is ready to serve its overlay. A joining node becomes ready when it has all its links and has
+ * measured all members, or when it has a link and stops making progress, so that unresponsive members cannot delay it
+ * forever. A ready node stays ready as long as it has a link, even while other members restart, sleep or refuse it.
  */
 final class Readiness {
-    /** After this time without progress, a newcomer counts as ready. */
+    /** The time without progress after which a joining node with a link counts as ready. */
     private static final long SETTLED_MICROS = 15_000_000;
-    /** A lost link is replaced within this time. */
+    /** How long a ready node without any link stays ready, which gives it time to replace the lost links. */
     private static final long REPLACED_MICROS = 10_000_000;
 
-    /** A disconnected node loses its members one by one. */
+    /**
+     * How long the peak member count is remembered. A disconnected node loses its members one by one, and must not
+     * conclude that the overlay has shrunk.
+     */
     private static final long REMEMBERED_MICROS = 60_000_000;
 
     private boolean was;
     private long progressMicros;
     private int progress = -1;
     private long linkedMicros;
-    /** The greatest number of members in the last minute in which it was ready. */
+    /** The peak number of other members in roughly the last minute of being fully ready. */
     private int known;
 
     private long knownMicros;
 
     /**
-     * @param others live members, without those that it excludes
-     * @param linkable those of them that its operator allows links to
-     * @param degree greatest number of its links
-     * @return why it is not ready, or empty
+     * Updates the readiness state.
+     *
+     * @param others the number of other live members that are not on the deny list
+     * @param linkable the number of those that the operator has not excluded from links
+     * @param degree the maximum number of outgoing links
+     * @return the reason why the node is not ready, or an empty string
      */
     String judge(PeerStatus status, int others, int linkable, int degree, long nowMicros) {
         if (status.phase() == PeerStatus.Phase.GONE) {
@@ -48,7 +53,7 @@ final class Readiness {
         } else if (status.measured() < others) {
             missing = "it has measured " + status.measured() + " of " + others + " members";
         }
-        // A node that is cut off wants no links either, but must not pass for linked when it hears of a member again.
+        // A disconnected node also wants zero links, but must not count as linked when it finds a member again.
         boolean cutOff = others == 0 && known > 1;
         if (links > 0 || (wanted == 0 && !cutOff)) {
             linkedMicros = nowMicros;
@@ -64,7 +69,10 @@ final class Readiness {
         return was && others > 0 ? "it has lost all its links" : missing;
     }
 
-    /** If there was only one other member, that one may be away. If there were several, this node is disconnected. */
+    /**
+     * Returns whether a ready node stays ready. Losing the only other member is tolerated, since that member may be
+     * down; losing all of several means that this node is disconnected.
+     */
     private boolean staysReady(int others, long nowMicros) {
         return others == 0 ? known <= 1 : nowMicros - linkedMicros < REPLACED_MICROS;
     }

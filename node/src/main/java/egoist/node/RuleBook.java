@@ -3,7 +3,7 @@ package egoist.node;
 import egoist.node.transport.NodeTransport;
 import egoist.protocol.LinkBias;
 
-/** The operator's link rules by small ids, as a peer asks for them. */
+/** Looks up the operator's link rules by local id, the kind of id that the peer uses. */
 final class RuleBook {
     private final NodeTransport transport;
     private volatile LinkRules rules = LinkRules.NONE;

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Queue;
 
 /**
- * Asks members for their link costs, a few at a time. A request of a reader starts it, but only every few seconds, so that
- * readers cannot cause unlimited traffic.
+ * Collects the link costs that all members have measured, querying a few members at a time. API requests trigger a
+ * survey, but at most once every few seconds, so that API clients cannot cause unlimited traffic.
  */
 final class Survey {
     private static final int AT_ONCE = 16;
@@ -40,7 +40,7 @@ final class Survey {
         this.driver = driver;
     }
 
-    /** Takes an answer, on any thread. Answers without a request are dropped. */
+    /** Records a member's reply. Unsolicited replies are dropped. May be called from any thread. */
     synchronized void heard(int from, RttVector answer) {
         Asked question = asked.remove(from);
         if (question == null) {
@@ -56,7 +56,10 @@ final class Survey {
         endedNanos = System.nanoTime();
     }
 
-    /** The known costs of present members. */
+    /**
+     * Advances the survey, starting one if the last is stale. Returns the costs between live members once it is
+     * complete, and until then the number of members still pending.
+     */
     synchronized Measurements look(List<Member> members) {
         List<Member> present = members.stream()
                 .filter(member -> member.state() == Member.State.ALIVE)

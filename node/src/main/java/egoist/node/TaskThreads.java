@@ -9,8 +9,9 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Threads for tasks that mostly wait. From Java 24 on they are virtual, which saves the stack of each. Before that, a virtual thread
- * that waits for a lock holds up others (JEP 491).
+ * Creates threads for tasks that mostly block. On Java 24 and later they are virtual threads, which saves memory.
+ * Earlier versions use platform threads, because there a virtual thread that blocks on a monitor pins its carrier
+ * thread (JEP 491).
  */
 final class TaskThreads {
     private static final int FIRST_VERSION = 24;
@@ -19,7 +20,7 @@ final class TaskThreads {
 
     private TaskThreads() {}
 
-    /** The methods of {@code Thread.ofVirtual()}, which Java 17 lacks. */
+    /** Reflective access to {@code Thread.ofVirtual()}, which Java 17 lacks. */
     private record Builder(Method ofVirtual, Method name, Method unstarted) {
         private Thread build(String title, Runnable task) throws ReflectiveOperationException {
             return (Thread) unstarted.invoke(name.invoke(ofVirtual.invoke(null), title), task);
@@ -44,19 +45,20 @@ final class TaskThreads {
     }
 
     /**
-     * Waits for a datagram that does not come. Java prepares for virtual threads that wait for sockets when the first one does, which takes
-     * descriptors. If there are none left at that moment, no virtual thread of the process ever reads from a socket again.
+     * Blocks briefly on a socket to make the JDK initialise its poller for virtual threads now. The initialisation
+     * needs file descriptors; if it happened later when none are left, no virtual thread could ever read from a socket
+     * again.
      */
     private static void await() {
         try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             socket.setSoTimeout(1);
             socket.receive(new DatagramPacket(new byte[1], 1));
         } catch (IOException e) {
-            // As expected: nobody knows the port.
+            // The timeout is expected, because nothing sends to this port.
         }
     }
 
-    /** A thread that does not keep the process alive, not started yet. */
+    /** Creates a daemon thread without starting it. */
     static Thread of(String name, Runnable task) {
         if (VIRTUAL != null) {
             try {

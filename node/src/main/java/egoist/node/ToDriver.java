@@ -6,7 +6,10 @@ import egoist.protocol.message.Message;
 import egoist.protocol.message.RttVector;
 import org.jspecify.annotations.Nullable;
 
-/** Forwards inputs to the driver of the peer, which is created after the transport. Earlier inputs are dropped. */
+/**
+ * Forwards the transport's inputs to the peer's driver. The driver is created after the transport, and inputs that
+ * arrive before that are dropped.
+ */
 final class ToDriver implements Delivery {
     private final Measured measured;
     private volatile @Nullable PeerDriver driver;
@@ -22,13 +25,20 @@ final class ToDriver implements Delivery {
         this.measured = measured;
     }
 
-    /** @param asking receives the link costs of other members */
+    /**
+     * Starts forwarding inputs to the driver.
+     *
+     * @param asking receives the link costs that other members report
+     */
     void connect(PeerDriver made, Survey asking) {
         driver = made;
         survey = asking;
     }
 
-    /** From now on answers for applications go there. */
+    /**
+     * Offers each reported vector of link costs to the relay selection first, and to the survey only if it is not
+     * claimed.
+     */
     void connect(PeerDistances asking) {
         distances = asking;
     }

@@ -5,11 +5,11 @@ import java.net.UnknownHostException;
 import java.util.concurrent.Semaphore;
 
 /**
- * Emulated network conditions between nodes of one process, for demonstrations and tests: delays or drops outgoing datagrams
- * and frames. Many threads call it.
+ * Emulates network conditions between the nodes of one process, for demonstrations and tests, by delaying or dropping
+ * outgoing datagrams and frames. Implementations must be thread-safe.
  */
 public interface Underlay {
-    /** The network without changes. */
+    /** The real network, with no added delay or loss. */
     Underlay REAL = new Underlay() {
         @Override
         public long delayMicros(Endpoint from, Endpoint to) {
@@ -22,36 +22,39 @@ public interface Underlay {
         }
     };
 
-    /** The delay of data from {@code from} to {@code to}, both advertised endpoints. */
+    /** Returns the one-way delay to add between two advertised endpoints. */
     long delayMicros(Endpoint from, Endpoint to);
 
-    /** Whether data gets through. Called for every datagram and frame. */
+    /** Returns whether data is delivered rather than dropped. Called for every datagram and frame. */
     boolean passes(Endpoint from, Endpoint to);
 
-    /** The clock of that node's machine in milliseconds since 1970. It may jump at any time. */
+    /** Returns the wall clock of a node's machine, in milliseconds since 1970. It may jump at any time. */
     default long wallMillis(Endpoint node) {
         return System.currentTimeMillis();
     }
 
-    /** Asks the name server for all addresses of a host. May take long. */
+    /** Resolves all addresses of a host. May block for a long time. */
     default InetAddress[] lookUp(String host) throws UnknownHostException {
         return InetAddress.getAllByName(host);
     }
 
     /**
-     * Permits for outgoing handshakes. Nodes on the same processors share them, so that their handshakes are not all late. A
-     * node by itself has no limit.
+     * Returns the permits that limit concurrent outgoing handshakes. Nodes in one process share them, so that their
+     * handshakes do not all time out competing for the CPU. The default is unlimited.
      */
     default Semaphore handshakeTurns() {
         return new Semaphore(Integer.MAX_VALUE);
     }
 
-    /** Permits for all nodes of this process: eight for each processor, as a handshake mostly waits for the other end. */
+    /**
+     * Creates handshake permits for all nodes of a process to share: eight per processor, because a handshake mostly
+     * waits for the other end.
+     */
     static Semaphore sharedTurns() {
         return new Semaphore(8 * Runtime.getRuntime().availableProcessors(), true);
     }
 
-    /** Whether datagrams get through if connections do. Some networks block them. */
+    /** Returns whether UDP datagrams are delivered where TCP works. Some networks block UDP. */
     default boolean datagramsPass(Endpoint from, Endpoint to) {
         return true;
     }

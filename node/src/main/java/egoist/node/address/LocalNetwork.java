@@ -13,15 +13,15 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The network as the kernel of this machine describes it. */
+/** Access to this machine's network interfaces and routing table. */
 public interface LocalNetwork {
-    /** The network of this machine. */
+    /** The real network configuration, as the kernel reports it. */
     LocalNetwork KERNEL = new LocalNetwork() {
         private static final int ANY_PORT = 9;
 
         @Override
         public @Nullable InetAddress towards(InetAddress other) {
-            // To connect a datagram socket looks up the route and sends nothing.
+            // Connecting a datagram socket looks up the route without sending anything.
             try (DatagramSocket socket = new DatagramSocket()) {
                 socket.connect(new InetSocketAddress(other, ANY_PORT));
                 InetAddress own = socket.getLocalAddress();
@@ -50,16 +50,16 @@ public interface LocalNetwork {
     };
 
     /**
-     * An active network interface.
+     * An active network interface (<em>card</em>).
      *
-     * @param index older interfaces have smaller ones
+     * @param index the kernel's interface index; older interfaces have lower ones
      */
     record Card(String name, int index, List<InetAddress> addresses) {}
 
-    /** The local address of packets to that one; null if there is no route. */
+    /** Returns the source address that packets to {@code other} would have, or null if there is no route. */
     @Nullable
     InetAddress towards(InetAddress other);
 
-    /** All active interfaces, the oldest first. */
+    /** Returns all active interfaces, oldest first. */
     List<Card> cards();
 }

@@ -11,27 +11,34 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The addresses of a machine at one moment, ordered by the likelihood that others can reach it there. */
+/** A snapshot of this machine's addresses, ranked by how likely other nodes are to reach them. */
 final class MachineAddresses {
-    /** Interfaces for containers and virtual machines of this host. */
+    /** Matches the names of interfaces that lead only to this host's containers and virtual machines. */
     private static final Pattern INWARDS = Pattern.compile(
             "(docker|br-|veth|virbr|cni|flannel|cali|lxc|lxd|podman|vmnet|vboxnet|kube|nerdctl|incus).*");
 
-    /** Addresses reserved for documentation. Nobody has them, so packets to them take the default route. */
+    /**
+     * Addresses reserved for documentation. No host has them, so looking up a route to them yields the default route.
+     */
     private static final List<String> ANYWHERE = List.of("192.0.2.1", "2001:db8::1");
 
     private final Set<InetAddress> inwards = new LinkedHashSet<>();
     private final Set<InetAddress> outwards = new LinkedHashSet<>();
     private final Set<InetAddress> best = new LinkedHashSet<>();
 
-    /** @param others addresses of nodes it joins through */
+    /**
+     * Reads and ranks the addresses.
+     *
+     * @param others the addresses of the bootstrap nodes
+     */
     MachineAddresses(LocalNetwork network, Collection<InetAddress> others) {
         for (LocalNetwork.Card card : network.cards()) {
             Set<InetAddress> kind = INWARDS.matcher(card.name()).matches() ? inwards : outwards;
             card.addresses().stream()
                     .filter(MachineAddresses::leadsHere)
                     .map(MachineAddresses::plain)
-                    .sorted(Comparator.comparing(Inet6Address.class::isInstance)) // most other nodes have IPv4
+                    // IPv4 first, because most nodes have it
+                    .sorted(Comparator.comparing(Inet6Address.class::isInstance))
                     .forEach(kind::add);
         }
         List<InetAddress> targets = new ArrayList<>(others);
@@ -58,24 +65,29 @@ final class MachineAddresses {
     }
 
     /**
-     * The best first: addresses on the routes to others, then those of its default routes. Without a route, the addresses of
-     * its interfaces follow, or else loopback.
+     * Returns the addresses in order of preference: the source addresses of the routes to the bootstrap nodes, then
+     * those of the default routes. Without any route, falls back to the interfaces' addresses and finally to loopback.
      */
     List<InetAddress> best() {
         return List.copyOf(best);
     }
 
-    /** Whether the machine has that address. */
+    /** Returns whether one of this machine's interfaces has the address. */
     boolean has(InetAddress address) {
         return outwards.contains(address) || inwards.contains(address);
     }
 
-    /** Whether the address belongs to containers or virtual machines of this host only. */
+    /**
+     * Returns whether the address is on an interface that leads only to this host's containers or virtual machines.
+     */
     boolean isInwards(InetAddress address) {
         return inwards.contains(address);
     }
 
-    /** Whether other machines may reach this one there. */
+    /**
+     * Returns whether other machines could use the address: it is not a wildcard, loopback, link-local or multicast
+     * address.
+     */
     static boolean leadsHere(InetAddress address) {
         return !address.isAnyLocalAddress()
                 && !address.isLoopbackAddress()
@@ -83,7 +95,7 @@ final class MachineAddresses {
                 && !address.isMulticastAddress();
     }
 
-    /** The address without its scope, which is meaningless on other machines. */
+    /** Removes the scope from an IPv6 address, because it is meaningless on other machines. */
     static InetAddress plain(InetAddress address) {
         if (!(address instanceof Inet6Address)) {
             return address;

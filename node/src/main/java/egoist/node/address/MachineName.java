@@ -6,14 +6,17 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The name of this machine. */
+/** Determines this machine's host name. */
 public final class MachineName {
-    /** Linux stores the name here. The JDK would look up its address as well, which takes long if the name server is down. */
+    /**
+     * The file in which Linux exposes the host name. Reading it avoids the JDK's DNS lookup, which is slow when the
+     * name server is down.
+     */
     private static final Path KERNEL = Path.of("/proc/sys/kernel/hostname");
 
     private MachineName() {}
 
-    /** The name, or {@code node} if there is none. */
+    /** Returns the host name, or {@code node} if it cannot be determined. */
     public static String get() {
         try {
             return Files.readString(KERNEL).strip();

@@ -15,12 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Looks up host names on its own threads, and keeps the last valid answer while the name server is down. Numeric addresses need
- * no look-up.
+ * An asynchronous DNS cache. It resolves host names on its own threads, and keeps the last successful result while the
+ * name server is down. IP literals are parsed without a lookup.
  */
 public final class Names implements AutoCloseable {
     private static final long FRESH_NANOS = 60_000_000_000L;
-    /** Pause after a failed look-up, or if no node answers at the known addresses. */
+    /** The delay before the next lookup after a failed one, or after the cached addresses proved unreachable. */
     private static final long SOON_NANOS = 5_000_000_000L;
 
     private static final int LOOKUPS_AT_ONCE = 4;
@@ -31,7 +31,7 @@ public final class Names implements AutoCloseable {
     private final ThreadPoolExecutor threads;
     private final Map<String, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** Asks a name server. May take long. */
+    /** Performs a DNS lookup, which may block for a long time. */
     public interface Resolver {
         InetAddress[] lookUp(String host) throws UnknownHostException;
     }
@@ -58,7 +58,7 @@ public final class Names implements AutoCloseable {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** All known addresses of that host. Does not wait. */
+    /** Returns the cached addresses of a host without blocking, and starts a lookup if they are missing or stale. */
     public List<InetAddress> known(String host) {
         if (Endpoint.isNumeric(host)) {
             return numeric(host);
@@ -79,7 +79,10 @@ public final class Names implements AutoCloseable {
         }
     }
 
-    /** The same, but it waits up to that long for a due look-up. */
+    /**
+     * Returns the addresses of a host, waiting up to {@code patience} for a lookup if the cached ones are missing or
+     * stale.
+     */
     public List<InetAddress> await(String host, Duration patience) throws InterruptedException {
         List<InetAddress> known = known(host);
         long end = nanoClock.getAsLong() + patience.toNanos();
@@ -96,7 +99,7 @@ public final class Names implements AutoCloseable {
         }
     }
 
-    /** Reports that no node answers at a host's addresses, which may have changed. */
+    /** Schedules an early lookup because the host's cached addresses are unreachable and may have changed. */
     public void doubt(String host) {
         synchronized (entries) {
             Entry entry = entries.get(host);
@@ -111,7 +114,7 @@ public final class Names implements AutoCloseable {
         try {
             return List.of(InetAddress.getByName(host));
         } catch (UnknownHostException e) {
-            return List.of(); // this machine lacks the scope
+            return List.of(); // the IPv6 scope names an interface that this machine lacks
         }
     }
 
@@ -129,13 +132,13 @@ public final class Names implements AutoCloseable {
                 try {
                     found = List.of(resolver.lookUp(host));
                 } catch (UnknownHostException | SecurityException e) {
-                    // The look-up failed or found nothing. The former addresses are the best guess.
+                    // The lookup failed; keep the previous addresses.
                 } finally {
                     answered(entry, found);
                 }
             });
         } catch (RejectedExecutionException | OutOfMemoryError e) {
-            answered(entry, List.of()); // closed, or the system has no thread left
+            answered(entry, List.of()); // the cache is closed, or no thread can be created
         }
     }
 

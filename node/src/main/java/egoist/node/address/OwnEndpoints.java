@@ -15,11 +15,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The endpoints where others reach this node: configured ones, or those derived from the machine's addresses and from
- * observations of others. The first is the best guess for unknown nodes, and the only one that nodes of the first version read.
+ * Determines the endpoints that this node advertises: the configured ones, or else ones derived from the machine's
+ * addresses and from the addresses at which other nodes (<em>observers</em>) see it. The first endpoint is the best
+ * guess for any node, and the only one that nodes of the first release read.
  */
 public final class OwnEndpoints {
-    /** Greatest number of announced endpoints. */
+    /** The maximum number of advertised endpoints. */
     public static final int MOST = 4;
 
     private static final int OBSERVERS = 64;
@@ -28,18 +29,20 @@ public final class OwnEndpoints {
     private final Endpoint listen;
     private final List<Endpoint> configured;
     private final LocalNetwork network;
-    /** The address that each of the last observers saw. */
+    /** The address that each recent observer reported for this node. */
     private final Map<Object, Endpoint> seen = new LinkedHashMap<>();
 
-    /** Observers that have said nothing since the machine's addresses were looked at. */
+    /** The observers that have not reported again since the machine's addresses were last read. */
     private final Set<Object> earlier = new HashSet<>();
 
     private @Nullable MachineAddresses last;
     private List<Endpoint> before = List.of();
 
     /**
-     * @param listen where it listens, with its actual port
-     * @param configured where others reach it; none for automatic discovery
+     * Creates the endpoint selection.
+     *
+     * @param listen the listening address, with the actual port
+     * @param configured the configured advertised endpoints; empty to detect them
      */
     public OwnEndpoints(Endpoint listen, List<Endpoint> configured, LocalNetwork network) {
         this.listen = listen;
@@ -49,22 +52,25 @@ public final class OwnEndpoints {
         this.network = network;
     }
 
-    /** Whether that host stands for all addresses of a machine. */
+    /** Returns whether the host is a wildcard address, such as {@code 0.0.0.0}. */
     public static boolean isEvery(String host) {
         return EVERY.contains(host);
     }
 
-    /** Whether the addresses of this machine count. */
+    /**
+     * Returns whether the endpoints are detected, which is the case if none are configured and the node listens on a
+     * wildcard address.
+     */
     public boolean isFound() {
         return configured.isEmpty() && isEvery(listen.host());
     }
 
     /**
-     * Records that another node sees this one at that address.
+     * Records the address at which another node sees this one.
      *
-     * @param observer only its newest observation counts
-     * @param called whether the observer connected to this address. Otherwise a connection of this node came from there, and
-     *     its port is meaningless
+     * @param observer identifies the other node; only its latest report counts
+     * @param called true if the observer dialled this address; false if it is the source of an outgoing connection,
+     *     whose port is meaningless
      */
     public synchronized void seen(Object observer, InetSocketAddress at, boolean called) {
         InetAddress address = at.getAddress();
@@ -74,7 +80,7 @@ public final class OwnEndpoints {
         Endpoint now = Endpoint.of(MachineAddresses.plain(address), called ? at.getPort() : listen.port());
         Endpoint old = seen.remove(observer);
         if (old != null && !old.equals(now)) {
-            seen.values().removeIf(old::equals); // the address changed, so other observations of it are outdated
+            seen.values().removeIf(old::equals); // the address has changed, so other reports of the old one are stale
         }
         seen.put(observer, now);
         earlier.remove(observer);
@@ -84,9 +90,9 @@ public final class OwnEndpoints {
     }
 
     /**
-     * The endpoints where others reach it, the best first; at least one.
+     * Returns the endpoints to advertise in order of preference; never empty.
      *
-     * @param others addresses of nodes it joins through
+     * @param others the addresses of the bootstrap nodes
      */
     public synchronized List<Endpoint> now(Collection<InetAddress> others) {
         if (!isFound()) {
@@ -109,8 +115,8 @@ public final class OwnEndpoints {
     }
 
     /**
-     * Forgets observations of addresses that the machine has lost, which would pass for translated ones. A translated address goes
-     * with the one that it stood for.
+     * Drops reports of addresses that the machine no longer has, which would otherwise be mistaken for NAT addresses.
+     * Earlier reports of NAT addresses are dropped too when the machine loses a preferred address of the same family.
      */
     private void forgetOutdated(MachineAddresses machine) {
         MachineAddresses former = last == null ? machine : last;
@@ -130,13 +136,14 @@ public final class OwnEndpoints {
     }
 
     /**
-     * The observed addresses, those with most observers first. One that this machine does not have belongs to an address
-     * translation on the way.
+     * Returns the reported addresses, most reported first. An address that this machine does not have is that of a
+     * NAT.
      */
     private List<Endpoint> voted(MachineAddresses machine) {
         Map<Endpoint, Integer> votes = new TreeMap<>(Comparator.comparing(Endpoint::toString));
         seen.values().forEach(one -> votes.merge(one, 1, Integer::sum));
-        // A single observer among several may be wrong, or lie to direct connections at a victim.
+        // Require two reports where possible: a single observer may be wrong, or may lie to direct connections at a
+        // victim.
         int enough = seen.size() > 2 ? 2 : 1;
         return votes.entrySet().stream()
                 .filter(one -> one.getValue() >= enough
@@ -146,7 +153,10 @@ public final class OwnEndpoints {
                 .toList();
     }
 
-    /** Whether more than half of the observers agree. For the present first address, half is enough. */
+    /**
+     * Returns whether more than half of the observers report the endpoint. Half is enough for the current first
+     * endpoint, which prevents flapping.
+     */
     private boolean isSeenByMost(Endpoint endpoint) {
         long votes = seen.values().stream().filter(endpoint::equals).count();
         boolean first = !before.isEmpty() && before.get(0).equals(endpoint);

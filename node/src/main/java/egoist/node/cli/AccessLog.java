@@ -14,14 +14,17 @@ final class AccessLog implements NodeListener {
     /** The logger's name. Its level is set by {@code log.access}, whatever {@code log.level} is. */
     static final String LOGGER = "egoist.access";
 
-    /** Members without any rights can cause refusals, so those lines are limited for each member and minute. */
+    /**
+     * The maximum number of refusals logged per member and minute. Even a member without access can cause refusals,
+     * and could otherwise flood the log.
+     */
     private static final int MAX_REFUSALS = 60;
 
     private static final long MINUTE_NANOS = 60_000_000_000L;
 
     private final Logger logger;
     private final LongSupplier nanoClock;
-    /** Refusals in the current minute, by the member's id. */
+    /** The number of refusals in the current minute, by member id. */
     private final Map<String, Integer> refusals = new HashMap<>();
 
     private long minuteStartNanos;
@@ -52,12 +55,15 @@ final class AccessLog implements NodeListener {
         line.log("access");
     }
 
-    /** Members choose their names, and the text format does not escape quotes, so a name could forge further fields. */
+    /**
+     * Replaces quotes, backslashes and control characters. Members choose their own names and the text log format does
+     * not escape quotes, so a name could otherwise forge log fields.
+     */
     private static String quotable(String text) {
         return text.replaceAll("[\"\\\\\\p{Cc}\\p{Zl}\\p{Zp}]", "?");
     }
 
-    /** Counts a refusal. Returns whether it is within the limit. */
+    /** Counts a refusal and returns whether it may still be logged in this minute. */
     private synchronized boolean countRefusal(String id) {
         flush();
         return refusals.merge(id, 1, Integer::sum) <= MAX_REFUSALS;

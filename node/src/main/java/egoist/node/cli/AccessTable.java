@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 
-/** Lists who may reach what under a node's rules. */
+/** A table of a node's stream rules that shows which members or programs can reach which service. */
 final class AccessTable {
     private record Row(String rule, List<String> who, String what, String at, String option) {}
 

@@ -11,13 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Determines the addresses that a node would announce, and warns where others cannot use them. */
+/** Determines the addresses that a node would advertise, and warns about those that other nodes cannot use. */
 final class AddressNotes {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private AddressNotes() {}
 
-    /** The endpoints that a node with this configuration would announce on this machine. */
+    /** Returns the endpoints that a node with this configuration would advertise on this machine. */
     static List<Endpoint> announced(NodeConfig config) {
         OwnEndpoints own = new OwnEndpoints(config.listen(), config.advertised(), LocalNetwork.KERNEL);
         return own.now(own.isFound() ? addresses(config.bootstraps()) : List.of());
@@ -26,7 +26,7 @@ final class AddressNotes {
     private static List<InetAddress> addresses(List<Endpoint> endpoints) {
         List<InetAddress> addresses = new ArrayList<>();
         try (Names names = new Names(InetAddress::getAllByName)) {
-            endpoints.forEach(endpoint -> names.known(endpoint.host())); // start all look-ups at once
+            endpoints.forEach(endpoint -> names.known(endpoint.host())); // start all DNS lookups in parallel
             for (Endpoint endpoint : endpoints) {
                 addresses.addAll(names.await(endpoint.host(), PATIENCE));
             }
@@ -40,7 +40,7 @@ final class AddressNotes {
         return endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(", "));
     }
 
-    /** The problems with these endpoints, a line each. */
+    /** Returns one warning for each reason why other nodes may be unable to reach these endpoints. */
     static List<String> of(NodeConfig config, List<Endpoint> announced) {
         List<String> notes = new ArrayList<>();
         boolean everywhere = !isLoopback(config.listen().host());

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Sends requests to the pages of a node. */
+/** A client of a node's HTTP API. */
 final class ApiClient {
     private static final int VERSION = 1;
 
@@ -44,12 +44,12 @@ final class ApiClient {
         return HttpRequest.newBuilder(URI.create("http://" + endpoint + path));
     }
 
-    /** Gets the document at a path. */
+    /** Fetches the JSON document at an API path. */
     JsonNode get(String path) {
         return answer(request(path).timeout(timeout).GET().build());
     }
 
-    /** Gets {@code /healthz} as a document. */
+    /** Fetches the plain-text {@code /healthz} result and wraps it in a JSON document. */
     JsonNode health() {
         try {
             HttpResponse<String> response = client.send(
@@ -68,7 +68,7 @@ final class ApiClient {
         }
     }
 
-    /** Sends an order. */
+    /** Sends an authorised POST request and returns the JSON response. */
     JsonNode post(String path, String authorization) {
         return answer(request(path)
                 .timeout(timeout)
@@ -107,9 +107,10 @@ final class ApiClient {
     }
 
     /**
-     * Delivers each event as it happens, until the reader returns false or the node stays away.
+     * Passes each of the node's events to {@code reader}, until the reader returns false or the node cannot be reached
+     * again.
      *
-     * @param notes receives remarks on the connection
+     * @param notes receives messages about the connection, such as a reconnect
      */
     void follow(Predicate<JsonNode> reader, Consumer<String> notes) {
         try {

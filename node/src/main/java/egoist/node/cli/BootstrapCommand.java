@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
             "  egoist node bootstrap -c bootstrap.yaml",
             "  egoist node bootstrap --listen 0.0.0.0:61223 --security.overlay-key-file overlay.key"
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class BootstrapCommand implements Callable<Integer> {
     private final HangUps hangUps;
 

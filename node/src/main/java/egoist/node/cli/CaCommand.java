@@ -3,7 +3,7 @@ package egoist.node.cli;
 import egoist.cli.CommandGroup;
 import picocli.CommandLine.Command;
 
-/** Groups the commands of the overlay's authority. */
+/** Groups the commands that manage the overlay's certificate authority. */
 @Command(
         name = "ca",
         description = "Creates the authority of an overlay, and certificates for its nodes.",

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Creates an authority. */
+/** Creates the certificate authority of an overlay. */
 @Command(
         name = "create",
         description = "Creates the authority of an overlay: keep ca.p12, and copy ca.crt to every node.",
@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
             "  egoist node ca create --overlay lab --out ca",
             "  egoist node ca create --overlay lab --out ca --days 730"
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class CaCreateCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

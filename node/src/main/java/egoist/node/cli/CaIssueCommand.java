@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
             "  egoist node ca issue --ca ca --name n1 --out n1",
             "  egoist node ca issue --ca ca --name n2 --out n2 --days 30"
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class CaIssueCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Creates a new certificate for a node that has one. */
+/** Issues a new certificate for a node's existing key. */
 @Command(
         name = "renew",
         description = "Creates a new certificate for a node from 'ca issue'. Its key, id and password stay the same.",
@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
             "  egoist node ca renew --ca ca --name n1 --out n1",
             "  egoist node ca renew --ca new-ca --name n1 --out n1   (while a new authority replaces the old one)"
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class CaRenewCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The node that receives the requests. */
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+/** Command-line options that select the node to query and the request timeout. */
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 final class ClientOptions {
     private final Map<String, String> environment;
 
@@ -32,7 +32,7 @@ final class ClientOptions {
         this.environment = environment;
     }
 
-    /** Returns the same client each time, because a node has few connections for repeated requests. */
+    /** Returns the API client. The client is reused because a node accepts only a few API connections. */
     ApiClient client() {
         ApiClient before = client;
         if (before == null) {
@@ -54,7 +54,7 @@ final class ClientOptions {
         }
     }
 
-    /** An environment variable, or null. */
+    /** Returns the value of an environment variable, or null if it is not set. */
     @Nullable
     String variable(String name) {
         return environment.get(name);

@@ -6,7 +6,7 @@ import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 
-/** Creates commands, and provides the environment and the signals to those that need them. */
+/** The picocli factory that creates commands and passes them the environment variables and the SIGHUP handler. */
 final class Commands implements IFactory {
     private final Map<String, String> environment;
     private final HangUps hangUps;

@@ -20,14 +20,14 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Makes all checks of a start. */
+/** Runs the checks that a node runs at startup, without starting a node. */
 @Command(
         name = "check",
         description = "Checks the configuration like a start, and prints who may reach what. Starts nothing.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node config check -c node.yaml", "  EGOIST_K=8 egoist node config check"})
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class ConfigCheckCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -64,7 +64,9 @@ public final class ConfigCheckCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    /** Returns mistakes in the document instead of printing them to standard error. */
+    /**
+     * Prints the result as JSON. Configuration errors are part of the document and are not written to standard error.
+     */
     private int json() {
         Checked<NodeConfig> read = options.read();
         ObjectNode document = JsonNodeFactory.instance.objectNode().put("version", 1);

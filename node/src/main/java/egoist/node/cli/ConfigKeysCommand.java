@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
             "  egoist node config keys | grep ^protocol",
             "  egoist node config keys --format json"
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class ConfigKeysCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

@@ -19,10 +19,12 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Reads a node's configuration from a file, {@code --set}s and a flag for every setting. */
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+/**
+ * Command-line options that supply a node's configuration: a file, {@code --set} overrides, and one flag per setting.
+ */
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 final class ConfigOptions {
-    /** The name of this mixin in all commands. The flags are added to it. */
+    /** The name under which commands include this mixin. A command with this mixin gets one flag per setting. */
     static final String MIXIN = "configuration";
 
     private final Map<String, String> environment;
@@ -48,7 +50,9 @@ final class ConfigOptions {
         this.environment = environment;
     }
 
-    /** Adds a flag for every setting. The help omits those of the peer's timers. */
+    /**
+     * Adds a flag for every setting. Flags of nested keys, such as {@code --protocol.ping}, are hidden from the help.
+     */
     static void addFlags(CommandSpec command) {
         for (NodeFormat.Setting setting : NodeFormat.settings()) {
             String value = setting.defaultValue().isEmpty() ? "" : " (default: " + setting.defaultValue() + ")";
@@ -84,12 +88,16 @@ final class ConfigOptions {
         return given;
     }
 
-    /** The configuration, or its mistakes. */
+    /** Returns the configuration, or the errors found in it. */
     Checked<NodeConfig> read() {
         return reader().read(file(), given());
     }
 
-    /** The configuration. Throws an error with all its mistakes if there are any. */
+    /**
+     * Returns the configuration.
+     *
+     * @throws UserError if the configuration is invalid; the message lists all errors
+     */
     NodeConfig config() {
         Checked<NodeConfig> read = read();
         if (read.value() == null) {
@@ -102,7 +110,7 @@ final class ConfigOptions {
         return read.value();
     }
 
-    /** Warnings about a valid configuration, a line each. */
+    /** Returns one warning for each {@code EGOIST_} environment variable that is not a setting. */
     List<String> warnings() {
         List<String> known =
                 NodeFormat.settings().stream().map(NodeFormat.Setting::variable).toList();

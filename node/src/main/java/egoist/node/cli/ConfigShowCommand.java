@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
             "  egoist node config show -c node.yaml --origin",
             "  egoist node config show --protocol.ping 10s --format json"
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class ConfigShowCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

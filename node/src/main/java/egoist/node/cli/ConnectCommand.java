@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** A member's service on standard input and output. */
+/** Connects standard input and output to a member's service, like netcat. */
 @Command(
         name = "connect",
         description =
@@ -33,7 +33,7 @@ import tools.jackson.databind.JsonNode;
             "  egoist node connect db1:5432",
             "  ssh -o 'ProxyCommand egoist node connect %%h:%%p' db1",
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class ConnectCommand implements Callable<Integer> {
     private static final int BUFFER = 64 * 1024;
 
@@ -82,7 +82,7 @@ public final class ConnectCommand implements Callable<Integer> {
         return StreamRules.proxy(value);
     }
 
-    /** Translates the JDK's messages for SOCKS replies into words about members. */
+    /** Translates the JDK's message for a SOCKS error reply into what the reply means in the overlay. */
     private static String text(IOException e) {
         String said = String.valueOf(e.getMessage());
         return switch (said) {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints frames as text. */
+/** Prints captured protocol frames as text. */
 @Command(
         name = "decode",
         description =
@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node decode frames.bin", "  cat frames.bin | egoist node decode -"})
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class DecodeCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -76,7 +76,10 @@ public final class DecodeCommand implements Callable<Integer> {
         }
     }
 
-    /** The name of a frame of the link layer; otherwise it is a frame of a later version. */
+    /**
+     * Describes a frame that holds no protocol message: returns its link-layer type, or its size if the type is
+     * unknown to this version.
+     */
     private static String ofTheLink(byte[] body) {
         try {
             LinkEnvelope.BodyCase kind = LinkEnvelope.parseFrom(body).getBodyCase();

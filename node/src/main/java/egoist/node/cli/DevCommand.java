@@ -38,7 +38,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Runs an overlay for trials on this machine. */
+/** Runs a small trial overlay in one process. */
 @Command(
         name = "dev",
         description =
@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node dev", "  egoist node dev --nodes 12 --k 3 --api-port 0"})
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class DevCommand implements Callable<Integer> {
     private static final Duration GOOD_BYE = Duration.ofSeconds(2);
     private static final Duration CLEANING = Duration.ofSeconds(30);
@@ -115,7 +115,8 @@ public final class DevCommand implements Callable<Integer> {
         LogSetup.apply(new NodeConfig.Log("warn", false, 60_000_000));
         PeerRecipe recipe = recipe();
         try {
-            // Before the folder is made, so that no signal leaves it behind.
+            // Register the hook before creating the temporary directory, so that a signal cannot leave the directory
+            // behind.
             Runtime.getRuntime().addShutdownHook(new Thread(this::endOnSignal, "signal"));
         } catch (IllegalStateException e) {
             return ExitCodes.INTERRUPTED;
@@ -144,7 +145,9 @@ public final class DevCommand implements Callable<Integer> {
         }
     }
 
-    /** Keeps the process until the thread that makes the files has deleted them. */
+    /**
+     * Stops the overlay on a signal, and delays the JVM's exit until the main thread has deleted the temporary files.
+     */
     private void endOnSignal() {
         signalled = true;
         ended.countDown();
@@ -223,7 +226,7 @@ public final class DevCommand implements Callable<Integer> {
                 .withLimits(NodeLimits.DEFAULT.withConnections(1024, 256, 256));
     }
 
-    /** Deletes the data of the trial. */
+    /** Closes the nodes and deletes their temporary data. */
     private void end(Path data) {
         running.forEach(Node::close);
         IOException trouble = null;

@@ -18,7 +18,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Traffic for an overlay to play with: the second node has a page, the first leads a port to it, and somebody reads it again and again. */
+/**
+ * Generates demonstration traffic for {@code egoist node dev}. The second node exposes a web page, the first node
+ * forwards a local port to it, and a background thread fetches the page periodically.
+ */
 final class DevStreams implements AutoCloseable {
     private static final int SERVICE = 80;
     private static final long AGAIN_SECONDS = 2;
@@ -32,7 +35,11 @@ final class DevStreams implements AutoCloseable {
         return thread;
     });
 
-    /** @param out told when the page is reached by another way */
+    /**
+     * Starts the page, the stream rules and the periodic fetch.
+     *
+     * @param out receives a line whenever the route to the page changes
+     */
     DevStreams(List<Node> members, PrintWriter out) throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         page = HttpServer.create(new InetSocketAddress(loopback, 0), 0);
@@ -60,7 +67,7 @@ final class DevStreams implements AutoCloseable {
         var unused = reader.scheduleWithFixedDelay(this::read, AGAIN_SECONDS, AGAIN_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Where the page is read. */
+    /** Returns the local URL of the forwarded page. */
     String address() {
         return "http://127.0.0.1:" + port + "/";
     }
@@ -70,12 +77,12 @@ final class DevStreams implements AutoCloseable {
             HttpURLConnection connection =
                     (HttpURLConnection) URI.create(address()).toURL().openConnection();
             connection.setReadTimeout(PATIENCE_MILLIS);
-            connection.setRequestProperty("Connection", "close"); // streams that live stay on their way
+            connection.setRequestProperty("Connection", "close"); // an open stream would keep its route
             try (InputStream in = connection.getInputStream()) {
                 in.readAllBytes();
             }
         } catch (IOException e) {
-            // The nodes have not all met yet; it tries again.
+            // The nodes have not all found each other yet; the next periodic fetch retries.
         }
     }
 

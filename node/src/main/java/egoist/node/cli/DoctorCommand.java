@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node doctor -c node.yaml", "  egoist node doctor --listen 0.0.0.0:61223 --format json"})
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class DoctorCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

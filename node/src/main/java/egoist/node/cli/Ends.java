@@ -3,8 +3,11 @@ package egoist.node.cli;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
-/** The two ends of a path. If only one is given, the path starts at the node itself. */
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+/**
+ * The positional arguments that name the two ends of a path. If only one is given, the path starts at the queried
+ * node.
+ */
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 final class Ends {
     @Parameters(index = "0", paramLabel = "A", description = "A node: its name, address or the first digits of its id.")
     private String first;
@@ -16,7 +19,7 @@ final class Ends {
         return second == null ? query(first) : "?from=" + ApiClient.encoded(first) + "&to=" + ApiClient.encoded(second);
     }
 
-    /** Whether the path starts at the node itself. */
+    /** Returns the query string for the path from the queried node to {@code to}. */
     static String query(String to) {
         return "?to=" + ApiClient.encoded(to);
     }

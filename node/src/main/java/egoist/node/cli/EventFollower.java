@@ -22,18 +22,18 @@ import tools.jackson.databind.json.JsonMapper;
  * reconnects and asks for the events after the last one that it delivered.
  */
 final class EventFollower {
-    /** Attempts to reconnect, a second apart. They cover a restart of the node. */
+    /** The maximum number of reconnection attempts, one second apart; enough to outlast a restart of the node. */
     static final int MAX_ATTEMPTS = 60;
 
-    /** The server sends a keep-alive every 10 s. */
+    /** The read timeout. It spans several of the keep-alives that the server sends every 10 s. */
     private static final int SILENCE_MILLIS = 35_000;
 
-    /** Identifies the run of the node in which the numbers of events are valid. */
+    /** The HTTP header that identifies one run of the node. Event numbers restart with each run. */
     private static final String RUN = "Egoist-Run";
 
     private static final String DATA = "data:";
 
-    /** Waits between two attempts. */
+    /** Waits between two connection attempts. */
     interface Pause {
         void take() throws InterruptedException;
     }
@@ -44,12 +44,16 @@ final class EventFollower {
     private final Consumer<String> notes;
     private boolean connectedOnce;
     private String run = "";
-    /** Number of the last delivered event of that run; -1 before the first, which may have any number. */
+    /** The number of the last event delivered from the current run, or -1 before the first event. */
     private long last = -1;
 
     private int attempts;
 
-    /** @param notes receives a line when the node is away, has restarted, or has dropped events */
+    /**
+     * Creates a follower.
+     *
+     * @param notes receives a message when the node is unreachable, has restarted, or has dropped events
+     */
     EventFollower(Endpoint endpoint, Duration timeout, Pause pause, Consumer<String> notes) {
         this.endpoint = endpoint;
         this.timeout = timeout;
@@ -60,7 +64,7 @@ final class EventFollower {
     /**
      * Delivers each event once, in order, until the reader returns false.
      *
-     * @throws IOException if the first connection fails, or if the node stays away
+     * @throws IOException if the first connection fails, or if all attempts to reconnect fail
      */
     void follow(Predicate<JsonNode> reader) throws IOException, InterruptedException {
         while (true) {

@@ -13,9 +13,12 @@ import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * One line in the log for each change of state of a node. What others can cause at will, like input that is refused, is told
- * once in a while for each peer and reason, with the number of times it was not told, so that nobody fills a disk from afar.
- * A change of readiness that comes too soon after its like is put off, not dropped, so that the last such line holds.
+ * Logs one line for each state change of a node.
+ *
+ * <p>Other nodes can trigger some events at will, for example by sending invalid input, and could fill the disk. Such
+ * events are logged at most once per repeat period for each peer and reason, with the number of suppressed duplicates.
+ * A readiness change that repeats within the period is deferred instead of dropped, so that the last readiness line
+ * always shows the current state.
  */
 final class EventLog implements NodeListener {
     private static final int REMEMBERED = 4096;
@@ -42,8 +45,10 @@ final class EventLog implements NodeListener {
     private record Told(long atMicros, long suppressed) {}
 
     /**
-     * @param repeatMicros the same about the same peer is told once in this time; 0 for always
-     * @param nowMicros a clock that never goes back
+     * Creates an event log.
+     *
+     * @param repeatMicros the minimum time between two lines with the same kind, peer and reason; 0 logs every event
+     * @param nowMicros a monotonic clock
      */
     EventLog(Logger logger, long repeatMicros, LongSupplier nowMicros) {
         this.logger = logger;
@@ -51,7 +56,7 @@ final class EventLog implements NodeListener {
         this.nowMicros = nowMicros;
     }
 
-    /** How nodes are called; until it is told, lines name them by id alone. */
+    /** Sets the function that maps node ids to names. Until it is set, lines identify nodes by id only. */
     void names(UnaryOperator<String> known) {
         names = known;
     }
@@ -65,7 +70,7 @@ final class EventLog implements NodeListener {
         }
     }
 
-    /** Tells the change of readiness that was put off, if its time has come. */
+    /** Logs the deferred readiness change, if its repeat period has passed. */
     synchronized void catchUp() {
         NodeEvent event = putOff;
         if (event != null && !tooSoon(told.get(subject(event)))) {
@@ -118,7 +123,10 @@ final class EventLog implements NodeListener {
         };
     }
 
-    /** How many of its like were not told since the last that was; -1 if this one is not to be told either. */
+    /**
+     * Returns the number of duplicates suppressed since this subject was last logged, or -1 if this event must be
+     * suppressed too.
+     */
     private synchronized long untold(NodeEvent event) {
         Subject subject = subject(event);
         Told last = told.get(subject);
@@ -145,15 +153,18 @@ final class EventLog implements NodeListener {
         };
     }
 
-    /** Whom it is about; where it is about this node, the file or part of it that its text begins with. */
+    /**
+     * Returns the key that groups duplicate events: the peer or, for an event about this node, the first word of the
+     * text, which names the file or component.
+     */
     private static String about(NodeEvent event) {
         if (event.peer().isEmpty()) {
-            // Warnings about rules are reported only once, so none may hide another.
+            // Each warning about a rule is reported only once, so one must not suppress another.
             return event.reason().equals("rule")
                     ? event.detail()
                     : event.detail().split(" ", 2)[0];
         }
-        // Strangers call from another port each time.
+        // Ignore the port, because each connection of a rejected client comes from a new one.
         return event.kind() == NodeEvent.Kind.REJECTED
                 ? PORT.matcher(event.peer()).replaceFirst("")
                 : event.peer();

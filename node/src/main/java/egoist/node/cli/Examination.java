@@ -27,8 +27,8 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks this machine for a node with a given configuration. It binds the node's ports for a moment, unless the node runs: then it asks
- * that.
+ * The checks of {@code egoist node doctor}, which test whether a node with a given configuration can run on this
+ * machine. If the node is running, the checks query it; otherwise they briefly bind its ports.
  */
 final class Examination {
     private static final int TIMEOUT_MILLIS = 2000;
@@ -40,7 +40,7 @@ final class Examination {
     private final List<Finding> findings = new ArrayList<>();
     private final @Nullable RunningNode running;
 
-    /** The severity of a result. */
+    /** The severity of a finding. */
     enum Verdict {
         OK,
         NOTE,
@@ -51,7 +51,7 @@ final class Examination {
         }
     }
 
-    /** One checked item and the result. */
+    /** The result of one check. */
     record Finding(Verdict verdict, String what, String text) {}
 
     Examination(NodeConfig config) {
@@ -126,7 +126,10 @@ final class Examination {
         }
     }
 
-    /** Why no node answers at any address of that host; empty if one does. */
+    /**
+     * Tries to connect to each address of the host. Returns an empty string on the first success, otherwise the
+     * errors.
+     */
     private static String trouble(Endpoint bootstrap) {
         StringJoiner why = new StringJoiner("; ");
         try {
@@ -159,7 +162,7 @@ final class Examination {
         }
     }
 
-    /** Checks a directory that a start would create. The check leaves no files behind. */
+    /** Checks that a missing data directory could be created, without creating it. */
     private void dataToBe(Path directory) {
         Path above = directory.toAbsolutePath().getParent();
         while (above != null && Files.notExists(above)) {

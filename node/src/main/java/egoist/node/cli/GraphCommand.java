@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node graph", "  egoist node graph --format dot | dot -Tsvg > overlay.svg"})
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class GraphCommand implements Callable<Integer> {
     /** The output format. */
     enum Layout {

@@ -4,14 +4,14 @@ import egoist.cli.Signals;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles SIGHUP from the start of a service. The signal never ends the process. If it arrives before the service can reload
- * its configuration, it is handled as soon as that is possible.
+ * Handles SIGHUP for a long-running node, so that the signal never terminates the process. A signal that arrives
+ * before the node can reload its configuration is remembered and handled later.
  */
 public final class HangUps {
     private @Nullable Runnable action;
     private boolean early;
 
-    /** From now on, SIGHUP does not end this process. */
+    /** Installs the signal handler. After this call, SIGHUP no longer terminates the process. */
     public void listen() {
         Signals.onHangUp(this::came);
     }
@@ -27,7 +27,7 @@ public final class HangUps {
         }
     }
 
-    /** Sets the action for every SIGHUP. It runs at once if there was one before. */
+    /** Sets the action to run on each SIGHUP. Runs it immediately if a signal has already arrived. */
     void obey(Runnable order) {
         boolean late;
         synchronized (this) {

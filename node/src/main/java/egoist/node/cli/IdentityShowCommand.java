@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node identity show -c node.yaml", "  egoist node identity show -c node.yaml --format json"})
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class IdentityShowCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

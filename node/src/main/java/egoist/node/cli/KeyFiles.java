@@ -12,7 +12,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** A key store, its password and its certificate in one directory. */
+/** The paths of a key store, its password file and its certificate in one directory. */
 final class KeyFiles {
     private static final int PASSWORD_BYTES = 24;
 
@@ -36,14 +36,21 @@ final class KeyFiles {
         return directory.resolve(name + ".crt");
     }
 
-    /** @throws UserError if the key store exists: a lost key cannot be restored */
+    /**
+     * Guards against overwriting a key, which could not be restored.
+     *
+     * @throws UserError if the key store exists
+     */
     void refuseToOverwrite() {
         if (Files.exists(keyStore())) {
             throw new UserError(ExitCodes.ERROR, keyStore() + " exists already and is not overwritten");
         }
     }
 
-    /** The password in a file. Without a file, it creates a password and writes it beside the key store. */
+    /**
+     * Reads the password from the given file. If no file is given, generates a password and writes it next to the key
+     * store.
+     */
     char[] password(@Nullable Path given) throws IOException {
         if (given != null) {
             return Secrets.password(given);

@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Makes the node leave. */
+/** Asks a running node to leave the overlay and stop. */
 @Command(
         name = "leave",
         description = {
@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
             "  egoist node leave --token-file /var/lib/egoist/api.token",
             "  egoist node leave --restart --token-file /var/lib/egoist/api.token"
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class LeaveCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

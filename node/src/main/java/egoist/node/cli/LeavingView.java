@@ -17,12 +17,19 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A node's view that also informs the running command of a request to leave, so that the process ends with the node. */
+/**
+ * A {@link NodeView} that passes requests to leave to the command running the node, so that the process exits with the
+ * node. All other methods delegate.
+ */
 final class LeavingView implements NodeView {
     private final NodeView node;
     private final Consumer<Boolean> onLeave;
 
-    /** @param onLeave receives whether the node restarts */
+    /**
+     * Wraps a view.
+     *
+     * @param onLeave called on a request to leave, with true if the node will restart
+     */
     LeavingView(NodeView node, Consumer<Boolean> onLeave) {
         this.node = node;
         this.onLeave = onLeave;

@@ -11,7 +11,7 @@ import ch.qos.logback.core.encoder.EncoderBase;
 import egoist.node.config.NodeConfig;
 import org.slf4j.LoggerFactory;
 
-/** Configures the log on standard error: lines for people, or one JSON document a line. */
+/** Configures logging to standard error, as plain text or as one JSON object per line. */
 final class LogSetup {
     private LogSetup() {}
 

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node lsdb", "  egoist node lsdb n7 --format json"})
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class LsdbCommand extends Reading {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ORIGIN", description = "Only the announcement of this node.")
     private @Nullable String origin;

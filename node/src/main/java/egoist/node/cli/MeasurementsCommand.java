@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Writes the members' measurements as a matrix for the simulator. */
+/** Writes the round-trip times between members as a matrix that the simulator can read. */
 @Command(
         name = "measurements",
         description = "Collects the round trips between members in ms, for 'egoist sim run'.",
@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
             "  egoist node measurements --out mine.csv",
             "  egoist sim run scenarios/what-if.yaml --set network.latency.file=mine.csv"
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class MeasurementsCommand implements Callable<Integer> {
     private static final long PAUSE_MILLIS = 100;
 
@@ -69,9 +69,9 @@ public final class MeasurementsCommand implements Callable<Integer> {
     }
 
     /**
-     * Waits until all members have answered. Returns a row for each.
+     * Polls the node until all members have answered or timed out, and returns one row per member.
      *
-     * @throws UserError if they do not measure round trips
+     * @throws UserError if the overlay's metric is not delay
      */
     static JsonNode collect(ApiClient client) throws InterruptedException {
         JsonNode document = client.get("/v1/measurements");

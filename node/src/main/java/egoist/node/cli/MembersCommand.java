@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node members", "  egoist node members --state failed --format json"})
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class MembersCommand extends Reading {
     @Option(names = "--state", paramLabel = "alive|failed|left|denied", description = "Only members in this state.")
     private @Nullable State state;
@@ -32,7 +32,7 @@ public final class MembersCommand extends Reading {
     @Mixin
     private TokenOption token;
 
-    /** The states of members. */
+    /** The values of {@code --state}. */
     enum State {
         ALIVE,
         FAILED,

@@ -71,14 +71,16 @@ public final class NodeCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    /** Whether that command runs until it is stopped, and reloads on SIGHUP. */
+    /** Returns whether a subcommand is a long-running service that reloads its configuration on SIGHUP. */
     public static boolean isService(String command) {
         return command.equals("start") || command.equals("bootstrap");
     }
 
     /**
-     * @param environment environment variables of the process
-     * @param hangUps signals for services
+     * Creates the command line with all subcommands.
+     *
+     * @param environment the process's environment variables
+     * @param hangUps the SIGHUP handler for long-running subcommands
      */
     public static CommandLine commandLine(Map<String, String> environment, HangUps hangUps) {
         CommandLine commandLine = Program.of(

@@ -3,8 +3,8 @@ package egoist.node.cli;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
-/** The node that receives an order, and its token. */
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+/** Options of the commands that change a running node: its API address and its token. */
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 final class OrderOptions {
     @Mixin
     private ClientOptions node;
@@ -12,7 +12,7 @@ final class OrderOptions {
     @Mixin
     private TokenOption token;
 
-    /** Sends the order of that path and returns the node's answer. */
+    /** Sends an authorised POST request to an API path and returns the response. */
     JsonNode post(String path) {
         return node.client().post(path, token.authorization(node));
     }

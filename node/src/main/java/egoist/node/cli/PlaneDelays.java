@@ -6,15 +6,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
 /**
- * Emulated delays between nodes of one process. Each node has a position on a plane, which follows from the order of first use.
- * The Internet takes a detour between two of five pairs, so that a path over another node is often shorter than the direct
- * connection. From the second used node to the third, over the fourth, it takes half the time.
+ * Emulates delays between the nodes of one process. Each node gets a position on a plane, in order of first use, and
+ * delay grows with distance. Two in five pairs suffer a routing detour, so that a path through another node is often
+ * faster than the direct connection. In particular, the path from the second node to the third takes half as long
+ * through the fourth.
  */
 final class PlaneDelays implements Underlay {
     private static final double GOLDEN = Math.PI * (3 - Math.sqrt(5));
     private static final double RADIUS_MICROS = 40_000;
     private static final double DETOUR = 2.2;
-    /** Places of the first; all others have that of their number. */
+    /** The position indices of the first four nodes. Each later node uses its own ordinal number. */
     private static final int[] FIRST = {1, 3, 2, 0};
 
     private final ConcurrentHashMap<Endpoint, Integer> order = new ConcurrentHashMap<>();
@@ -39,7 +40,7 @@ final class PlaneDelays implements Underlay {
         return turns;
     }
 
-    /** Gives a node its place, unless it has one. */
+    /** Assigns a position to a node that has none yet. */
     void meet(Endpoint endpoint) {
         place(endpoint);
     }

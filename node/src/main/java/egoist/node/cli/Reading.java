@@ -9,8 +9,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** A command that gets one document from a node and prints it, as a table or unchanged. */
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+/** The base class of commands that fetch one JSON document from a node's API and print it as a table or as JSON. */
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public sealed class Reading implements Callable<Integer>
         permits StatusCommand,
                 MembersCommand,
@@ -42,7 +42,11 @@ public sealed class Reading implements Callable<Integer>
 
     private final String path;
 
-    /** @param path of the document, unless {@link #path()} is overridden */
+    /**
+     * Creates a command.
+     *
+     * @param path the API path of the document, unless {@link #path()} is overridden
+     */
     Reading(String path) {
         this.path = path;
     }
@@ -51,12 +55,12 @@ public sealed class Reading implements Callable<Integer>
         return path;
     }
 
-    /** Prints the document for people. */
+    /** Prints the document in human-readable form. */
     void print(JsonNode document, PrintWriter out) {
         out.println(document.toPrettyString());
     }
 
-    /** The exit code for this document. */
+    /** Returns the exit code that the fetched document implies. */
     int exitCode(JsonNode document) {
         return ExitCodes.OK;
     }
@@ -65,7 +69,7 @@ public sealed class Reading implements Callable<Integer>
         return node.client();
     }
 
-    /** Gives an order before it reads. */
+    /** Sends an authorised POST request, for commands that change something before they read. */
     void order(String page, TokenOption token) {
         client().post(page, token.authorization(node));
     }

@@ -5,16 +5,20 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What relays would gain for the streams of one node, if all members relayed.
+ * The round-trip time that one node's streams would save if all members were willing to relay.
  *
- * @param members number of others with a known round trip
- * @param nearer number of those to which a relay is enough nearer than the direct way
- * @param meanMicros by how much, in the mean of those
+ * @param members the number of other members with a known round-trip time
+ * @param nearer the number of those for which a relay beats the direct route by enough to be used
+ * @param meanMicros the mean saving over the {@code nearer} members
  */
 record RelayGain(int members, int nearer, double meanMicros) {
     private static final double MILLI = 1000;
 
-    /** @param self row of that node */
+    /**
+     * Computes the gain of one node.
+     *
+     * @param self the node's row in {@code trips}
+     */
     static RelayGain of(RoundTrips trips, int self) {
         long[] own = trips.micros()[self];
         int members = 0;
@@ -34,7 +38,7 @@ record RelayGain(int members, int nearer, double meanMicros) {
         return new RelayGain(members, nearer, nearer == 0 ? 0 : (double) saved / nearer);
     }
 
-    /** The shortest round trip over one other member. */
+    /** Returns the shortest round-trip time between two members, directly or through one relay. */
     private static long shortest(RoundTrips trips, int from, int to) {
         long best = trips.micros()[from][to];
         for (int relay = 0; relay < trips.size(); relay++) {

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
- * Reloads the configuration of a running node. It applies the settings that can change, reports those that need a restart, and
- * ignores a configuration with mistakes.
+ * Reloads the configuration of a running node. Applies the settings that can change at run time, reports those that
+ * need a restart, and rejects a configuration with errors as a whole.
  */
 final class Reload implements Orders {
     private final Supplier<Checked<NodeConfig>> reader;
@@ -29,8 +29,10 @@ final class Reload implements Orders {
     private boolean hadClosedPorts;
 
     /**
+     * Creates a reloader.
+     *
      * @param reader reads the configuration again from all its sources
-     * @param config configuration that the node was started with
+     * @param config the configuration that the node was started with
      */
     Reload(Supplier<Checked<NodeConfig>> reader, NodeConfig config, Node node, Logger log) {
         this.reader = reader;
@@ -39,12 +41,12 @@ final class Reload implements Orders {
         config.settings().forEach(setting -> running.put(setting.path(), setting));
     }
 
-    /** The present configuration. */
+    /** Returns the settings currently in effect. */
     synchronized List<Setting> settings() {
         return List.copyOf(running.values());
     }
 
-    /** Reads the configuration again. It never throws, because a signal's thread may call it. */
+    /** Reloads the configuration. Never throws, because it may run on a signal handler's thread. */
     @Override
     public synchronized Outcome reload() {
         try {
@@ -116,7 +118,7 @@ final class Reload implements Orders {
             lines.add("the configuration was reloaded and is unchanged");
             log.info(lines.get(0));
         }
-        lines.addAll(node.checkRules()); // logged by the node
+        lines.addAll(node.checkRules()); // the node logs these warnings itself
         return new Outcome(closedPorts.isEmpty(), List.copyOf(lines));
     }
 
@@ -128,7 +130,7 @@ final class Reload implements Orders {
         try {
             String changes = node.readSecrets();
             if (!changes.isEmpty()) {
-                lines.add(changes); // logged by the node
+                lines.add(changes); // the node logs these changes itself
             }
         } catch (IOException e) {
             lines.add(FileTrouble.text(e));

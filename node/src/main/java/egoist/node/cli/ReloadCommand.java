@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Makes the node reload its configuration. */
+/** Asks a running node to reload its configuration. */
 @Command(
         name = "reload",
         description = {
@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
             "  egoist node reload --token-file /var/lib/egoist/api.token",
             "  egoist node reload --log-level debug --token-file /var/lib/egoist/api.token"
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class ReloadCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

@@ -7,13 +7,16 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Round trips between members. Both ends of a pair have the same round trip, so the measurement of one end is enough.
+ * A matrix of round-trip times between members. A round trip is symmetric, so a measurement from either end is enough.
  *
- * @param names of the members
- * @param micros a row for each of them; -1 if neither end measured it
+ * @param names the members' names, in row order
+ * @param micros one row per member, in microseconds; -1 where neither end has measured
  */
 record RoundTrips(List<String> names, long[][] micros) {
-    /** @param members the members in {@code /v1/measurements}; its link costs are one-way delays, half of a round trip */
+    /**
+     * Builds the matrix from the {@code members} of {@code /v1/measurements}, whose link costs are one-way delays
+     * (half a round trip).
+     */
     static RoundTrips of(JsonNode members) {
         List<String> names = new ArrayList<>();
         long[][] micros = new long[members.size()][members.size()];
@@ -36,7 +39,7 @@ record RoundTrips(List<String> names, long[][] micros) {
         return micros.length;
     }
 
-    /** Number of pairs with a known round trip. */
+    /** Returns the number of pairs with a known round-trip time. */
     long measured() {
         return (Arrays.stream(micros)
                                 .flatMapToLong(Arrays::stream)
@@ -46,7 +49,7 @@ record RoundTrips(List<String> names, long[][] micros) {
                 / 2;
     }
 
-    /** The matrix in the simulator's format: round trips in ms, {@code nan} for unknown ones, no header. */
+    /** Returns the matrix in the simulator's CSV format: milliseconds, {@code nan} for unknown values, no header. */
     String matrix() {
         StringBuilder text = new StringBuilder();
         for (long[] row : micros) {
@@ -62,7 +65,7 @@ record RoundTrips(List<String> names, long[][] micros) {
         return text.toString();
     }
 
-    /** The names in the order of the rows, in the format that the simulator reads beside a matrix. */
+    /** Returns the members' names in row order, as the CSV file that the simulator reads next to a matrix. */
     String labels() {
         StringBuilder text = new StringBuilder("index,name\n");
         for (int row = 0; row < names.size(); row++) {

@@ -36,7 +36,7 @@ public final class RoutesCommand extends Reading {
         columns.print(out);
     }
 
-    /** How recent streams go to that member; empty where none went. */
+    /** Describes the route of recent streams to a member; returns an empty string if there were none. */
     private static String streams(JsonNode way) {
         if (way.has("relay")) {
             return "by " + Texts.label(way.path("relay"));

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
-/** Prints the round trip between two nodes. */
+/** Prints the round-trip time between two nodes. */
 @Command(
         name = "rtt",
         description = "Prints the round trip from this node to A, or between A and B, and its source.",

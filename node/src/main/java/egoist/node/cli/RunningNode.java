@@ -7,7 +7,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** The node of a configuration while it runs, asked through its pages. */
+/** Queries the running node that a configuration describes, through its HTTP API. */
 final class RunningNode {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -19,7 +19,7 @@ final class RunningNode {
         this.id = id;
     }
 
-    /** Null if it does not run, or has no pages. */
+    /** Returns the running node, or null if it is not running or its API is disabled. */
     static @Nullable RunningNode of(NodeConfig config) {
         Endpoint pages = config.api().listen();
         if (pages == null || pages.port() == 0) {
@@ -36,7 +36,10 @@ final class RunningNode {
         }
     }
 
-    /** What relays would gain for its streams, as a sentence; empty if it cannot know. */
+    /**
+     * Describes in a sentence what relays would save the node's streams; returns an empty string if that cannot be
+     * determined.
+     */
     String relayGain() {
         try {
             JsonNode members = MeasurementsCommand.collect(client);
@@ -46,7 +49,7 @@ final class RunningNode {
                 }
             }
         } catch (UserError e) {
-            return ""; // it measures something else than delays, or stops
+            return ""; // the metric is not delay, or the node is stopping
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

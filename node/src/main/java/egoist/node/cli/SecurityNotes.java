@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Warnings about a configuration's security, a line each. */
+/** Produces warnings about the security settings of a configuration. */
 final class SecurityNotes {
     private SecurityNotes() {}
 
@@ -27,7 +27,7 @@ final class SecurityNotes {
         return notes;
     }
 
-    /** Whether the configuration says how members prove their membership. */
+    /** Returns whether the configuration selects an admission method: certificates, an overlay key, or insecure. */
     static boolean isChosen(NodeConfig config) {
         NodeConfig.Security security = config.security();
         Path file = security.authority() != null ? security.authority() : security.overlayKeys();

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Formats messages as lines of the original client, as far as its packets are known: the name of the packet, then {@code @}
- * between fields, {@code #} between nodes, {@code |} between neighbours and {@code *} before a cost. Newer kinds of messages
- * keep their own names.
+ * Formats messages in the text format of the original EGOIST client: the packet name, then {@code @} between fields,
+ * {@code #} between nodes, {@code |} between neighbours and {@code *} before a cost. Message kinds that the original
+ * lacks keep their own names.
  */
 final class SeedText {
     private final SeenIds ids;
@@ -76,7 +76,7 @@ final class SeedText {
         return String.join("|", entries);
     }
 
-    /** The origin of the probe and the peers on the path. A star marks the next one. */
+    /** Formats a path probe as its origin and the peers on its route, with a star after the next hop. */
     private String path(PathProbe probe) {
         List<String> peers = new ArrayList<>();
         for (int i = 0; i < probe.route().length; i++) {

@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/** Numbers global ids in the order of their first use. */
+/** Assigns local numbers to global ids in order of first appearance. */
 final class SeenIds implements IdMap {
     private static final int DIGITS = 8;
 
@@ -27,7 +27,7 @@ final class SeenIds implements IdMap {
         });
     }
 
-    /** The first digits of the id with a number. */
+    /** Returns the first eight hexadecimal digits of the global id with that local number. */
     String brief(int localId) {
         return HexFormat.of().formatHex(ids.get(localId)).substring(0, DIGITS);
     }

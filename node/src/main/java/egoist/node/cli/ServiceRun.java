@@ -27,16 +27,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a node until a signal or a request to its pages makes it leave. SIGHUP reloads its configuration. */
+/** Runs a node until a signal or an API request makes it leave. SIGHUP reloads the configuration. */
 final class ServiceRun {
     private static final Logger LOG = LoggerFactory.getLogger("egoist.node");
-    /** Time limit for leaving, without the time for draining. */
+    /** The timeout for leaving the overlay, not counting the time to drain traffic. */
     private static final Duration GOOD_BYE = Duration.ofSeconds(3);
 
     private static final int RULE_CHECK_SECONDS = 3;
     private static final int JOIN_SECONDS = 15;
 
-    /** Exit codes of processes that a signal ended. */
+    /** The conventional exit code after SIGINT; the next constant is that after SIGTERM. */
     private static final int INTERRUPTED = 130;
 
     private static final int TERMINATED = 143;
@@ -51,7 +51,11 @@ final class ServiceRun {
     private final AtomicInteger signals = new AtomicInteger();
     private volatile boolean restarts;
 
-    /** @param reader reads the configuration again for a reload */
+    /**
+     * Prepares a run.
+     *
+     * @param reader reads the configuration again on a reload
+     */
     ServiceRun(
             NodeConfig config,
             Supplier<Checked<NodeConfig>> reader,
@@ -65,7 +69,7 @@ final class ServiceRun {
         this.out = out;
     }
 
-    /** Runs the node. Returns when it has left. */
+    /** Runs the node and returns when it has left the overlay. */
     void run() throws InterruptedException {
         hangUps.listen();
         try {
@@ -150,7 +154,10 @@ final class ServiceRun {
         told.countDown();
     }
 
-    /** The first signal starts the shutdown with its good-bye. The second ends the process at once. */
+    /**
+     * Handles SIGINT and SIGTERM. The first signal starts a graceful shutdown; the second halts the process
+     * immediately.
+     */
     private void signalled(int code) {
         if (signals.getAndIncrement() == 0) {
             System.exit(code);
@@ -159,7 +166,7 @@ final class ServiceRun {
         }
     }
 
-    /** Waits for the good-bye, because the virtual machine ends when this method returns. */
+    /** The shutdown hook: asks the node to leave and waits for it, because the JVM exits when this method returns. */
     private void leaveOnSignal() {
         told.countDown();
         try {
@@ -176,7 +183,7 @@ final class ServiceRun {
         out.println("Egoist " + role.label() + " " + Version.text());
         line("name", config.name() + ", id " + node.id());
         line("overlay", config.overlay());
-        // Scripts wait for these words, which the released version prints.
+        // Scripts wait for the words "told others as", so they must not change.
         line("listens", config.listen() + ", told others as " + joined(node.endpoints()));
         line(
                 "joins",

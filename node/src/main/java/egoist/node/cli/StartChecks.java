@@ -7,13 +7,17 @@ import egoist.node.config.Secrets;
 import java.io.IOException;
 
 /**
- * Checks for problems that prevent a start although each setting is valid. A start and {@code config check} use the same
- * checks.
+ * Checks for problems that prevent startup even though each setting is valid. Used both at startup and by
+ * {@code config check}.
  */
 final class StartChecks {
     private StartChecks() {}
 
-    /** @throws UserError if a node cannot start with this configuration; a retry would not help */
+    /**
+     * Runs the checks.
+     *
+     * @throws UserError if a node cannot start with this configuration; retrying would not help
+     */
     static void pass(NodeConfig config) {
         if (!SecurityNotes.isChosen(config)) {
             throw new UserError(SecurityNotes.choice());

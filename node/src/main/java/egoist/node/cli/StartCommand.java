@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
             "  egoist node start -c node.yaml",
             "  egoist node start --overlay.bootstrap 192.0.2.10:61223 --security.overlay-key-file overlay.key"
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class StartCommand implements Callable<Integer> {
     private final HangUps hangUps;
 

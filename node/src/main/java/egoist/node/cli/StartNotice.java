@@ -14,7 +14,7 @@ final class StartNotice {
 
     private StartNotice() {}
 
-    /** Without effect unless systemd waits for the notification. */
+    /** Sends the readiness notification. Does nothing unless systemd expects one. */
     static void send(Logger log) throws InterruptedException {
         if (System.getenv(SOCKET) == null) {
             return;

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node status", "  egoist node status --wait 30 && echo ready"})
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class StatusCommand extends Reading {
     private static final long PAUSE_MILLIS = 250;
     private static final Duration SOON = Duration.ofDays(60);

@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the members that a node has met from its data directory. Signatures are not checked, so they serve warnings only. */
+/**
+ * Reads the members that a node has stored in its data directory. Signatures are not verified, so use the result only
+ * for warnings.
+ */
 final class StoredMembers {
     private StoredMembers() {}
 

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Warnings about valid rules for streams, a line each. */
+/** Produces warnings about stream rules that are valid but risky or probably mistaken. */
 final class StreamNotes {
     private StreamNotes() {}
 
-    /** Returns all warnings for a node that need not be running. */
+    /** Returns all warnings for a configuration. The node need not be running. */
     static List<String> of(NodeConfig config) {
         List<String> notes = new ArrayList<>();
         for (Exposure one : config.streams().expose()) {

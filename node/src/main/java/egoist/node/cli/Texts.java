@@ -7,7 +7,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import tools.jackson.databind.JsonNode;
 
-/** Formats values of documents for people. */
+/** Formats values from API documents for display. */
 final class Texts {
     private static final int BRIEF = 8;
     private static final String NONE = "-";
@@ -17,7 +17,10 @@ final class Texts {
 
     private Texts() {}
 
-    /** A cost with its unit: {@code 12.3 ms}, {@code 0.87}, {@code 4.2 Mbit/s}; {@code -} if it is unknown. */
+    /**
+     * Formats a cost with its unit, such as {@code 12.3 ms}, {@code 0.87} or {@code 4.2 Mbit/s}, or as {@code -} if it
+     * is unknown.
+     */
     static String cost(JsonNode cost, String unit) {
         if (!cost.isNumber()) {
             return NONE;
@@ -34,7 +37,7 @@ final class Texts {
         return cost(micros, "us");
     }
 
-    /** The name of a node, otherwise the first digits of its id. */
+    /** Returns a node's name or, if it has none, the first digits of its id. */
     static String label(JsonNode node) {
         String name = node.path("name").asString("");
         return name.isEmpty() ? brief(node.path("id").asString("")) : name;
@@ -44,7 +47,7 @@ final class Texts {
         return id.length() <= BRIEF ? id : id.substring(0, BRIEF);
     }
 
-    /** A time with milliseconds, without further digits. */
+    /** Formats an ISO 8601 instant with millisecond precision. */
     static String moment(String instant) {
         try {
             return MOMENT.format(Instant.parse(instant));
@@ -53,7 +56,7 @@ final class Texts {
         }
     }
 
-    /** {@code 3 h 12 min}. */
+    /** Formats a duration, such as {@code 3 h 12 min}. */
     static String duration(long seconds) {
         if (seconds < 120) {
             return seconds + " s";

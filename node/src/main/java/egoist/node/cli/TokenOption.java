@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The token that a node wants to see before it obeys. */
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+/** The option that names the file with the API token, which state-changing requests require. */
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 final class TokenOption {
     private static final String VARIABLE = "EGOIST_API_TOKEN_FILE";
 
@@ -21,7 +21,11 @@ final class TokenOption {
                     + " egoist-data/api.token).")
     private @Nullable Path tokenFile;
 
-    /** @param node whose environment may name the file */
+    /**
+     * Reads the token and returns the value of the Authorization header.
+     *
+     * @param node supplies the environment, which may name the token file
+     */
     String authorization(ClientOptions node) {
         String variable = node.variable(VARIABLE);
         Path file = tokenFile != null ? tokenFile : Path.of(variable == null ? "egoist-data/api.token" : variable);

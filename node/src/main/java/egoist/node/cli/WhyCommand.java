@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node why n7", "  egoist node why n7 --format json"})
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before it calls
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class WhyCommand extends Reading {
     @Parameters(index = "0", paramLabel = "A", description = "A node: its name, address or the first digits of its id.")
     private String destination;
@@ -73,7 +73,7 @@ public final class WhyCommand extends Reading {
                                 + Texts.cost(ways.get(1).path("cost"), unit));
     }
 
-    /** Prints the path of recent streams to the member, if there are any. */
+    /** Prints the route that recent streams to the member take, and the standby routes. */
     private static void printStreams(JsonNode streams, PrintWriter out) {
         boolean relayed = streams.has("relay");
         String since = streams.has("since")
@@ -100,7 +100,7 @@ public final class WhyCommand extends Reading {
                 Duration.between(Instant.parse(instant), Instant.now()).toSeconds());
     }
 
-    /** Whether the direct connection is a link, and was therefore printed already. */
+    /** Returns whether one of the paths is the direct connection, which then needs no separate line. */
     private static boolean isLinked(JsonNode ways) {
         for (JsonNode way : ways) {
             if (way.path("hops").size() == 1) {

@@ -1,13 +1,20 @@
 package egoist.node.driver;
 
-/** The largest of several values, each of which decreases to zero over time. One thread adds, all threads read. */
+/**
+ * Tracks the maximum of recent values, where each value decays linearly to zero. One thread writes; any thread may
+ * read.
+ */
 final class FadingPeak {
     private final long fadeMicros;
     private volatile Peak peak = new Peak(0, 0);
 
     private record Peak(long value, long atMicros) {}
 
-    /** @param fadeMicros time after which a value counts for nothing */
+    /**
+     * Creates a tracker.
+     *
+     * @param fadeMicros the time that a value takes to decay to zero
+     */
     FadingPeak(long fadeMicros) {
         this.fadeMicros = fadeMicros;
     }
@@ -18,7 +25,7 @@ final class FadingPeak {
         }
     }
 
-    /** The present value, 0 or more. */
+    /** Returns the decayed maximum at the given time; never negative. */
     long at(long nowMicros) {
         Peak last = peak;
         double left = 1 - (nowMicros - last.atMicros) / (double) fadeMicros;

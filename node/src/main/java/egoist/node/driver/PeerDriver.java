@@ -29,11 +29,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only thread that calls the peer. It takes the next input from a bounded inbox or waits for the next wake-up, and is the
- * peer's {@link Environment}. Another thread computes decisions, which return as inputs.
+ * Runs the peer on a single thread and serves as its {@link Environment}. The thread takes the next input from a
+ * bounded inbox, or waits for the next timer. A second thread computes rewiring decisions, whose results return as
+ * inputs.
  *
- * <p>The peer's time stops while this process stands still (a long garbage collection, a suspended machine). Others did not
- * fail to send in that time, so the peer must not suspect them.
+ * <p>The peer's clock stops while this process is stalled, for example by a long garbage collection or a suspended
+ * machine. Otherwise the peer would mistake its own stall for silence of the other nodes and declare them failed.
  */
 public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     private static final int MAX_MESSAGES = 16_384;
@@ -66,16 +67,24 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     private long loadMicros;
     private double load;
 
-    /** @param cameMicros arrival by the wall clock; an input that arrived before a wake-up is due is handled first */
+    /**
+     * An entry of the inbox.
+     *
+     * @param cameMicros the arrival time by the wall clock; an input that arrived before a timer was due is handled
+     *     before that timer
+     */
     private record Input(Runnable action, long cameMicros) {}
 
     /**
+     * Creates a driver with its own thread group.
+     *
      * @param machines creates the peer for this environment
-     * @param policy solves its problems
-     * @param sender sends its messages without blocking
+     * @param policy solves the peer's wiring problems
+     * @param sender sends the peer's messages without blocking
      * @param afterInput runs on the peer's thread after each input
-     * @param decided receives the duration of each decision in microseconds, on the thread of decisions
-     * @param failed receives each input that the peer failed on, which is a bug; the driver continues with the next one
+     * @param decided receives the duration of each decision in microseconds, on the decision thread
+     * @param failed receives each exception that the peer throws, which indicates a bug; the driver continues with the
+     *     next input
      */
     public PeerDriver(
             String name,
@@ -99,7 +108,7 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
                 failed);
     }
 
-    /** The same with threads that belong to a supervised group. */
+    /** Creates a driver whose threads belong to the node's supervised {@code threads}. */
     public PeerDriver(
             NodeThreads threads,
             WallClock clock,
@@ -132,7 +141,7 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         solver.start();
     }
 
-    // Inputs, from any thread.
+    // The input methods below may be called from any thread.
 
     private void add(Runnable action) {
         inbox.add(new Input(action, clock.micros()));
@@ -156,7 +165,7 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         add(() -> machine.receive(from, new Pong(nowMicros - roundTripMicros, loadThousandths, anew)));
     }
 
-    /** Reports a lost connection to the peer as if the partner had closed its links. */
+    /** Reports a lost connection to the peer as if the other node had closed the links in both directions. */
     @Override
     public void partnerLost(int local) {
         add(() -> {
@@ -166,9 +175,10 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     }
 
     /**
-     * Makes the peer leave. The result is complete when the peer has left and its last messages were handed to the transport.
+     * Makes the peer leave. The future completes when the peer has left and has passed its last messages to the
+     * transport.
      *
-     * @param restarts whether it announces that it returns
+     * @param restarts whether the peer announces that it will return
      */
     public CompletableFuture<Void> leave(boolean restarts) {
         add(() -> machine.leave(restarts));
@@ -187,22 +197,22 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         return answer;
     }
 
-    /** Start of the last round of the peer's thread, in microseconds since 1970. */
+    /** Returns the start of the last loop iteration of the peer's thread, in microseconds since 1970. */
     public long turnMicros() {
         return turnMicros;
     }
 
-    /** Total time for which this process stood still, in microseconds. */
+    /** Returns the total time for which this process has been stalled, in microseconds. */
     public long stalledMicros() {
         return stalledMicros.get();
     }
 
-    /** The greatest recent delay of a wake-up, in microseconds; fades over a minute. */
+    /** Returns the maximum recent lateness of a timer, in microseconds. The value decays over a minute. */
     public long lateMicros() {
         return late.at(clock.micros());
     }
 
-    // The loop.
+    // The event loop.
 
     private long peerMicros() {
         return clock.micros() - stalledMicros.get();
@@ -247,7 +257,7 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         afterInput.run();
     }
 
-    /** Repeats a wake-up that the peer failed on. Otherwise that timer would never fire again. */
+    /** Fires a timer. If the peer throws, the timer is rescheduled, because otherwise it might never fire again. */
     private void expire(Timer timer) {
         dueMicros[timer.ordinal()] = NEVER;
         try {
@@ -258,7 +268,10 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         }
     }
 
-    /** The time up to which the peer has seen all input. It must read waiting answers before it suspects a member. */
+    /**
+     * Returns the time up to which the peer has handled all input. Later timers must wait, so that the peer reads
+     * queued replies before it declares a member failed.
+     */
     private long handledMicros() {
         Input next = inbox.peek();
         return next == null ? NEVER : next.cameMicros - stalledMicros.get();
@@ -288,7 +301,7 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         }
     }
 
-    // The environment, called on the peer's thread.
+    // The methods of Environment, called on the peer's thread.
 
     @Override
     public long nowMicros() {

@@ -1,4 +1,7 @@
-/** The thread that owns the peer. Start at {@link egoist.node.driver.PeerDriver}. */
+/**
+ * The event loop that runs the peer. {@link egoist.node.driver.PeerDriver} owns two threads: one makes every call to
+ * the peer, which therefore needs no locks, and one runs the wiring policy. Other threads only queue inputs.
+ */
 @NullMarked
 package egoist.node.driver;
 

@@ -15,18 +15,18 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * Writes files that survive a power cut. The new version is written beside the old one, forced to the disk, and then takes its
- * place. So there is always one complete version.
+ * Writes files atomically and durably. The new contents are written to a temporary file, synced to disk and renamed
+ * over the old file, so that a complete version exists even after a power cut.
  */
 public final class DurableFiles {
-    /** Suffix of an incomplete new version. */
+    /** The suffix of the temporary file. */
     private static final String UNFINISHED = ".new";
 
     private DurableFiles() {}
 
-    /** Permissions to read a file. */
+    /** The users that may read a written file. */
     public enum Readers {
-        /** The owner, and the group if the earlier version was readable by group but not by all others. */
+        /** Only the owner, plus the group if the replaced file was readable by its group but not by all users. */
         OWNER,
         EVERYONE
     }
@@ -45,7 +45,7 @@ public final class DurableFiles {
         }
         try {
             Files.createDirectories(directory);
-            Files.deleteIfExists(fresh); // a killed process may have left one with other permissions
+            Files.deleteIfExists(fresh); // a killed process may have left a temporary file with other permissions
             try (FileChannel channel = create(fresh, readers)) {
                 ByteBuffer buffer = ByteBuffer.wrap(contents);
                 while (buffer.hasRemaining()) {
@@ -60,7 +60,7 @@ public final class DurableFiles {
         } catch (FileSystemException e) {
             throw e;
         } catch (IOException e) {
-            // The JDK's exception about a full disk lacks the file.
+            // The JDK's exception for a full disk does not name the file.
             FileSystemException named = new FileSystemException(file.toString(), null, e.getMessage());
             named.initCause(e);
             throw named;
@@ -80,7 +80,10 @@ public final class DurableFiles {
         return FileChannel.open(file, options, ownerOnly);
     }
 
-    /** Keeps the former owner. Otherwise operators' tools, which run as root, would take files away from the node's user. */
+    /**
+     * Copies the owner and group of the replaced file. Otherwise a command run as root would leave a file that the
+     * node's user cannot read.
+     */
     private static void inherit(Path before, Path fresh, Readers readers) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(fresh, PosixFileAttributeView.class);
         if (view == null) {
@@ -95,7 +98,7 @@ public final class DurableFiles {
                 view.setGroup(old.group());
             }
         } catch (FileSystemException e) {
-            return; // only root may change the owner; the file belongs to the writer
+            return; // only root may change the owner; the writer keeps the file
         }
         String permissions = PosixFilePermissions.toString(old.permissions());
         if (readers == Readers.OWNER && permissions.matches("...r..---")) {
@@ -103,7 +106,7 @@ public final class DurableFiles {
         }
     }
 
-    /** Forces the file's new name to the disk. Systems that cannot open a directory do so themselves. */
+    /** Syncs the directory, so that the rename is durable. Does nothing on systems that cannot open a directory. */
     private static void force(Path directory) {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
@@ -112,7 +115,7 @@ public final class DurableFiles {
         }
     }
 
-    /** Whether a file is empty or all zeros. File systems leave it so if a power cut kept its content from the disk. */
+    /** Returns whether a file holds only zero bytes and white space. A power cut can leave a file in this state. */
     public static boolean isBlank(Path file) throws IOException {
         for (byte each : Files.readAllBytes(file)) {
             if (each != 0 && !Character.isWhitespace(each)) {

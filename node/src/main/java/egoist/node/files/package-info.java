@@ -1,4 +1,4 @@
-/** Files that a node reads again in its next run. Start at {@link egoist.node.files.DurableFiles}. */
+/** Crash-safe writing of the files that a node keeps between runs; see {@link egoist.node.files.DurableFiles}. */
 @NullMarked
 package egoist.node.files;
 

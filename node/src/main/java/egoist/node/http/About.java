@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Facts about a running node that its view lacks.
+ * Information for the HTTP API that {@link egoist.node.view.NodeView} does not provide.
  *
- * @param version of the program
- * @param settings present effective configuration, without secrets
- * @param orders executes orders of the operator
- * @param peer configuration of the peer
+ * @param version the program's version
+ * @param settings supplies the effective configuration, without secrets
+ * @param orders executes the operator's reload and log-level requests
+ * @param peer the configuration of the peer
  */
 public record About(String version, Supplier<List<Setting>> settings, Orders orders, PeerConfig peer) {
-    /** For a node whose only order is to leave. */
+    /** Creates the information for a node that supports neither reloading nor changing the log level. */
     public About(String version, Supplier<List<Setting>> settings, PeerConfig peer) {
         this(version, settings, Orders.NONE, peer);
     }

@@ -10,11 +10,12 @@ import java.util.logging.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pauses the JDK's server where it cannot accept a caller for want of a descriptor. It tries again at once, which keeps a processor busy,
- * and only its log tells of that, on the thread that tries.
+ * Slows down the accept loop of the JDK's HTTP server when the process has no file descriptors left. The server
+ * retries immediately and would spin. Its only hook is the log record that it writes on the accepting thread, so this
+ * log handler sleeps there.
  */
 final class AcceptPause extends Handler {
-    /** Held here, because the JDK forgets a logger that nobody holds. */
+    /** A strong reference, because the JDK garbage-collects unreferenced loggers with their handlers. */
     private static final Logger SERVER = Logger.getLogger("com.sun.net.httpserver");
 
     private static final long PAUSE_MILLIS = 100;
@@ -24,7 +25,7 @@ final class AcceptPause extends Handler {
 
     private AcceptPause() {}
 
-    /** For all servers of this process. */
+    /** Installs the handler once for all HTTP servers of this process. */
     static synchronized void set() {
         if (Arrays.stream(SERVER.getHandlers()).noneMatch(AcceptPause.class::isInstance)) {
             SERVER.setLevel(Level.FINER);

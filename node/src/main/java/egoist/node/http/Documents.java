@@ -30,8 +30,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The JSON documents of version 1. Later versions only add fields. Unknown values are left out. A number that may exceed 2^53,
- * which JavaScript and many other readers round, is repeated as text in a field with the suffix {@code Text}.
+ * Builds the JSON documents of API version 1. Later releases only add fields, and unknown values are omitted. A number
+ * that may exceed 2^53, which JavaScript and many other parsers round, is repeated as a string in a field with the
+ * suffix {@code Text}.
  */
 final class Documents {
     static final int VERSION = 1;
@@ -42,8 +43,10 @@ final class Documents {
     private final PathHistory history;
 
     /**
-     * @param overlay the overlay as {@code view} knows it
-     * @param program version of the program
+     * Creates the document builder.
+     *
+     * @param overlay supplies snapshots of the overlay as {@code view} knows it
+     * @param program the program's version
      */
     Documents(NodeView view, LastPicture overlay, String program, PathHistory history) {
         this.view = view;
@@ -60,7 +63,7 @@ final class Documents {
         return overlay.now();
     }
 
-    /** The unit of the node's metric. */
+    /** Returns the unit of costs under the node's metric. */
     private String unit() {
         return Units.of(view.status().metric());
     }
@@ -98,7 +101,7 @@ final class Documents {
         }
         Instant started = Instant.ofEpochMilli(status.startedMillis());
         document.put("started", started.toString());
-        // The age is never negative, even if the clock was set back since the start.
+        // Keep the uptime non-negative even if the clock was set back after startup.
         long upSeconds = Math.max(0, Duration.between(started, Instant.now()).toSeconds());
         document.put("uptimeSeconds", upSeconds);
         document.put("policy", status.policy());
@@ -139,7 +142,10 @@ final class Documents {
                 .put("joins", counts.joins());
     }
 
-    /** Mean cost of the node's paths, which the peers of the paper minimise, and mean cost of the direct connections. */
+    /**
+     * Adds the mean cost of the node's overlay paths, which selfish peers minimise, and the mean cost of its direct
+     * connections.
+     */
     private void cost(ObjectNode cost) {
         PathCosts costs = PathCosts.of(picture(), view.status().metric());
         cost.put("reachable", costs.reachable()).put("unreachable", costs.unreachable());
@@ -199,7 +205,7 @@ final class Documents {
         return document;
     }
 
-    /** The operator's rule for a node, if any. */
+    /** Adds the operator's link rule for a node, if there is one. */
     private void rule(ObjectNode node, String id, String name) {
         String rule = view.rules().text(id, name);
         if (!rule.isEmpty()) {
@@ -287,7 +293,7 @@ final class Documents {
         return path(document, picture, from, to);
     }
 
-    /** The paths from this node to all live members. */
+    /** Returns the document with the best paths from this node to all live members. */
     ObjectNode routes(OverlayPicture picture) {
         ObjectNode document = document().put("unit", unit());
         reached(document.putObject("from"), picture, 0);
@@ -324,7 +330,10 @@ final class Documents {
         return document;
     }
 
-    /** The best path to a member over each own link, and the direct connection. The path in use is chosen from these. */
+    /**
+     * Returns the document that explains the path to a member: the best path through each outgoing link, and the cost
+     * of the direct connection.
+     */
     ObjectNode why(OverlayPicture picture, int to) {
         ObjectNode document = document().put("unit", unit());
         name(document.putObject("to"), picture, to, id(picture, to));

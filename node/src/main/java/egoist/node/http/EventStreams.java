@@ -15,19 +15,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Server-sent events. Each reader has a thread that waits on the {@link Feed}. After an interruption, a reader names the last
- * event it saw and receives the later ones that are still stored.
+ * Serves the node's events as server-sent events. Each client has a thread that waits on the {@link Feed}. A client
+ * that reconnects sends the number of the last event it saw, and receives the later events that are still stored.
  */
 final class EventStreams implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventStreams.class);
     private static final int READERS = 16;
-    /** Number of past events that a new reader receives. */
+    /** The number of past events that a new client receives. */
     private static final int HISTORY = 500;
 
-    /** Time in which readers receive the last events of a node that stops. */
+    /** How long a stopping node waits for clients to receive its last events. */
     private static final long CLOSING_MILLIS = 500;
 
-    /** The header that identifies this run of the node. Numbers of events start again with each run. */
+    /** The HTTP header that identifies this run of the node. Event numbers restart with each run. */
     private static final String RUN = "Egoist-Run";
 
     private static final long BEAT_MILLIS = 10_000;
@@ -41,7 +41,7 @@ final class EventStreams implements AutoCloseable {
         this.feed = feed;
     }
 
-    /** Whether the request asks for a stream of events. */
+    /** Returns whether the request asks for server-sent events. */
     static boolean isWanted(HttpExchange exchange) {
         String accept = exchange.getRequestHeaders().getFirst("Accept");
         return exchange.getRequestURI().getPath().equals("/v1/events")
@@ -49,7 +49,9 @@ final class EventStreams implements AutoCloseable {
                 && accept.contains("text/event-stream");
     }
 
-    /** Starts a stream on a new thread. Returns false if there are too many readers. */
+    /**
+     * Starts serving events on a new thread. Returns false if there are too many clients or no thread can be created.
+     */
     boolean open(HttpExchange exchange) {
         if (!room.tryAcquire()) {
             return false;
@@ -60,7 +62,7 @@ final class EventStreams implements AutoCloseable {
         try {
             reader.start();
             return true;
-        } catch (OutOfMemoryError e) { // the system has no thread left
+        } catch (OutOfMemoryError e) { // the system cannot create another thread
             readers.remove(reader);
             room.release();
             return false;
@@ -72,7 +74,8 @@ final class EventStreams implements AutoCloseable {
             exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
             exchange.getResponseHeaders().set("Cache-Control", "no-store");
             exchange.getResponseHeaders().set(RUN, run);
-            // The position is fixed before the reader learns that it is connected.
+            // Fix the start position before sending the headers, so that the client misses no event that happens after
+            // it connects.
             long seen = start(exchange.getRequestHeaders());
             exchange.sendResponseHeaders(200, 0);
             OutputStream out = exchange.getResponseBody();
@@ -100,13 +103,14 @@ final class EventStreams implements AutoCloseable {
         }
     }
 
-    /** Returns the number of the last event that a reader does not need. */
+    /** Returns the number of the event after which a client's stream starts. */
     private long start(Headers request) {
         String last = request.getFirst("Last-Event-ID");
         if (last == null || !last.matches("[0-9]{1,18}")) {
             return Math.max(0, feed.newest() - HISTORY);
         }
-        // Browsers send no run, but a number from the future shows a restart as well.
+        // Browsers do not send the run header, but an event number that has not been reached yet also reveals a
+        // restart.
         String theirs = request.getFirst(RUN);
         boolean restarted = (theirs != null && !theirs.equals(run)) || Long.parseLong(last) > feed.newest();
         return restarted ? 0 : Long.parseLong(last);

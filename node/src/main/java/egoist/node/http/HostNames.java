@@ -8,14 +8,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The host names that requests may use: an address, {@code localhost}, the name of this machine, or a name that the operator
- * configured. Otherwise, a web site whose name resolves to this machine could read these pages through a visitor's browser (DNS
- * rebinding).
+ * The values accepted in a request's Host header: an IP address, {@code localhost}, this machine's name, or a
+ * configured name. Without this check, a web site whose name resolves to this machine could read the API through a
+ * visitor's browser (DNS rebinding).
  */
 final class HostNames {
     private final Set<String> names = new TreeSet<>();
 
-    /** @param given names that the operator configured */
+    /**
+     * Creates the set of accepted names.
+     *
+     * @param given the names from {@code api.names}
+     */
     HostNames(Collection<String> given) {
         given.forEach(name -> names.add(plain(name)));
         names.add("localhost");
@@ -26,7 +30,7 @@ final class HostNames {
         return name.strip().toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
     }
 
-    /** @param header {@code Host} of a request, with or without a port */
+    /** Returns whether a Host header, with or without a port, is accepted. */
     boolean allow(@Nullable String header) {
         if (header == null) {
             return false;
@@ -37,7 +41,7 @@ final class HostNames {
                 || host.matches("\\[[0-9a-f:.%a-z]+\\]");
     }
 
-    /** Explains a rejected name. */
+    /** Returns the error message for a rejected Host header. */
     String text() {
         return "use an address or one of these names: " + String.join(", ", names)
                 + "; add other names of this machine to api.names";

@@ -9,8 +9,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * {@code /v1/measurements}: the link costs that members measured to each other. There is a row for each member, in the order of
- * the members, with null for unknown costs. Until all members have answered, the page only has their number.
+ * Builds {@code /v1/measurements}, the matrix of link costs that members have measured to each other. It has one row
+ * per member, with null for unknown costs. While replies are pending, the document holds only the number of members
+ * still awaited.
  */
 final class MeasurementsPage {
     private MeasurementsPage() {}

@@ -60,7 +60,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
     private final Timer streamsOpened;
     private final OverlayMetrics overlay;
     private final StreamMetrics streams;
-    /** Counters by key, created when the key first appears. */
+    /** The counters registered so far. Each is registered when its label value first appears. */
     private final Set<Meter.Id> met = ConcurrentHashMap.newKeySet();
 
     NodeMetrics(NodeView view, LastPicture picture, About about, PathHistory paths) {
@@ -261,7 +261,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
 
     @Override
     public void happened(NodeEvent event) {
-        // The node counts these itself. A listener's own count would differ after a restart of the pages.
+        // The node counts events itself. A count kept here would be wrong after a restart of the HTTP server.
     }
 
     @Override
@@ -295,12 +295,12 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
         }
     }
 
-    /** Updates the metrics of the overlay. One thread calls it periodically. */
+    /** Updates the overlay metrics. Called periodically by one thread. */
     void look(long nowMillis) {
         overlay.look(nowMillis);
     }
 
-    /** All metrics in the text format of Prometheus. */
+    /** Returns all metrics in the Prometheus text format. */
     String scrape() {
         overlay.meetNeighbors();
         streams.meetReasons();
@@ -311,14 +311,17 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
         return registry.scrape();
     }
 
-    /** Counters of the node's own failures start at 0 before the first failure. Alerts would otherwise miss that one. */
+    /**
+     * Returns the rejection counts, with a zero for each kind of internal failure that has not occurred. Without the
+     * zero, an alert on an increase would miss the first failure.
+     */
     private static Map<String, Long> refusals(Traffic traffic) {
         Map<String, Long> refusals = new TreeMap<>(traffic.rejected());
         OWN_TROUBLES.forEach(reason -> refusals.putIfAbsent(reason, 0L));
         return refusals;
     }
 
-    /** Creates counters for new keys. Existing counters stay. */
+    /** Registers a counter for each label value that has none yet. */
     private void counters(
             String name, String description, String label, Function<Traffic, Map<String, Long>> counts, Tags tags) {
         for (String key : counts.apply(view.traffic()).keySet()) {

@@ -13,7 +13,11 @@ final class NodeNames {
 
     private NodeNames() {}
 
-    /** @throws RequestException if no node or more than one matches */
+    /**
+     * Returns the index of the vertex that the text refers to.
+     *
+     * @throws RequestException if no node or more than one matches
+     */
     static int find(OverlayPicture picture, String text) {
         List<Vertex> vertices = picture.vertices();
         List<Integer> meant = new ArrayList<>();

@@ -2,9 +2,12 @@ package egoist.node.http;
 
 import java.util.List;
 
-/** Orders that an operator can give through the pages with the node's token. Called by the threads of the pages. */
+/**
+ * State-changing operations (<em>orders</em>) that an operator can request through the HTTP API with the node's token.
+ * Called on the HTTP server's threads.
+ */
 public interface Orders {
-    /** For a node without a configuration file. */
+    /** Rejects every request; for a node that has no configuration to reload. */
     Orders NONE = new Orders() {
         @Override
         public Outcome reload() {
@@ -18,10 +21,10 @@ public interface Orders {
     };
 
     /**
-     * The result of an order.
+     * The result of a request.
      *
-     * @param taken false if the order failed, wholly or in part
-     * @param lines for people, the same as in the log
+     * @param taken false if the request failed, wholly or in part
+     * @param lines human-readable messages, which are also logged
      */
     record Outcome(boolean taken, List<String> lines) {}
 

@@ -18,8 +18,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Metrics of a node's paths, database, machine and partners. Only series of present partners name a peer, so there are at most
- * as many as links. Series of former partners end.
+ * Metrics of a node's paths, link-state database, machine and neighbours. Only the series of current neighbours have a
+ * peer label, and they are removed when the link ends, so their number is bounded by the number of links.
  */
 final class OverlayMetrics {
     private final NodeView view;
@@ -76,7 +76,7 @@ final class OverlayMetrics {
         Gauge.builder(name, value).description(description).register(registry);
     }
 
-    /** Updates the metrics of the database. One thread calls it periodically. */
+    /** Updates the ages of the announcements. Called periodically by one thread. */
     void look(long nowMillis) {
         ages.look(view.database(), nowMillis);
     }
@@ -93,7 +93,7 @@ final class OverlayMetrics {
                         .orElse(Double.NaN);
     }
 
-    /** Creates the series of the present partners. Called before each scrape. */
+    /** Replaces the per-neighbour series with those of the current neighbours. Called before each scrape. */
     void meetNeighbors() {
         Set<String> neighbors = view.links().stream().map(Link::peer).collect(Collectors.toSet());
         List<LinkHealth> links = view.linkHealth().stream()

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Metrics of the process and its machine under the names of Prometheus' own clients and exporters, so that existing dashboards
- * and alerts work. Micrometer's names for the same values exist as well.
+ * Process and machine metrics under the names used by the Prometheus clients and exporters, so that existing
+ * dashboards and alerts work. The same values are also exported under Micrometer's names.
  */
 final class ProcessMetrics {
     private static final Path STATUS = Path.of("/proc/self/status");
@@ -55,7 +55,10 @@ final class ProcessMetrics {
         Gauge.builder(name, system, value).description(description).register(registry);
     }
 
-    /** A value from Linux's status of this process, in bytes; NaN on other systems. */
+    /**
+     * Reads a size in kibibytes from {@code /proc/self/status} and returns it in bytes, or NaN on systems other than
+     * Linux.
+     */
     private static double kibibytes(String line) {
         try {
             for (String one : Files.readAllLines(STATUS)) {

@@ -5,10 +5,10 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The answer to a request.
+ * An HTTP response.
  *
- * @param status HTTP status
- * @param type media type of the body
+ * @param status the HTTP status code
+ * @param type the media type of the body
  */
 record Reply(int status, String type, byte[] body) {
     private static final String JSON = "application/json; charset=utf-8";
@@ -25,7 +25,7 @@ record Reply(int status, String type, byte[] body) {
         return new Reply(status, type + "; charset=utf-8", body.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** An error message that programs can parse. */
+    /** Creates an error response with the message in a JSON document. */
     static Reply error(int status, String message) {
         ObjectNode document = JsonNodeFactory.instance.objectNode();
         document.put("version", Documents.VERSION);

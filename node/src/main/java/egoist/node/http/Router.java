@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Finds the answer to each request, and refuses what it should not answer. */
+/** Dispatches HTTP requests to their handlers after checking the Host header, the method and the token. */
 final class Router {
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
     private static final long HUNG_MILLIS = 5_000;
@@ -32,7 +32,7 @@ final class Router {
     private static final int MOST_PARAMETERS = 8;
     private static final String PROMETHEUS = "text/plain; version=0.0.4";
 
-    /** Paths that change something. */
+    /** The state-changing paths, which require POST and the token. */
     private static final Set<String> ORDERS = Set.of("/v1/leave", "/v1/reload", "/v1/loglevel", "/v1/forget");
 
     private final NodeView view;
@@ -45,7 +45,7 @@ final class Router {
     private final StreamDocuments streamed;
     private final Map<String, Page> pages = new LinkedHashMap<>();
 
-    /** Answers one path. */
+    /** The handler of one path. */
     private interface Page {
         Reply answer(Map<String, String> query);
     }
@@ -132,7 +132,10 @@ final class Router {
         }
     }
 
-    /** Why the request is refused whatever it asks for; empty if it is not. */
+    /**
+     * Checks the Host header, the method and the token. Returns a list with the error response, or an empty list if
+     * the request is allowed.
+     */
     private List<Reply> refuse(HttpExchange exchange, String method) {
         if (!hosts.allow(exchange.getRequestHeaders().getFirst("Host"))) {
             return List.of(Reply.error(421, hosts.text()));

@@ -1,17 +1,18 @@
 package egoist.node.http;
 
 /**
- * Timeouts for slow clients. By default, the JDK's server waits forever for a client that sends or reads byte by byte. The
- * properties must be set before the process creates its first server. Values set by an operator stay.
+ * Sets the timeouts and connection limits of the JDK's HTTP server, which by default waits forever for a slow client.
+ * The system properties must be set before the process creates its first server. Values that the operator has set are
+ * kept.
  */
 final class SlowClientLimits {
-    /** Seconds in which a request must arrive. */
+    /** The timeout for receiving a request. */
     static final int REQUEST_SECONDS = 5;
-    /** Seconds in which an answer must be read. It also ends a stream of events, which its reader then resumes. */
+    /** The timeout for sending a response. It also ends an event stream, after which the client reconnects. */
     static final int RESPONSE_SECONDS = 120;
 
     private static final int CONNECTIONS = 64;
-    /** Connections kept open for further requests. The bound leaves room for new clients. */
+    /** The maximum number of idle keep-alive connections, low enough to leave room for new clients. */
     private static final int IDLE = 32;
 
     private SlowClientLimits() {}

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the pages of one node: {@code /} for the live map, {@code /healthz}, {@code /readyz}, {@code /metrics} and {@code
- * /v1/...}. It disconnects slow clients and those beyond its limit.
+ * The HTTP API of one node: {@code /} (the live map), {@code /healthz}, {@code /readyz}, {@code /metrics} and
+ * {@code /v1/...}. Slow clients and clients beyond the connection limit are disconnected.
  */
 public final class StatusServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StatusServer.class);
@@ -55,7 +55,7 @@ public final class StatusServer implements AutoCloseable {
         this.workers = new ThreadPoolExecutor(
                 THREADS, THREADS, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(WAITING), threads("pages-"));
         this.watcher = Executors.newSingleThreadScheduledExecutor(threads("pages-watch-"));
-        // All threads start now. The JDK's server does not survive a later lack of threads.
+        // Start all workers now, because the JDK's server does not recover if creating a thread fails later.
         workers.prestartAllCoreThreads();
         Router router = new Router(
                 new Documents(view, overlay, about.version(), paths),
@@ -73,17 +73,17 @@ public final class StatusServer implements AutoCloseable {
     }
 
     /**
-     * Starts to serve.
+     * Starts the server.
      *
-     * @param about further contents of the pages
-     * @param token required in requests that change something
+     * @param about the version, configuration and reload operations that the API exposes
+     * @param token the token required for state-changing requests
      * @throws IOException if the address cannot be used; the message names it
      */
     public static StatusServer start(Endpoint listen, NodeView view, About about, Token token) throws IOException {
         return start(listen, view, about, token, List.of());
     }
 
-    /** The same with further names of this machine. */
+    /** Starts a server that also accepts {@code names} in the Host header. */
     public static StatusServer start(Endpoint listen, NodeView view, About about, Token token, Collection<String> names)
             throws IOException {
         SlowClientLimits.set();
@@ -102,7 +102,7 @@ public final class StatusServer implements AutoCloseable {
         try {
             pages = new StatusServer(server, view, about, token, new HostNames(names));
         } catch (RuntimeException e) {
-            server.start(); // the JDK releases the port on the server's own thread
+            server.start(); // only a started server releases its port when stopped
             server.stop(0);
             throw e;
         }
@@ -110,7 +110,7 @@ public final class StatusServer implements AutoCloseable {
         return pages;
     }
 
-    /** The actual port. */
+    /** Returns the port that the server is bound to. */
     public int port() {
         return server.getAddress().getPort();
     }
@@ -122,7 +122,7 @@ public final class StatusServer implements AutoCloseable {
             watch.look(now);
             paths.look(now, nowMillis);
             metrics.look(nowMillis);
-        } catch (RuntimeException | Error e) { // an exception would end the periodic updates
+        } catch (RuntimeException | Error e) { // an uncaught exception would cancel the periodic updates
             LOG.warn("the metrics of the overlay could not be updated", e);
         }
     }

@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the JSON documents say of streams. */
+/** Builds the parts of the API's JSON documents that describe streams. */
 final class StreamDocuments {
     private final NodeView view;
 
@@ -20,7 +20,7 @@ final class StreamDocuments {
         this.view = view;
     }
 
-    /** All that is carried now, how it gets there, and what failed lately. */
+    /** Returns the document with the open streams, their routes, recent failures and the stream rules. */
     ObjectNode streams(OverlayPicture picture) {
         Carried carried = view.carried();
         ObjectNode document = Documents.document();
@@ -129,12 +129,12 @@ final class StreamDocuments {
                         named(beside.addObject(), picture, relay).put("rttMicros", micros));
     }
 
-    /** Adds the way of streams to one member, if some went there lately. */
+    /** Adds the route that streams to a member take, if there were any recently. */
     void addWay(ObjectNode document, OverlayPicture picture, String to) {
         addWay(document, picture, to, view.carried());
     }
 
-    /** Adds the same to each route to such a member. */
+    /** Adds the stream route to each entry of a {@code /v1/routes} document whose member had streams recently. */
     ObjectNode addWays(ObjectNode document, OverlayPicture picture) {
         Carried carried = view.carried();
         for (JsonNode route : document.path("routes")) {

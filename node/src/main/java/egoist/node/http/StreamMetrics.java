@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** What a node tells Prometheus of streams; no label names a member. */
+/** The Prometheus metrics of streams. No label names a member. */
 final class StreamMetrics {
     private static final List<String> ROLES = List.of("entry", "relay", "exit");
 
@@ -79,7 +79,7 @@ final class StreamMetrics {
                 .orElse(0);
     }
 
-    /** Makes counters for reasons met for the first time. */
+    /** Registers a counter for each failure reason that has none yet. */
     void meetReasons() {
         for (String reason : view.carried().sums().failed().keySet()) {
             if (reasons.add(reason)) {

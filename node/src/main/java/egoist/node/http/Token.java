@@ -11,7 +11,7 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** The secret required in requests that change something. Never printed. */
+/** The secret that state-changing API requests must present. It is never logged. */
 public final class Token {
     private static final int BYTES = 24;
     private static final String SCHEME = "Bearer ";
@@ -23,7 +23,8 @@ public final class Token {
     }
 
     /**
-     * The token in a file. If the file is missing or empty, it creates a token and writes it, readable by its owner only.
+     * Reads the token from a file. If the file is missing or empty, first generates a token and writes it, readable
+     * only by its owner.
      *
      * @throws IOException if the file cannot be read or written; the message names it
      */
@@ -34,7 +35,11 @@ public final class Token {
         return read(file);
     }
 
-    /** @throws IOException if the file cannot be read or is empty; the message names it */
+    /**
+     * Reads the token from an existing file.
+     *
+     * @throws IOException if the file cannot be read or is empty; the message names it
+     */
     public static Token read(Path file) throws IOException {
         String text = Files.readString(file, StandardCharsets.UTF_8).strip();
         if (text.isEmpty()) {
@@ -49,12 +54,12 @@ public final class Token {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** The header that contains the token. */
+    /** Returns the value of an Authorization header with this token. */
     public String header() {
         return SCHEME + new String(secret, StandardCharsets.UTF_8);
     }
 
-    /** Whether a header contains this token. The comparison takes the same time for any header. */
+    /** Returns whether an Authorization header holds this token, comparing in constant time. */
     boolean allows(@Nullable String header) {
         // The name of the scheme is case-insensitive (RFC 7235, 2.1).
         if (header == null || !header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {

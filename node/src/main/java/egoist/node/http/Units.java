@@ -2,11 +2,15 @@ package egoist.node.http;
 
 import egoist.protocol.metric.Metrics;
 
-/** The units of costs. */
+/** Names the units in which the API reports costs. */
 final class Units {
     private Units() {}
 
-    /** @param metric its name in the registry */
+    /**
+     * Returns the unit of a metric's integer costs, which is a thousandth of its display unit.
+     *
+     * @param metric the metric's name in the registry
+     */
     static String of(String metric) {
         String thousand = Metrics.unit(metric);
         return switch (thousand) {

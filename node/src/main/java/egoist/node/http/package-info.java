@@ -1,6 +1,17 @@
 /**
- * The pages for operators: health, metrics, versioned JSON, a stream of events and the live map, on one port of the loopback
- * interface. Start at {@link egoist.node.http.StatusServer}.
+ * The HTTP API for operators: health checks, metrics, versioned JSON, an event stream and the live map, on one port
+ * (by default on loopback). Start at {@link egoist.node.http.StatusServer}.
+ *
+ * <ul>
+ *   <li>Requests: {@code Router} checks {@code HostNames} and the {@link egoist.node.http.Token}, then dispatches.
+ *       {@code SlowClientLimits} and {@code AcceptPause} harden the JDK's server.
+ *   <li>Content: {@code Documents}, {@code StreamDocuments} and {@code MeasurementsPage} build JSON; the
+ *       {@code Metrics} classes serve Prometheus; {@code EventStreams} and {@code MapPage} serve events and the map.
+ * </ul>
+ *
+ * <p>Four worker threads handle requests, one thread polls the node every second, and each client of the event stream
+ * has its own thread. They access the node only through {@link egoist.node.view.NodeView} and
+ * {@link egoist.node.http.Orders}.
  */
 @NullMarked
 package egoist.node.http;

@@ -29,7 +29,7 @@ public final class CertificateAuthority {
         this.overlay = overlay;
     }
 
-    /** A new authority with a new key for the overlay of that name. */
+    /** Creates a certificate authority with a new key for the named overlay. */
     public static CertificateAuthority create(String overlay, Duration validity) throws GeneralSecurityException {
         KeyPair keys = Identity.newKey();
         X509Certificate certificate = Certificates.authority(keys, overlay, validity);
@@ -65,7 +65,7 @@ public final class CertificateAuthority {
         identity.store(keyStore, password);
     }
 
-    /** A new identity with that name, certified by this authority. */
+    /** Creates a node identity with a new key and a certificate from this authority. */
     public Identity issue(String name, Duration validity) throws GeneralSecurityException {
         KeyPair keys = Identity.newKey();
         X509Certificate certificate = Certificates.issued(
@@ -74,9 +74,9 @@ public final class CertificateAuthority {
     }
 
     /**
-     * The same identity with a new certificate of this authority. The key, and so the id, stay the same.
+     * Returns the identity with a new certificate from this authority. The key, and therefore the id, stay the same.
      *
-     * @throws IllegalArgumentException if it belongs to another overlay
+     * @throws IllegalArgumentException if the identity belongs to another overlay
      */
     public Identity renew(Identity node, Duration validity) throws GeneralSecurityException {
         String of = Certificates.overlay(node.certificate());
@@ -98,17 +98,20 @@ public final class CertificateAuthority {
         return identity.certificate();
     }
 
-    /** The overlay whose members it certifies. */
+    /** Returns the name of the overlay whose members this authority certifies. */
     public String overlay() {
         return overlay;
     }
 
-    /** Writes the certificate alone, as PEM. Nodes need it to check members. */
+    /** Writes the authority's certificate, without its key, as PEM. Nodes need it to verify members. */
     public void writeCertificate(Path file) throws IOException {
         write(file, List.of(certificate()));
     }
 
-    /** Adds the certificate at the start of the file, and removes expired ones and those with the same key. */
+    /**
+     * Prepends the authority's certificate to a PEM file, and removes certificates that have expired or have the same
+     * key.
+     */
     public void addCertificate(Path file) throws IOException {
         List<X509Certificate> all = new ArrayList<>(List.of(certificate()));
         if (Files.exists(file)) {
@@ -140,12 +143,20 @@ public final class CertificateAuthority {
         }
     }
 
-    /** @throws IOException if the file cannot be read or contains no certificate; the message names it */
+    /**
+     * Reads the first certificate in a file.
+     *
+     * @throws IOException if the file cannot be read or contains no certificate; the message names it
+     */
     public static X509Certificate readCertificate(Path file) throws IOException {
         return readCertificates(file).get(0);
     }
 
-    /** All certificates of a file. There are several while an authority is replaced. The {@code IOException} names the file. */
+    /**
+     * Reads all certificates in a file. There are several while one authority is replacing another.
+     *
+     * @throws IOException if the file cannot be read or contains no certificate; the message names it
+     */
     public static List<X509Certificate> readCertificates(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             List<X509Certificate> found = CertificateFactory.getInstance("X.509").generateCertificates(in).stream()

@@ -12,8 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's files from its authority: its key store, its password, and the certificates of trusted authorities. When they
- * change, all three are read again together, because they are copied one after the other.
+ * The three files of a node that uses certificates: its key store, the password file, and the certificates of the
+ * trusted authorities. When any of them changes, all three are reloaded together, because an operator copies them one
+ * after another.
  */
 public final class CertificateFiles {
     private static final long LIMIT_BYTES = 4096;
@@ -22,16 +23,18 @@ public final class CertificateFiles {
     private final Path keyStore;
     private final @Nullable Path passwordFile;
     private final Path authorities;
-    /** State of the files whose contents are in use. */
+    /** The modification times and sizes of the files when they were last loaded. */
     private List<Stamp> read = List.of();
-    /** State of the files at the last check. */
+    /** The modification times and sizes of the files at the last check for changes. */
     private List<Stamp> seen = List.of();
 
     private record Stamp(FileTime changed, long bytes) {}
 
     /**
-     * @param passwordFile its first line is the password of {@code keyStore}; null for none
-     * @param authorities file with one or more certificates
+     * Describes the files without reading them.
+     *
+     * @param passwordFile the file whose first line is the password of {@code keyStore}; null for no password
+     * @param authorities the file with one or more authority certificates
      */
     public CertificateFiles(String overlay, Path keyStore, @Nullable Path passwordFile, Path authorities) {
         this.overlay = overlay;
@@ -40,7 +43,12 @@ public final class CertificateFiles {
         this.authorities = authorities;
     }
 
-    /** @throws IOException if a file cannot be used, or if no member would admit this node; the message names the file */
+    /**
+     * Loads the identity and the authorities.
+     *
+     * @throws IOException if a file cannot be used, or if other members would reject this node's certificate; the
+     *     message names the file
+     */
     synchronized Credentials.Certified read(DenyList denied) throws IOException {
         List<Stamp> now = stamps();
         Credentials.Certified found = new Credentials.Certified(
@@ -59,9 +67,10 @@ public final class CertificateFiles {
     }
 
     /**
-     * The new contents if the files changed, but not since the last check; otherwise null.
+     * Reloads the files if they have changed and have been stable since the previous check. Returns the new contents,
+     * or null if there are none.
      *
-     * @param atOnce whether to read files that changed since the last check
+     * @param atOnce whether to reload without waiting for the files to be stable
      * @throws IOException if a file cannot be used; the message names it
      */
     synchronized Credentials.@Nullable Certified changed(Credentials.Certified before, DenyList denied, boolean atOnce)
@@ -94,7 +103,7 @@ public final class CertificateFiles {
         return new Stamp(Files.getLastModifiedTime(file), Files.size(file));
     }
 
-    /** Describes the changes. */
+    /** Describes for the log what a reload changed. */
     static String difference(Credentials.Certified before, Credentials.Certified now) {
         String own = now.identity().certificate().equals(before.identity().certificate())
                 ? ""
@@ -108,7 +117,7 @@ public final class CertificateFiles {
     }
 
     /**
-     * The node's identity.
+     * Loads a node's identity from its key store.
      *
      * @throws IOException if a file cannot be used; the message names it
      */
@@ -117,7 +126,7 @@ public final class CertificateFiles {
     }
 
     /**
-     * The first line of a file.
+     * Reads a password from the first line of a file.
      *
      * @throws IOException if the file cannot be read, is empty or is not a password file; the message names it
      */

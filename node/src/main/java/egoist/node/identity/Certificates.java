@@ -38,7 +38,7 @@ final class Certificates {
     private static final byte[] SPKI_PREFIX = HexFormat.of().parseHex("302a300506032b6570032100");
     private static final String SCHEME = "egoist:";
     private static final int URI_NAME = 6; // tag of a uniformResourceIdentifier among subject alternative names
-    private static final Duration BACKDATED = Duration.ofHours(1); // because clocks differ
+    private static final Duration BACKDATED = Duration.ofHours(1); // tolerates clock differences between machines
     private static final int SERIAL_BITS = 127;
 
     private Certificates() {}
@@ -118,12 +118,12 @@ final class Certificates {
                 .build();
     }
 
-    /** The overlay and the id in a node's certificate. */
+    /** Returns the URI that binds a node's certificate to an overlay and an id. */
     static String nodeUri(String overlay, GlobalId id) {
         return SCHEME + overlay + "/" + id;
     }
 
-    /** The overlay that the certificate was issued for. */
+    /** Returns the name of the overlay that a node's certificate was issued for. */
     static String overlay(X509Certificate certificate) throws GeneralSecurityException {
         for (String uri : uris(certificate)) {
             int slash = uri.lastIndexOf('/');
@@ -134,7 +134,7 @@ final class Certificates {
         throw new GeneralSecurityException("certificate does not belong to a node");
     }
 
-    /** The URIs among a certificate's alternative names. */
+    /** Returns the URIs among a certificate's subject alternative names. */
     static List<String> uris(X509Certificate certificate) throws GeneralSecurityException {
         if (certificate.getSubjectAlternativeNames() == null) {
             return List.of();

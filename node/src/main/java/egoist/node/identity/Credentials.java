@@ -17,17 +17,17 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The identity of this node and its way of checking members: by certificates of authorities (the default), by a shared overlay
- * key, or not at all. Connections use TLS 1.3 with a key on both ends in all three cases.
+ * This node's identity and its method of admitting members: certificates from an authority, a shared overlay key, or
+ * no check. In all three cases, connections use TLS 1.3 with a key at both ends.
  */
 public final class Credentials {
     /** How members prove their membership. */
     public enum Admission {
-        /** With a certificate of the overlay's authority. */
+        /** Members present a certificate from the overlay's authority. */
         CERTIFICATE,
-        /** With the overlay key. */
+        /** Members prove that they know the shared overlay key. */
         OVERLAY_KEY,
-        /** Not at all. */
+        /** Any node is admitted without proof. */
         ANYONE
     }
 
@@ -40,14 +40,14 @@ public final class Credentials {
     private volatile @Nullable Context context;
 
     /**
-     * The valid certificates at one time.
+     * The certificates in effect, which a reload replaces together.
      *
-     * @param identity this node
-     * @param authorities issuers of accepted certificates; none if nodes sign their own
+     * @param identity this node's key and certificate
+     * @param authorities the trusted issuers; empty if nodes use self-signed certificates
      */
     record Certified(Identity identity, List<X509Certificate> authorities) {}
 
-    /** The TLS context of these certificates. */
+    /** A cached TLS context, with the certificates and the overlay that it was built for. */
     private record Context(Certified of, String overlay, SSLContext tls) {}
 
     private Credentials(
@@ -69,7 +69,10 @@ public final class Credentials {
         this(new Certified(identity, List.of()), admission, null, keys, denyList, InstantSource.system());
     }
 
-    /** Admits nodes with a certificate of {@code authority}. The identity must have one. */
+    /**
+     * Creates credentials that admit nodes certified by {@code authority}, which must also have certified
+     * {@code identity}.
+     */
     public static Credentials certified(Identity identity, X509Certificate authority, DenyList denyList) {
         Certified certified = new Certified(identity, List.of(authority));
         return new Credentials(certified, Admission.CERTIFICATE, null, null, denyList, InstantSource.system());
@@ -95,12 +98,15 @@ public final class Credentials {
         return new Credentials(identity, Admission.ANYONE, null, denyList);
     }
 
-    /** The same with another clock. */
+    /** Returns a copy that uses another clock. */
     Credentials at(InstantSource time) {
         return new Credentials(certified, admission, files, keys, denyList, time);
     }
 
-    /** This node. A self-signed certificate is renewed before it expires, and after the clock was set. */
+    /**
+     * Returns this node's identity. A self-signed certificate is renewed first if it is past half its validity or,
+     * after a clock change, not yet valid.
+     */
     public Identity identity() {
         Identity now = certified.identity();
         return admission == Admission.CERTIFICATE || now.isFresh(clock.instant()) ? now : renewed();
@@ -123,11 +129,11 @@ public final class Credentials {
     }
 
     /**
-     * The changes found in the files of secrets.
+     * The changes found by reloading the secret files.
      *
-     * @param keys number of overlay keys, 0 if unchanged
-     * @param denied number of denied nodes, -1 if unchanged
-     * @param certificates changes of certificates as text; empty if unchanged
+     * @param keys the new number of overlay keys, or 0 if unchanged
+     * @param denied the new number of denied nodes, or -1 if unchanged
+     * @param certificates a description of the changed certificates, or empty
      */
     public record Changes(int keys, int denied, String certificates) {
         public Changes(int keys, int denied) {
@@ -138,7 +144,7 @@ public final class Credentials {
             return keys == 0 && denied < 0 && certificates.isEmpty();
         }
 
-        /** The changes in one line. */
+        /** Describes the changes in one line. */
         public String text() {
             String held = keys == 0 ? "" : "overlay keys read again, " + keys + (keys == 1 ? " is" : " are") + " valid";
             String shut = denied < 0
@@ -151,15 +157,19 @@ public final class Credentials {
     }
 
     /**
-     * Reads overlay keys, certificates and the deny list again if their files changed.
+     * Reloads the overlay keys, certificates and deny list if their files have changed.
      *
-     * @throws IOException if a file cannot be used; the message names it, and the former contents stay valid
+     * @throws IOException if a file cannot be used; the message names it, and the previous contents stay in effect
      */
     public Changes reload() throws IOException {
         return reload(false);
     }
 
-    /** @param atOnce whether to read certificate files that changed a moment ago and may be incomplete */
+    /**
+     * Reloads the secret files like {@link #reload()}.
+     *
+     * @param atOnce whether to read certificate files even if they changed a moment ago and may be incomplete
+     */
     public synchronized Changes reload(boolean atOnce) throws IOException {
         int held = keys != null && keys.reload() ? keys.count() : 0;
         int denied = denyList.reload() ? denyList.size() : -1;
@@ -173,7 +183,7 @@ public final class Credentials {
     }
 
     /**
-     * A TLS 1.3 context with this node's key and present certificates. It requires the other node's certificate and checks it
+     * Returns a TLS 1.3 context with this node's key and current certificates. It checks the other node's certificate
      * with {@link NodeTrust}.
      */
     public SSLContext tls(String overlay) throws GeneralSecurityException {
@@ -199,7 +209,7 @@ public final class Credentials {
             KeyManager[] own = factory.getKeyManagers();
             SSLContext context = SSLContext.getInstance("TLSv1.3");
             context.init(own, new TrustManager[] {trust(overlay)}, new SecureRandom());
-            // Every connection has a full handshake. By default, Java would keep twenty thousand sessions for a day.
+            // Sessions are never resumed, so do not let Java cache its default of 20,000 sessions for a day.
             context.getServerSessionContext().setSessionCacheSize(1);
             context.getClientSessionContext().setSessionCacheSize(1);
             return context;
@@ -208,17 +218,19 @@ public final class Credentials {
         }
     }
 
-    /** Checks the certificates of others, in handshakes and in records. */
+    /** Returns the verifier for other nodes' certificates, in handshakes and in node records. */
     public NodeTrust trust(String overlay) {
         return new NodeTrust(overlay, certified.authorities(), denyList, clock);
     }
 
-    /** Proofs over the parts, one for each overlay key; none if members are not checked by overlay key. */
+    /** Returns an HMAC of the parts for each overlay key, or an empty list if admission is not by overlay key. */
     public List<byte[]> proofs(byte[]... parts) {
         return keys == null ? List.of() : keys.proofs(parts);
     }
 
-    /** Whether the proofs are valid. Always true if members are not checked by overlay key. */
+    /**
+     * Returns whether one of the proofs is a valid HMAC of the parts. Always true if admission is not by overlay key.
+     */
     public boolean admits(List<byte[]> proofs, byte[]... parts) {
         return keys == null || keys.accept(proofs, parts);
     }

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes that are rejected whatever they prove, for example because their key was stolen. The file has one id a line and is read
- * again when it changes. A missing file denies no node.
+ * The nodes that are rejected even with valid credentials, for example because their key was stolen. The file has one
+ * id per line and is reloaded when it changes. A missing file denies no node.
  */
 public final class DenyList {
     private final @Nullable Path file;
@@ -21,12 +21,16 @@ public final class DenyList {
         this.file = file;
     }
 
-    /** An empty list. */
+    /** Returns a list that denies no node. */
     public static DenyList empty() {
         return new DenyList(null);
     }
 
-    /** @throws IOException if the file contains anything but ids; the message names the file and the line */
+    /**
+     * Loads a deny list from a file.
+     *
+     * @throws IOException if the file contains anything but ids; the message names the file and the line
+     */
     public static DenyList from(Path file) throws IOException {
         DenyList list = new DenyList(file);
         list.reload();
@@ -34,7 +38,7 @@ public final class DenyList {
     }
 
     /**
-     * Reads the file again if it changed. If it is invalid, the former list stays valid.
+     * Reloads the file if it has changed. If it is invalid, the previous list stays in effect.
      *
      * @return whether the list changed
      */
@@ -65,7 +69,7 @@ public final class DenyList {
         return differs;
     }
 
-    /** Number of denied nodes. */
+    /** Returns the number of denied nodes. */
     int size() {
         return denied.size();
     }

@@ -17,7 +17,11 @@ import java.util.HexFormat;
 public record GlobalId(long high, long low) implements Comparable<GlobalId> {
     private static final int SHORT_DIGITS = 8;
 
-    /** @throws IllegalArgumentException unless there are 16 bytes */
+    /**
+     * Creates an id from its bytes.
+     *
+     * @throws IllegalArgumentException unless there are 16 bytes
+     */
     public static GlobalId of(byte[] bytes) {
         if (bytes.length != IdMap.GLOBAL_BYTES) {
             throw new IllegalArgumentException("an id has 16 bytes, not " + bytes.length);
@@ -26,7 +30,7 @@ public record GlobalId(long high, long low) implements Comparable<GlobalId> {
         return new GlobalId(buffer.getLong(), buffer.getLong());
     }
 
-    /** The id of a key's owner. {@code publicKey} is the 32 raw bytes of RFC 8032. */
+    /** Derives a node's id from its public key, given as the 32 raw bytes of RFC 8032. */
     public static GlobalId ofKey(byte[] publicKey) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(publicKey);
@@ -36,7 +40,11 @@ public record GlobalId(long high, long low) implements Comparable<GlobalId> {
         }
     }
 
-    /** @throws IllegalArgumentException unless the text is 32 hexadecimal digits */
+    /**
+     * Parses an id.
+     *
+     * @throws IllegalArgumentException unless the text is 32 hexadecimal digits
+     */
     public static GlobalId parse(String hex) {
         if (hex.length() != 2 * IdMap.GLOBAL_BYTES) {
             throw new IllegalArgumentException("an id has 32 hexadecimal digits, not '" + hex + "'");
@@ -51,7 +59,7 @@ public record GlobalId(long high, long low) implements Comparable<GlobalId> {
                 .array();
     }
 
-    /** The first eight digits, enough for people to distinguish nodes. */
+    /** Returns the first eight hexadecimal digits, for display. */
     public String brief() {
         return toString().substring(0, SHORT_DIGITS);
     }
@@ -62,7 +70,7 @@ public record GlobalId(long high, long low) implements Comparable<GlobalId> {
         return first != 0 ? first : Long.compareUnsigned(low, other.low);
     }
 
-    /** 32 hexadecimal digits. */
+    /** Returns the id as 32 hexadecimal digits. */
     @Override
     public String toString() {
         return HexFormat.of().formatHex(bytes());

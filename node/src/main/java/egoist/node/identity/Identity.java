@@ -34,10 +34,10 @@ import org.slf4j.LoggerFactory;
 public final class Identity {
     private static final Logger LOG = LoggerFactory.getLogger("egoist.node");
     private static final String ALIAS = "egoist";
-    /** Validity of a self-signed certificate. Nodes of the first version reject an expired one. */
+    /** The validity period of a self-signed certificate. Nodes of the first release reject an expired one. */
     private static final Duration OWN_VALIDITY = Duration.ofDays(365);
 
-    private static final int SPKI_PREFIX = 12; // of an Ed25519 key: everything before the 32 raw bytes
+    private static final int SPKI_PREFIX = 12; // bytes before the raw key in an X.509-encoded Ed25519 key
 
     private final GlobalId id;
     private final String name;
@@ -55,7 +55,7 @@ public final class Identity {
         this.chain = List.copyOf(chain);
     }
 
-    /** A new key with a self-signed certificate, for overlays with a shared key. */
+    /** Creates a new key with a self-signed certificate, for overlays without a certificate authority. */
     public static Identity selfSigned(String name, String overlay) throws GeneralSecurityException {
         return selfSigned(newKey(), name, overlay);
     }
@@ -65,7 +65,7 @@ public final class Identity {
         return new Identity(name, keys.getPrivate(), rawKey(keys.getPublic()), List.of(certificate));
     }
 
-    /** Whether its certificate is valid now and for another half of its validity period. */
+    /** Returns whether {@code now} lies in the first half of the certificate's validity period. */
     boolean isFresh(Instant now) {
         Instant begins = certificate().getNotBefore().toInstant();
         Instant ends = certificate().getNotAfter().toInstant();
@@ -73,7 +73,7 @@ public final class Identity {
                 && now.isBefore(begins.plus(Duration.between(begins, ends).dividedBy(2)));
     }
 
-    /** The same key with a new self-signed certificate, valid from now on. */
+    /** Returns an identity with the same key and a new self-signed certificate that is valid from {@code now}. */
     Identity signedAnew(Instant now) {
         try {
             KeyPair keys = new KeyPair(certificate().getPublicKey(), privateKey);
@@ -85,7 +85,7 @@ public final class Identity {
         }
     }
 
-    /** The same key with another certificate. */
+    /** Returns an identity with the same key and the given certificate. */
     Identity under(X509Certificate issued) {
         return new Identity(name, privateKey, publicKey, List.of(issued));
     }
@@ -95,10 +95,11 @@ public final class Identity {
     }
 
     /**
-     * The self-signed identity whose key is in {@code file}. If the file is missing or empty, it creates a key and writes it,
-     * readable by its owner only. The certificate is new each time.
+     * Returns the identity whose key is in {@code file}, with a new self-signed certificate. If the file is missing or
+     * empty, generates a key and writes it, readable only by its owner.
      *
-     * @throws IOException if the file cannot be read or written or has other contents; the message names it
+     * @throws IOException if the file cannot be read or written or holds something other than a key; the message names
+     *     it
      */
     public static Identity keptIn(Path file, String name, String overlay) throws IOException, GeneralSecurityException {
         boolean lost = Files.exists(file) && DurableFiles.isBlank(file);
@@ -121,10 +122,10 @@ public final class Identity {
     }
 
     /**
-     * The identity in a PKCS#12 key store.
+     * Loads an identity from a PKCS#12 key store.
      *
-     * @throws IOException if the file cannot be read, the password is wrong or it contains no Ed25519 key; the message names
-     *     the file
+     * @throws IOException if the file cannot be read, the password is wrong or it contains no Ed25519 key; the message
+     *     names the file
      */
     public static Identity load(Path keyStore, char[] password) throws IOException {
         try (InputStream in = Files.newInputStream(keyStore)) {
@@ -163,17 +164,17 @@ public final class Identity {
         return id;
     }
 
-    /** The name that people gave this node. The protocol does not use it. */
+    /** Returns the node's human-readable name. The protocol identifies nodes by id, not by name. */
     public String name() {
         return name;
     }
 
-    /** The label of the node that a certificate was made for. */
+    /** Returns the node name in a certificate, which is its common name. */
     public static String nameIn(X509Certificate certificate) {
         return Certificates.commonName(certificate);
     }
 
-    /** The 32 raw bytes of RFC 8032. */
+    /** Returns the public key as the 32 raw bytes of RFC 8032. */
     public byte[] publicKey() {
         return publicKey.clone();
     }
@@ -182,17 +183,17 @@ public final class Identity {
         return chain.get(0);
     }
 
-    /** The certificate and its issuers, without the root, which the other end knows. */
+    /** Returns the certificate chain without the root certificate, which the other end already has. */
     public List<X509Certificate> chain() {
         return chain;
     }
 
-    /** The private key, for TLS. */
+    /** Returns the private key, for TLS. */
     PrivateKey privateKey() {
         return privateKey;
     }
 
-    /** A signature over {@code egoist/1|purpose|overlay|payload}, 64 bytes. */
+    /** Returns the 64-byte signature over {@code egoist/1|purpose|overlay|payload}. */
     public byte[] sign(String purpose, String overlay, byte[] payload) {
         return Signing.sign(seed, purpose, overlay, payload);
     }
@@ -206,7 +207,11 @@ public final class Identity {
         return KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
     }
 
-    /** @throws IllegalArgumentException if it is not an Ed25519 key */
+    /**
+     * Extracts the 32 raw bytes of a public key.
+     *
+     * @throws IllegalArgumentException if it is not an Ed25519 key
+     */
     static byte[] rawKey(PublicKey key) {
         byte[] spki = key.getEncoded();
         if (spki == null || spki.length != SPKI_PREFIX + Signing.KEY_BYTES) {

@@ -11,9 +11,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Checks the certificate of another node. It must be made for this overlay and for the node's key, issued by one of the
- * authorities, valid today, and not on the deny list. Without an authority it is self-signed, and its dates are ignored because
- * its owner chose them. Addresses play no part.
+ * Verifies another node's certificate. The certificate must name this overlay and the id of its own key, be issued by
+ * a trusted authority, be currently valid, and not belong to a denied node. In an overlay without an authority it must
+ * be self-signed, and its dates are ignored because its owner chose them. Host names and addresses are not checked.
  */
 public final class NodeTrust extends X509ExtendedTrustManager {
     private static final List<String> PURPOSES = List.of("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2");
@@ -31,7 +31,7 @@ public final class NodeTrust extends X509ExtendedTrustManager {
     }
 
     /**
-     * The id of the node that a certificate was issued for.
+     * Verifies a certificate and returns the id of its node.
      *
      * @throws CertificateException if the certificate is invalid; the message says why
      */
@@ -69,7 +69,7 @@ public final class NodeTrust extends X509ExtendedTrustManager {
         return id;
     }
 
-    /** The authority that signed the certificate. */
+    /** Returns the trusted authority that signed the certificate, or throws if there is none. */
     private X509Certificate issuer(X509Certificate certificate) throws CertificateException {
         for (X509Certificate authority : authorities) {
             if (isSignedBy(certificate, authority)) {

@@ -16,9 +16,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shared keys that admit nodes to an overlay. The file has one key a line: one key, or two while they are exchanged, the
- * newer first. It is read again when it changes. A node sends a proof for each of its keys, and one valid proof is enough. So
- * nodes can receive the new key one after the other.
+ * The shared keys that admit nodes to an overlay. The file holds one key or, during key rotation, two lines with the
+ * newer key first, and is reloaded when it changes. A node sends a proof for each of its keys and one valid proof is
+ * enough, so nodes can be given the new key one at a time.
  */
 public final class OverlayKeys {
     private static final int MIN_CHARACTERS = 16;
@@ -34,7 +34,7 @@ public final class OverlayKeys {
         this.keys = keys;
     }
 
-    /** Keys that never change. */
+    /** Creates a fixed set of keys that is not backed by a file. */
     public static OverlayKeys of(String... keys) {
         return new OverlayKeys(
                 null,
@@ -43,7 +43,12 @@ public final class OverlayKeys {
                         .toList());
     }
 
-    /** @throws IOException if the file cannot be read or contains no key of at least 16 characters; the message names it */
+    /**
+     * Loads the keys from a file.
+     *
+     * @throws IOException if the file cannot be read or contains no key of at least 16 characters; the message names
+     *     it
+     */
     public static OverlayKeys from(Path file) throws IOException {
         OverlayKeys keys = new OverlayKeys(file, List.of());
         keys.reload();
@@ -62,7 +67,7 @@ public final class OverlayKeys {
     }
 
     /**
-     * Reads the file again if it changed. If it is invalid, the former keys stay valid.
+     * Reloads the file if it has changed. If it is invalid, the previous keys stay in effect.
      *
      * @return whether the keys changed
      */
@@ -88,17 +93,17 @@ public final class OverlayKeys {
         return differs;
     }
 
-    /** Number of valid keys. */
+    /** Returns the number of keys in effect. */
     int count() {
         return keys.size();
     }
 
-    /** HMAC-SHA256 of the parts, in order, for each key. */
+    /** Returns the HMAC-SHA256 of the parts under each key. */
     List<byte[]> proofs(byte[]... parts) {
         return keys.stream().map(key -> hmac(key, parts)).toList();
     }
 
-    /** Whether one of the proofs matches the parts and one of the keys. */
+    /** Returns whether any of the proofs is the HMAC of the parts under any of the keys. */
     boolean accept(List<byte[]> proofs, byte[]... parts) {
         boolean good = false;
         for (byte[] own : proofs(parts)) {

@@ -4,11 +4,11 @@ import egoist.node.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Writes files that only their owner may read, from their creation on. */
+/** Writes files that are readable only by their owner from the moment of creation. */
 public final class PrivateFiles {
     private PrivateFiles() {}
 
-    /** Replaces the file, and removes permissions that an earlier version gave to others. */
+    /** Replaces the file atomically. If all users could read the previous file, they cannot read the new one. */
     public static void write(Path file, byte[] contents) throws IOException {
         DurableFiles.write(file, contents, DurableFiles.Readers.OWNER);
     }

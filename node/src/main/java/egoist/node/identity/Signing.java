@@ -17,7 +17,11 @@ public final class Signing {
 
     private Signing() {}
 
-    /** @param seed the 32 bytes that determine an Ed25519 private key */
+    /**
+     * Signs a payload.
+     *
+     * @param seed the 32 bytes that determine an Ed25519 private key
+     */
     static byte[] sign(byte[] seed, String purpose, String overlay, byte[] payload) {
         Ed25519Signer signer = new Ed25519Signer();
         signer.init(true, new Ed25519PrivateKeyParameters(seed, 0));
@@ -25,7 +29,10 @@ public final class Signing {
         return signer.generateSignature();
     }
 
-    /** Whether the owner of {@code publicKey} signed this. False for malformed keys and signatures. */
+    /**
+     * Returns whether the owner of {@code publicKey} signed the payload for this purpose and overlay. Returns false
+     * for malformed keys and signatures.
+     */
     public static boolean verify(byte[] publicKey, String purpose, String overlay, byte[] payload, byte[] signature) {
         if (publicKey.length != KEY_BYTES || signature.length != SIGNATURE_BYTES) {
             return false;
@@ -36,7 +43,7 @@ public final class Signing {
             feed(verifier, purpose, overlay, payload);
             return verifier.verifySignature(signature);
         } catch (IllegalArgumentException e) {
-            return false; // not a point on the curve
+            return false; // the key is not a point on the curve
         }
     }
 

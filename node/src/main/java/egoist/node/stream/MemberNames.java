@@ -15,39 +15,45 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves a word of a rule or of a SOCKS request to at most one member. The first of these that applies decides:
+ * Resolves a <em>word</em>, the name or id prefix in a rule or SOCKS request, to at most one member. The first case
+ * that applies decides:
  *
  * <ol>
- *   <li>A whole id means that id.
- *   <li>A name in a certificate means its holder.
- *   <li>A word that was used before is pinned to the member that it meant then, until the operator unpins it.
- *   <li>A member's name means that member.
- *   <li>The first digits of an id mean that member.
+ *   <li>A full id refers to that id.
+ *   <li>A name in a certificate refers to the certificate's holder.
+ *   <li>A word that was used before is <em>pinned</em> to the member that it referred to then, until the operator
+ *       unpins it.
+ *   <li>A member's name refers to that member.
+ *   <li>An id prefix refers to the member with that id.
  * </ol>
  *
- * <p>Without an authority, members choose their own names, so one can name itself after another's id prefix. Where the two
- * cannot be told apart, the word means neither.
+ * <p>Without a certificate authority, members choose their own names, so one could name itself after another's id
+ * prefix. If the two cannot be distinguished, the word refers to neither.
  */
 final class MemberNames {
     private final Supplier<List<Member>> members;
     private final Function<GlobalId, @Nullable String> certified;
     private final NameMemory pins;
 
-    /** @param certified returns the name in a member's certificate; null in an overlay without an authority */
+    /**
+     * Creates a resolver.
+     *
+     * @param certified returns the name in a member's certificate, or null in an overlay without an authority
+     */
     MemberNames(Supplier<List<Member>> members, Function<GlobalId, @Nullable String> certified, NameMemory pins) {
         this.members = members;
         this.certified = certified;
         this.pins = pins;
     }
 
-    /** Returns the member that a word means, which may be this node, and pins the word to it. */
+    /** Returns the member that a word refers to, which may be this node, and pins the word to it. */
     synchronized GlobalId find(String word) throws StreamFailure {
         GlobalId found = resolve(word);
         pin(word, found);
         return found;
     }
 
-    /** Returns whether a word of a rule means that member. */
+    /** Returns whether a name or id prefix in a rule refers to that member. */
     synchronized boolean isCalled(GlobalId id, String word) {
         if (isWholeId(word)) {
             return NameMatching.isPrefix(word, id.toString());
@@ -76,7 +82,7 @@ final class MemberNames {
                 .findFirst();
     }
 
-    /** Returns why a word means no member at present; empty if it means one. Pins nothing. */
+    /** Returns the reason why a word currently refers to no member, or empty if it refers to one. Pins nothing. */
     synchronized Optional<String> problem(String word) {
         try {
             resolve(word);
@@ -96,7 +102,7 @@ final class MemberNames {
                 .orElse("");
     }
 
-    /** Returns a member's name if that name means this member, otherwise its id. */
+    /** Returns a member's name if that name resolves to this member, otherwise its id. */
     String verifiedName(GlobalId id) {
         String name = name(id);
         return !name.isEmpty() && isCalled(id, name) ? name : id.toString();
@@ -124,7 +130,7 @@ final class MemberNames {
         }
         if (!named.isEmpty()) {
             GlobalId found = only(preferred(named, word), word);
-            // Such a long name does not equal the start of another member's id by chance.
+            // A name this long does not equal another member's id prefix by chance, so treat a match as ambiguous.
             if (word.length() >= NameMatching.SAFE_DIGITS) {
                 for (Member other : withPrefix(all, word)) {
                     if (!id(other).equals(found)) {
@@ -144,7 +150,7 @@ final class MemberNames {
                         .orElse(""));
     }
 
-    /** Returns the pinned member if the word still describes it. */
+    /** Returns the pinned member if the word is still its name or id prefix, and throws otherwise. */
     private static GlobalId checkPin(String word, GlobalId pinned, List<Member> named, List<Member> byPrefix)
             throws StreamFailure {
         if (contains(named, pinned)) {
@@ -183,11 +189,14 @@ final class MemberNames {
                 pinSpellings(word, id);
             }
         } catch (IOException e) {
-            // The pin stays in memory until the node stops.
+            // The pin could not be saved, but stays in memory until the node stops.
         }
     }
 
-    /** Pins a word. Members whose names differ from it only in spelling each keep their own. */
+    /**
+     * Pins a word. Other live members whose names differ from it only in case or encoding get their own exact
+     * spellings pinned.
+     */
     private void pinSpellings(String word, GlobalId id) throws IOException {
         List<Member> named = named(members.get(), word);
         pins.remember(contains(named, id) ? name(id) : word, id);
@@ -223,7 +232,10 @@ final class MemberNames {
                 .toList();
     }
 
-    /** Narrows namesakes to those with the exact spelling, and then to those that answer, as far as there are any. */
+    /**
+     * Narrows members with matching names to those with the exact spelling, and then to the live ones. Skips a step
+     * that would leave none.
+     */
     private List<Member> preferred(List<Member> named, String word) {
         List<Member> exact =
                 named.stream().filter(member -> name(member).equals(word)).toList();

@@ -14,11 +14,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address at which each node answers. It is used until it fails; then all addresses of the node are tried. Safe for use by
- * many threads.
+ * Remembers the working address of each node. That address is used until it fails; then all of the node's addresses
+ * are tried again. Thread-safe.
  */
 final class AddressBook implements AutoCloseable {
-    /** Greatest number of addresses tried for one node. */
+    /** The maximum number of addresses tried for one node. */
     private static final int MOST = 8;
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -26,7 +26,12 @@ final class AddressBook implements AutoCloseable {
     private final Names names;
     private final Map<GlobalId, Good> good = new ConcurrentHashMap<>();
 
-    /** @param of the endpoints that contain the address; it is void if a later record has others */
+    /**
+     * A working address.
+     *
+     * @param of the node's endpoints when the address was found; the address is discarded if a later record lists
+     *     different ones
+     */
     private record Good(InetSocketAddress address, List<Endpoint> of) {}
 
     AddressBook(Names names) {
@@ -42,7 +47,10 @@ final class AddressBook implements AutoCloseable {
         return known != null && known.of.equals(node.endpoints()) ? known.address : null;
     }
 
-    /** The addresses for datagrams to that node: the one that works, or all candidates. Does not wait for names. */
+    /**
+     * Returns the addresses to send datagrams to: the working one if known, otherwise all candidates. Does not wait
+     * for DNS.
+     */
     List<InetSocketAddress> forDatagrams(KnownNode node) {
         InetSocketAddress one = good(node);
         if (one != null) {
@@ -55,7 +63,7 @@ final class AddressBook implements AutoCloseable {
         return all.stream().limit(MOST).toList();
     }
 
-    /** The addresses to dial, the one that works first. Waits a moment for names that are being looked up. */
+    /** Returns the addresses to dial, the working one first. Waits briefly for DNS lookups. */
     List<InetSocketAddress> toCall(KnownNode node) throws InterruptedException {
         Set<InetSocketAddress> all = new LinkedHashSet<>();
         InetSocketAddress one = good(node);
@@ -68,7 +76,10 @@ final class AddressBook implements AutoCloseable {
         return all.stream().limit(MOST).toList();
     }
 
-    /** All addresses of an endpoint; none if its name is unknown. It waits only for names without a former answer. */
+    /**
+     * Returns all addresses of an endpoint, or none if its host is unknown. Waits for DNS only if no address is
+     * cached.
+     */
     List<InetSocketAddress> toCall(Endpoint endpoint) throws InterruptedException {
         List<InetAddress> known = names.known(endpoint.host());
         return (known.isEmpty() ? names.await(endpoint.host(), PATIENCE) : known)
@@ -77,21 +88,21 @@ final class AddressBook implements AutoCloseable {
                         .toList();
     }
 
-    /** Records that the node answered a datagram at that address. */
+    /** Records that the node answered a datagram at that address, which makes it the working address. */
     void answered(KnownNode node, InetSocketAddress address) {
         if (!address.equals(good(node))) {
             good.put(node.id(), new Good(address, node.endpoints()));
         }
     }
 
-    /** Records a connection to that address. It counts until the node answers datagrams at another one. */
+    /** Records a successful dial. The address becomes the working one only if none is known. */
     void called(KnownNode node, InetSocketAddress address) {
         if (good(node) == null) {
             answered(node, address);
         }
     }
 
-    /** Records that no node answers at that address. */
+    /** Records that dialling the target failed, so that its addresses are resolved and tried again. */
     void fails(Callee callee) {
         KnownNode node = callee.node();
         if (node == null) {
@@ -101,13 +112,13 @@ final class AddressBook implements AutoCloseable {
         }
     }
 
-    /** Records that the node does not answer at its address. */
+    /** Forgets a node's working address because the node no longer answers there. */
     void fails(KnownNode node) {
         good.remove(node.id());
         node.endpoints().forEach(endpoint -> names.doubt(endpoint.host()));
     }
 
-    /** Forgets a node whose small id is given to another one. */
+    /** Forgets a node whose local id is being reassigned. */
     void forget(GlobalId id) {
         good.remove(id);
     }

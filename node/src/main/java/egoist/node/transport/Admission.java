@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the rate of served newcomers. A newcomer beyond the limit receives a time for its next attempt. These times differ, so
- * that the newcomers do not return all at once. Frequent requests bring no advantage.
+ * Limits the rate at which join requests are served. A node beyond the limit is given a time to retry. The times are
+ * spaced out, so that the nodes do not all return at once, and retrying early brings no advantage.
  */
 final class Admission {
     private static final double NANOS = 1e9;
@@ -18,14 +18,18 @@ final class Admission {
     private final LongSupplier nanoClock;
     private final TokenBucket tokens;
     private final long spacingNanos;
-    /** For each node, the time of its next permitted request. */
+    /** The earliest time of each node's next request, by local id. */
     @GuardedBy("this")
     private final Map<Integer, Long> due = new HashMap<>();
 
     @GuardedBy("this")
     private long promisedNanos;
 
-    /** @param perSecond newcomers served in a second; six times as many may come at once */
+    /**
+     * Creates a limiter.
+     *
+     * @param perSecond the join requests served per second; a burst may be six times as large
+     */
     Admission(int perSecond, LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
         this.tokens = new TokenBucket(perSecond, 6.0 * perSecond, nanoClock);
@@ -33,7 +37,10 @@ final class Admission {
         this.promisedNanos = nanoClock.getAsLong();
     }
 
-    /** Returns 0 if that node is served, otherwise the milliseconds that it must wait. Any thread may call it. */
+    /**
+     * Returns 0 if the node's request may be served now, otherwise the milliseconds that the node must wait.
+     * Thread-safe.
+     */
     synchronized int waitMillis(int node) {
         long now = nanoClock.getAsLong();
         Long told = due.get(node);

@@ -18,16 +18,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks received announcements: cheap checks first, then the signature of their origin, then freshness. A copy of a verified
- * announcement is recognised by its bytes. So no neighbour can forge announcements of others.
+ * Validates received announcements, so that no neighbour can forge those of other nodes. Cheap checks come first, then
+ * the origin's signature, then freshness. A copy of an already verified announcement is recognised by its bytes and is
+ * not verified again.
  */
 final class AnnouncementGate {
-    /** The purpose in signatures of announcements. */
+    /** The purpose string that separates announcement signatures from other signatures. */
     static final String PURPOSE = "announce";
 
     private static final int MAX_LINKS = 64;
     private static final int MAX_DELAY_MICROS = 10_000_000;
-    /** Number of random low bits in a peer's epoch. The higher bits are the microseconds of its start. */
+    /**
+     * The number of random low bits in an announcement's epoch. The higher bits are the origin's start time in
+     * microseconds.
+     */
     private static final int EPOCH_LOT_BITS = 10;
 
     private static final long DAY_MICROS = 86_400_000_000L;
@@ -39,7 +43,7 @@ final class AnnouncementGate {
     private final ArrivalRate arrivals;
     private final Map<GlobalId, Announcement> newest = new ConcurrentHashMap<>();
     private final Map<GlobalId, Long> quarantine = new ConcurrentHashMap<>();
-    /** The last verified announcement of each origin, because copies arrive over several links at once. */
+    /** The last verified announcement of each origin, kept because copies arrive over several links at once. */
     private final Map<GlobalId, Signed> verified = new ConcurrentHashMap<>();
 
     @GuardedBy("this")
@@ -51,12 +55,12 @@ final class AnnouncementGate {
         this.arrivals = new ArrivalRate(context.settings().peer().config().announcing(), context.clock());
     }
 
-    /** Why an announcement was rejected, in words that can be counted, and the penalty for the sender. */
+    /** The reason for rejecting an announcement, as a counter key, and the penalty points for the sender. */
     record Fault(String reason, int points) {}
 
     /**
-     * Checks the signatures of one neighbour's announcements while its frames are decoded. It records origins without a known
-     * record, so that the frame can wait for that.
+     * Verifies the signatures of one neighbour's announcements while its frames are decoded. Collects the origins
+     * whose records are unknown, so that the frame can be held until they arrive.
      */
     final class Check implements Signatures {
         private final Connection from;
@@ -68,24 +72,27 @@ final class AnnouncementGate {
             this.from = from;
         }
 
-        /** Called before each frame. */
+        /** Clears the results of the previous frame. */
         void reset() {
             unknown.clear();
             tooOften.clear();
             fault = null;
         }
 
-        /** Origins in this frame whose record is missing. */
+        /** Returns the origins in this frame whose records are unknown. */
         List<GlobalId> unknown() {
             return unknown;
         }
 
-        /** Whether the frame's announcement was skipped because its origin announces too often. */
+        /**
+         * Returns whether the origin's announcement in this frame was skipped because the origin exceeds its rate
+         * limit.
+         */
         boolean tooOften(GlobalId origin) {
             return tooOften.contains(origin);
         }
 
-        /** Why decoding failed, if the cause was a signature. */
+        /** Returns the reason why signature verification failed, or null if it did not. */
         @Nullable
         Fault fault() {
             return fault;
@@ -133,7 +140,10 @@ final class AnnouncementGate {
         }
     }
 
-    /** Threads with copies of one announcement wait here for the first of them, and use its result. */
+    /**
+     * Verifies an announcement only once when several threads receive copies: the others wait and reuse a successful
+     * result.
+     */
     private @Nullable Fault verifiedOnce(GlobalId origin, Signed given, Supplier<@Nullable Fault> verification) {
         Fault[] found = new Fault[1];
         verified.compute(origin, (id, last) -> {
@@ -146,12 +156,12 @@ final class AnnouncementGate {
         return found[0];
     }
 
-    /** The checks for one neighbour's frames. */
+    /** Creates the signature verifier for one connection. */
     Check check(Connection from) {
         return new Check(from);
     }
 
-    /** Signs the announcements of this node, for its codec. */
+    /** Returns the signer that the codec uses for this node's own announcements. */
     Signatures signer() {
         return new Signatures() {
             @Override
@@ -187,8 +197,8 @@ final class AnnouncementGate {
     }
 
     /**
-     * The announcement for the peer, after a valid signature: the known copy if it is the same, or null if it is rejected and
-     * counted.
+     * Validates an announcement whose signature has been verified. Returns the announcement to deliver to the peer
+     * (the stored instance for a duplicate), or null if it is rejected.
      */
     @Nullable
     Announcement judge(Connection from, Announcement announcement) {
@@ -228,7 +238,7 @@ final class AnnouncementGate {
         return announcement;
     }
 
-    /** Forgets an origin whose small id is given to another one. */
+    /** Forgets an origin whose local id is being reassigned. */
     void forget(GlobalId origin) {
         newest.remove(origin);
         quarantine.remove(origin);
@@ -257,7 +267,7 @@ final class AnnouncementGate {
                         "signed two announcements with the number " + known.epoch() + ":" + known.sequence()));
     }
 
-    /** What is wrong with its contents, or null. */
+    /** Returns the counter key of the first invalid field in the announcement, or null if it is valid. */
     private @Nullable String wrong(Announcement announcement) {
         if (announcement.epoch() <= 0
                 || announcement.epoch() >>> EPOCH_LOT_BITS > context.clock().latestMicros() + DAY_MICROS) {

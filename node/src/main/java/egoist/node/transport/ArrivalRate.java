@@ -6,10 +6,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Limits the announcements of one origin. All members verify and forward them, so an origin that announces without pause would
- * keep the whole overlay busy. An honest peer announces changes at most once in an interval. The limit is twice the rate of
- * this node's own settings, and at least one a second. Later announcements, or the comparison of databases, make up for dropped
- * ones.
+ * Limits the rate of announcements per origin. Every member verifies and forwards each announcement, so one origin
+ * announcing continuously could overload the whole overlay. The limit is twice the rate that this node's own settings
+ * allow, and at least one per second. Later announcements or database synchronisation make up for dropped ones.
  */
 final class ArrivalRate {
     private static final double MICROS = 1e6;
@@ -29,13 +28,16 @@ final class ArrivalRate {
         this.burst = Math.max(LEAST_BURST, 2 * config.burst());
     }
 
-    /** Whether another announcement of that origin is permitted. If not, its signature is not checked. */
+    /** Returns whether the origin is within its rate limit. If not, the caller skips the signature check. */
     boolean mayCome(GlobalId origin) {
         TokenBucket bucket = origins.get(origin);
         return bucket == null || bucket.has(1);
     }
 
-    /** Counts an announcement with a valid signature. Forged ones do not reduce the share of their victim. */
+    /**
+     * Counts an announcement with a valid signature. Forged announcements are not counted, so they cannot use up their
+     * victim's allowance.
+     */
     void came(GlobalId origin) {
         if (!unlimited) {
             origins.computeIfAbsent(origin, id -> new TokenBucket(perSecond, burst, clock::nanos))

@@ -6,9 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The target of a connection: a certain node, or any node at an endpoint.
+ * The target of a dial: a particular node, or whichever node listens at an endpoint.
  *
- * @param endpoint its name in the log
+ * @param endpoint the endpoint that identifies the target in the log
  * @param node the expected node; null for any
  */
 record Callee(Endpoint endpoint, @Nullable KnownNode node) {
@@ -20,7 +20,7 @@ record Callee(Endpoint endpoint, @Nullable KnownNode node) {
         return new Callee(endpoint, null);
     }
 
-    /** Addresses to dial, the best first. */
+    /** Returns the addresses to dial, in order of preference. */
     List<InetSocketAddress> addresses(AddressBook book) throws InterruptedException {
         return node == null ? book.toCall(endpoint) : book.toCall(node);
     }

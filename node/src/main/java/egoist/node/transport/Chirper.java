@@ -7,18 +7,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Estimates available bandwidth by chirps (Ribeiro et al., pathChirp, 2003, as in EGOIST, CoNEXT 2008, section 4.1): trains of
- * packets sent ever closer together. While their rate is below what the path has left, they arrive as they were sent; beyond it
- * they queue, and their delay grows until the end of the train. The rate at which that begins is the estimate.
+ * Estimates available bandwidth with <em>chirps</em> (Ribeiro et al., pathChirp, 2003, as in EGOIST, CoNEXT 2008,
+ * section 4.1): trains of packets with shrinking gaps. While the sending rate is below the available bandwidth, the
+ * packets arrive with the same spacing. Above it they queue, and their delay grows until the end of the train. The
+ * rate at which the growth begins is the estimate.
  *
- * <p>Trains take at most a fiftieth of what the path has left, as in the paper: where that was found to be little, or one train soon
- * follows another, their packets are smaller.
+ * <p>As in the paper, trains use at most 2% of the available bandwidth: packets are made smaller if the last estimate
+ * was low or the last train was recent.
  */
 final class Chirper {
     private static final int PACKETS = 24;
     private static final int MOST_BYTES = 1000;
     private static final long SHARE = 50;
-    /** Gap before the second packet: 1 Mbit/s with full packets; each next gap is shorter by this factor, to 1.2 Gbit/s at the end. */
+    /**
+     * The gap before the second packet, which is 1 Mbit/s with full packets. Each later gap shrinks by the factor
+     * {@code SHRINK}, reaching 1.2 Gbit/s at the end.
+     */
     private static final long FIRST_GAP_NANOS = 8_000_000;
 
     private static final double SHRINK = 0.72;
@@ -62,7 +66,7 @@ final class Chirper {
         this.delivery = delivery;
     }
 
-    /** Sends a train on a thread of its own, because that takes some thirty milliseconds. */
+    /** Sends a train on its own thread, because that takes about 30 ms. */
     void send(int local, KnownNode to, Chirp chirp) {
         long now = context.clock().nanos();
         Long last = lastNanos.put(local, now);
@@ -71,20 +75,23 @@ final class Chirper {
         context.threads().begin("chirp", () -> sendTrain(to, chirp, bytes));
     }
 
-    /** The size of a train's packets, given the time since the last train and the available bandwidth. */
+    /**
+     * Returns the packet size that keeps a train within its share of the available bandwidth, given the time since the
+     * last train.
+     */
     static int packetBytes(int kbps, long sinceNanos) {
         double bits = kbps / (double) SHARE * (sinceNanos / NANOS_PER_MILLI);
         return (int) Math.max(ProbeRecord.BYTES, Math.min(MOST_BYTES, bits / BITS / PACKETS));
     }
 
-    /** Records the available bandwidth that a node reported; 0 if it could not estimate it. */
+    /** Records the available bandwidth that a node reported. A value of 0 means no estimate and is ignored. */
     void reported(int local, int kbps) {
         if (kbps > 0) {
             reportedKbps.put(local, kbps);
         }
     }
 
-    /** Forgets a small id that is given to another node. */
+    /** Forgets a local id that is being reassigned. */
     void forget(int local) {
         reportedKbps.remove(local);
         lastNanos.remove(local);
@@ -146,12 +153,13 @@ final class Chirper {
     }
 
     /**
-     * The estimate from when packets were sent and came in, in nanoseconds on the two ends' own clocks: the rate of the first
-     * packet of the last stretch in which the queueing delay only grows; the greatest rate seen where there is none.
+     * Estimates the available bandwidth from the packets' send and arrival times, each in nanoseconds on its own end's
+     * clock. The estimate is the sending rate at the start of the final run of growing delays or, without such a run,
+     * the highest rate achieved.
      *
-     * @param bytes of each packet
-     * @return in kbit/s, at most 67 Gbit/s, a packet in 0.2 us: nothing sends datagrams faster, and older nodes refuse
-     *     announcements of wider links; 0 if there are too few packets
+     * @param bytes the size of each packet
+     * @return the estimate in kbit/s, or 0 if there are too few packets; capped at 67 Gbit/s, because older nodes
+     *     reject announcements of faster links
      */
     static int estimateKbps(long[] sent, long[] arrived, int count, int bytes) {
         if (count < PACKETS / 2) {

@@ -3,9 +3,9 @@ package egoist.node.transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that the machine slept or that its clock was set, by comparing the clock with a steady one. In both cases, other
- * nodes may have given up their connections. A process that merely stood still keeps both clocks in step, and a busy machine is
- * no reason to dial all nodes.
+ * Detects that the machine was suspended or its clock was set, by comparing the wall clock with a monotonic clock. In
+ * both cases other nodes may have dropped their connections. A mere stall of the process advances both clocks equally
+ * and is not reported, so a busy machine does not redial all nodes.
  */
 final class ClockWatch {
     private static final long JUMP_MILLIS = 5000;
@@ -18,13 +18,13 @@ final class ClockWatch {
         this.setMillis = clock.setMillis();
     }
 
-    /** Describes what happened since the last check; null for nothing. */
+    /** Describes the clock jump since the last reported one, or returns null if there is none. */
     @Nullable
     String look() {
         long set = clock.setMillis();
         long moved = set - setMillis;
         if (Math.abs(moved) <= JUMP_MILLIS) {
-            return null; // small corrections of the clock add up
+            return null; // keep the reference, so that small corrections accumulate
         }
         setMillis = set;
         return moved > 0

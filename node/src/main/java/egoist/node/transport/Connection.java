@@ -16,14 +16,17 @@ import java.util.BitSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A TLS connection to an admitted node. The thread of the handshake reads, another one writes the frames of the outbox. */
+/**
+ * A TLS connection to an admitted node. The thread that performed the handshake reads frames, and a second thread
+ * writes those in the outbox.
+ */
 final class Connection implements FrameLink {
     private static final int BUFFER = 16 * 1024;
     private static final int MALFORMED_LIMIT = 3;
-    /** Reason for closing an unused connection. It does not mean that the other end stopped. */
+    /** The close reason of an idle connection. It does not imply that the other node has stopped. */
     static final String IDLE = "idle";
 
-    /** Number of missing keep-alives after which a connection counts as unused. */
+    /** The number of keep-alive intervals without input after which a connection counts as idle. */
     private static final int MISSED = 3;
 
     private final LinkContext context;
@@ -42,10 +45,13 @@ final class Connection implements FrameLink {
 
     private final Deadlines.Guard writing;
     private final Deadlines.Guard reading;
-    /** Greatest accepted silence of the other end. */
+    /** The maximum time without input before the connection is closed as idle. */
     private final Duration silence;
 
-    /** The connection is not used any more, and closes as soon as the other end was informed. */
+    /**
+     * Whether the connection is being closed gracefully: it is no longer used, and closes once the farewell frame is
+     * written.
+     */
     private volatile boolean leaving;
 
     private volatile boolean withinFrame;
@@ -80,7 +86,7 @@ final class Connection implements FrameLink {
 
     /** Receives the frames of a connection. */
     interface FrameReceiver {
-        /** Handles a complete frame. Called by the connection's reader. */
+        /** Handles a complete frame. Called on the connection's reader thread. */
         void frame(Connection from, byte[] body);
     }
 
@@ -94,12 +100,12 @@ final class Connection implements FrameLink {
         return local;
     }
 
-    /** The address of the other end. */
+    /** Returns the remote IP address. */
     InetAddress remote() {
         return remote;
     }
 
-    /** The address of this end. */
+    /** Returns the local IP address. */
     InetAddress near() {
         return socket.plain().getLocalAddress();
     }
@@ -108,7 +114,7 @@ final class Connection implements FrameLink {
         calledAt = endpoint;
     }
 
-    /** What was dialled; null if the other node dialled. */
+    /** Returns the endpoint that this node dialled, or null for an incoming connection. */
     @Nullable
     Endpoint calledAt() {
         return calledAt;
@@ -122,12 +128,12 @@ final class Connection implements FrameLink {
         return bootNonce;
     }
 
-    /** Difference between the other end's clock and this node's steady one at the handshake. */
+    /** Returns how far the other end's clock was ahead of this node's steady clock at the handshake. */
     long aheadMillis() {
         return aheadMillis;
     }
 
-    /** Number of frames waiting to be written. */
+    /** Returns the number of frames waiting to be written. */
     int waiting() {
         return outbox.depth();
     }
@@ -137,18 +143,18 @@ final class Connection implements FrameLink {
         return closedBecause == null && !leaving;
     }
 
-    /** Why it was closed, or null. */
+    /** Returns the reason why the connection was closed, or null if it is not closed. */
     @Nullable
     String closedBecause() {
         return closedBecause;
     }
 
-    /** Time of the last received frame, on the scale of {@link WallClock#nanos}. */
+    /** Returns the arrival time of the last frame, as a {@link WallClock#nanos} value. */
     long heardNanos() {
         return heardNanos;
     }
 
-    /** Whether the limit allows another check of a signature for this neighbour. */
+    /** Takes one token from this neighbour's allowance of signature checks; returns false if none is left. */
     boolean mayVerify() {
         return verifications.tryTake(1);
     }
@@ -160,7 +166,7 @@ final class Connection implements FrameLink {
         return owes;
     }
 
-    /** Counts an unreadable frame. True at the third, when the connection should close. */
+    /** Counts a malformed frame. Returns true from the third on, when the connection should be closed. */
     synchronized boolean malformed() {
         return ++malformed >= MALFORMED_LIMIT;
     }
@@ -172,12 +178,12 @@ final class Connection implements FrameLink {
         }
     }
 
-    /** The other end sent that announcement, so it is not sent there any more. */
+    /** Records that the other end has this announcement, and removes a queued copy of it from the outbox. */
     void has(int origin, byte[] announcement) {
         outbox.has(origin, announcement);
     }
 
-    /** Closes the connection because of the other end. */
+    /** Closes the connection because the other end misbehaved or is too slow, and counts the reason. */
     private void giveUp(String reason, String detail) {
         if (closedBecause == null) {
             context.refuse(node.id().toString(), reason, detail);
@@ -185,12 +191,14 @@ final class Connection implements FrameLink {
         }
     }
 
-    /** Whether all frames given to {@link #send} were written. */
+    /** Returns whether all frames passed to {@link #send} have been written. */
     boolean drained() {
         return outbox.isEmpty();
     }
 
-    /** Starts the writer, then reads until the connection ends. Runs on the thread of the handshake. */
+    /**
+     * Starts the writer thread, then reads until the connection ends. Runs on the thread that performed the handshake.
+     */
     void run(FrameReceiver receiver) {
         if (!context.threads().begin("writer " + node.id().brief(), this::write)) {
             close(NodeThreads.NO_THREAD);
@@ -233,11 +241,11 @@ final class Connection implements FrameLink {
             while (true) {
                 Outgoing outgoing = outbox.poll();
                 if (outgoing == null) {
-                    out.flush(); // what was to follow the last frame may not be due any more
+                    out.flush(); // the last write may have skipped its flush for a frame that has since been removed
                     outgoing = outbox.take();
                 }
                 if (outgoing == null) {
-                    close(IDLE); // the farewell was written, unless the connection is closed already
+                    close(IDLE); // the farewell has been written, or the connection is already closed
                     return;
                 }
                 if (!context.settings().underlay().passes(own(), node.endpoint())) {
@@ -262,13 +270,13 @@ final class Connection implements FrameLink {
         }
     }
 
-    /** The first byte of a frame arrived. */
+    /** Starts the frame timeout when the first byte of a frame arrives. */
     private void begun() {
         withinFrame = true;
         reading.within(context.settings().limits().frameTime());
     }
 
-    /** The end of a frame, or any frame, did not arrive in time. */
+    /** Handles a read timeout: an error within a frame, otherwise a graceful close of the idle connection. */
     private void late() {
         if (withinFrame) {
             giveUp("frame-timeout", "began a frame and did not end it in time");
@@ -277,7 +285,10 @@ final class Connection implements FrameLink {
         }
     }
 
-    /** Closes the connection after all waiting frames were written, because it is unused or this node restarts. */
+    /**
+     * Closes the connection gracefully after all queued frames are written, because it is idle or this node is
+     * restarting.
+     */
     void hangUp() {
         leaving = true;
         outbox.finish(LinkFrames.farewell().queuedAt(context.clock().nanos()));
@@ -298,7 +309,7 @@ final class Connection implements FrameLink {
         }
     }
 
-    /** Closes the connection. Only the first reason counts. */
+    /** Closes the connection immediately. Only the first reason is kept. */
     void close(String because) {
         synchronized (this) {
             if (closedBecause != null) {

@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits the number of connections, in total and for each address, whichever end dialled. An eighth of the total is reserved
- * for connections that this node dials for its overlay links. So neither callers nor its own probes can cut it off from the
- * overlay.
+ * Limits the number of connections, in total and per IP address, whichever end dialled. An eighth of the total is
+ * reserved for connections that this node dials for its overlay links, so that neither incoming connections nor its
+ * own probes can cut it off from the overlay.
  */
 final class ConnectionQuota {
     private static final int KEPT_SHARE = 8;
@@ -30,7 +30,7 @@ final class ConnectionQuota {
         this.perAddress = perAddress;
     }
 
-    /** The limit for an address is reached. */
+    /** Thrown when the connection limit for an IP address is reached. */
     static final class NoPlace extends IOException {
         NoPlace(InetAddress address) {
             super("as many connections with " + address.getHostAddress() + " as there may be");
@@ -38,9 +38,9 @@ final class ConnectionQuota {
     }
 
     /**
-     * Reserves a connection. False if the limit is reached.
+     * Reserves a connection. Returns false if the limit is reached.
      *
-     * @param ofLink whether this node dials it for an overlay link
+     * @param ofLink whether this node dials the connection for an overlay link, and may use the reserved share
      */
     synchronized boolean take(boolean ofLink) {
         if (taken >= (ofLink ? all : all - kept)) {
@@ -50,12 +50,12 @@ final class ConnectionQuota {
         return true;
     }
 
-    /** Releases what {@link #take} reserved. */
+    /** Releases a reservation made by {@link #take}. */
     synchronized void giveBack() {
         taken--;
     }
 
-    /** Reserves a connection with that address. False if the limit is reached. */
+    /** Reserves a connection with an IP address. Returns false if the limit for that address is reached. */
     synchronized boolean takeAt(InetAddress address) {
         if (byAddress.getOrDefault(address, 0) >= perAddress) {
             return false;
@@ -64,12 +64,12 @@ final class ConnectionQuota {
         return true;
     }
 
-    /** Releases what {@link #takeAt} reserved. */
+    /** Releases a reservation made by {@link #takeAt}. */
     synchronized void giveBackAt(InetAddress address) {
         byAddress.computeIfPresent(address, (at, count) -> count == 1 ? null : count - 1);
     }
 
-    /** Number of reserved connections, including those in their handshake. */
+    /** Returns the number of reserved connections, including those still in their handshake. */
     synchronized int taken() {
         return taken;
     }

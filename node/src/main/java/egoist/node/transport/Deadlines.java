@@ -8,15 +8,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The watchdog: a thread that checks all deadlines four times a second and closes what is late. {@code SO_TIMEOUT} limits
- * neither a slow handshake nor a blocked write, but closing the socket from another thread ends both. Time in which this
- * process stands still or waits for a processor does not count.
+ * A watchdog thread that checks all deadlines four times a second and runs the action of each expired one.
+ * {@code SO_TIMEOUT} bounds neither a slow handshake nor a blocked write, but closing the socket from another thread
+ * ends both. Time during which this process is stalled does not count towards a deadline.
  */
 final class Deadlines implements AutoCloseable {
     private static final long LOOK_MILLIS = 250;
-    /** Delay of a check above which this process counts as late. */
+    /** The lateness of a watchdog check above which this process counts as stalled. */
     private static final long SLACK_NANOS = 100_000_000L;
-    /** Time after a late check in which the silence of others may be this process's fault. */
+    /** How long after a stall missing replies are attributed to this process rather than to other nodes. */
     private static final long DOUBT_NANOS = 5_000_000_000L;
 
     private final LongSupplier nanoClock;
@@ -33,7 +33,7 @@ final class Deadlines implements AutoCloseable {
         thread.start();
     }
 
-    /** A repeated event with a deadline. */
+    /** A reusable deadline. */
     final class Guard {
         private final Runnable late;
         private volatile long deadlineNanos;
@@ -43,7 +43,7 @@ final class Deadlines implements AutoCloseable {
             this.late = late;
         }
 
-        /** Sets a deadline for the next event. */
+        /** Arms the deadline to expire after the given time. */
         synchronized void within(Duration time) {
             deadlineNanos = nanoClock.getAsLong() + time.toNanos();
             armed = true;
@@ -55,26 +55,32 @@ final class Deadlines implements AutoCloseable {
             }
         }
 
-        /** The event happened. */
+        /** Disarms the deadline because the awaited event has happened. */
         void met() {
             armed = false;
         }
 
-        /** Removes the deadline. */
+        /** Disarms the deadline and unregisters it from the watchdog. */
         void end() {
             armed = false;
             guards.remove(this);
         }
     }
 
-    /** @param late runs once when a deadline passes; must not block */
+    /**
+     * Registers a new, unarmed deadline.
+     *
+     * @param late runs once if the deadline expires; must not block
+     */
     Guard guard(Runnable late) {
         Guard guard = new Guard(late);
         guards.add(guard);
         return guard;
     }
 
-    /** Whether this process was recently so slow that missing answers prove little. */
+    /**
+     * Returns whether this process was stalled recently, in which case missing replies say little about other nodes.
+     */
     boolean selfLate() {
         return nanoClock.getAsLong() - lateNanos < DOUBT_NANOS;
     }

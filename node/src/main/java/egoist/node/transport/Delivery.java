@@ -2,19 +2,25 @@ package egoist.node.transport;
 
 import egoist.protocol.message.Message;
 
-/** Receives the input of the transport. Implementations must not block. */
+/** Receives the validated input of the transport. Implementations must not block. */
 public interface Delivery {
-    /** A checked message for the peer. {@code from} is a small id or the roster's. */
+    /**
+     * Delivers a validated message to the peer. {@code from} is the sender's local id, or the id that stands for the
+     * bootstrap node.
+     */
     void message(int from, Message message);
 
     /**
-     * An answer to a ping.
+     * Delivers the reply to a ping.
      *
-     * @param roundTripMicros measured at the sockets, without the time that the other end took to answer
-     * @param anew whether pings changed between datagrams and connections since the last answer
+     * @param roundTripMicros measured at the sockets, excluding the other end's processing time
+     * @param anew whether pings have switched between UDP and TCP since the last reply
      */
     void pong(int from, long roundTripMicros, int loadThousandths, boolean anew);
 
-    /** The last connection to that node broke, and a new one failed. The peer loses it as a partner. */
+    /**
+     * Reports that the last connection to a node broke and redialling failed, so the peer should drop its links with
+     * that node.
+     */
     void partnerLost(int local);
 }

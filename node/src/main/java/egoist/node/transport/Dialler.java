@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** Dials nodes at one address after the other until the right node answers. A node that refused is not dialled for a while. */
+/**
+ * Dials a node's addresses in turn until the expected node answers. A node that refused this one is not dialled again
+ * until a back-off has passed.
+ */
 final class Dialler {
     private final LinkContext context;
     private final ConnectionQuota quota;
@@ -21,17 +24,21 @@ final class Dialler {
     private final Semaphore turns;
     private final Refusals refusals;
 
-    /** Handles a new socket. */
+    /** Turns a connected socket into an authenticated connection. */
     interface Shaking {
         /**
-         * Performs the handshake, and closes the socket if that fails.
+         * Performs the handshake, and closes the socket if it fails.
          *
          * @param only the expected node; null for any
          */
         Connection shake(Socket socket, @Nullable Callee dialled, @Nullable GlobalId only) throws IOException;
     }
 
-    /** @param from own address to dial from; any if it is the wildcard */
+    /**
+     * Creates a dialler.
+     *
+     * @param from the local address to dial from; the system chooses one if this is the wildcard address
+     */
     Dialler(LinkContext context, ConnectionQuota quota, InetAddress from, Shaking shaking) {
         this.context = context;
         this.quota = quota;
@@ -42,9 +49,10 @@ final class Dialler {
     }
 
     /**
-     * Dials a node. The connection takes a place in the quota of its address. Returns null if the node is not to be dialled.
+     * Dials a node and reserves a slot in the quota of its IP address. Returns null without dialling during the
+     * back-off after a refusal.
      *
-     * @throws IOException if no node answers, or it refuses this one
+     * @throws IOException if no node answers, or the node refuses this one
      */
     @Nullable
     Connection call(Callee callee) throws IOException, InterruptedException {
@@ -81,7 +89,7 @@ final class Dialler {
             } catch (IOException e) {
                 why = why == null || why instanceof Handshake.AnotherNode ? e : why;
                 if (e instanceof Handshake.Refused) {
-                    break; // it would refuse at another address as well
+                    break; // the node would refuse at its other addresses too
                 }
             }
         }
@@ -120,24 +128,26 @@ final class Dialler {
         return node == null || node.name().isEmpty() ? callee.endpoint().toString() : node.name();
     }
 
-    /** Records a successful handshake in either direction. */
+    /** Ends the back-off for a node after a successful handshake in either direction. */
     void met(KnownNode node) {
         node.endpoints().forEach(refusals::accepted);
     }
 
-    /** Records that the other end admitted this node, and then found that it runs twice. */
+    /**
+     * Records a late refusal: the other end admitted this node, and then found another running node with the same key.
+     */
     void runsTwice(Connection connection) {
         Endpoint at = connection.calledAt();
         String text = connection.node().name() + " refused this node: another node runs with this node's key";
         refusals.refused(at == null ? connection.node().endpoint() : at, "refused-duplicate-id", text);
     }
 
-    /** The present refusals by others. */
+    /** Returns the refusals that currently delay dials. */
     List<Refusal> refusals() {
         return refusals.all();
     }
 
-    /** Allows immediate calls to nodes that refused. */
+    /** Ends the back-off for all nodes that refused. */
     void beginAgain() {
         refusals.forget();
     }

@@ -21,14 +21,14 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The known nodes: their global ids, the small ids that the peer uses, and their records. This node has the small id 0. Any
- * thread may call it.
+ * The table of known nodes: their global ids, the local ids that the peer uses, and their records. This node has the
+ * local id 0. Thread-safe.
  *
- * <p>When all small ids are in use, those that {@link #reusable} permits are reassigned, so that the number of nodes over time
- * is unlimited.
+ * <p>When all local ids are in use, those that {@link #reusable} permits are reassigned, so that any number of nodes
+ * can come and go over time.
  */
 final class Directory implements IdMap {
-    /** The small id of this node. */
+    /** The local id of this node. */
     static final int SELF = 0;
 
     private static final int MAX_FILE_BYTES = 8 << 20;
@@ -40,7 +40,7 @@ final class Directory implements IdMap {
 
     @GuardedBy("this")
     private final List<GlobalId> globals = new ArrayList<>();
-    /** Ids as text, because pictures of the node need hundreds of them several times a second. */
+    /** The global ids as text, cached because snapshots of the node need hundreds of them several times a second. */
     @GuardedBy("this")
     private final List<String> texts = new ArrayList<>();
 
@@ -70,22 +70,22 @@ final class Directory implements IdMap {
         records.put(self.id(), self);
     }
 
-    /** Receives each small id that is about to be reassigned. Must not block or call this directory. */
+    /** Receives each local id that is being reassigned. Must not block or call this directory. */
     interface Reuse {
         void reused(int local, GlobalId before);
     }
 
-    /** Decides which small ids can be reassigned. */
+    /** Sets the test for which local ids may be reassigned. */
     synchronized void reuse(IntPredicate allowed) {
         reusable = allowed;
     }
 
-    /** Adds a user of small ids, which must forget an id before it is reassigned. */
+    /** Sets the listener that discards all state of a local id when it is reassigned. */
     synchronized void onReuse(Reuse told) {
         reuse = told;
     }
 
-    /** Adds a receiver of records that replace older ones. */
+    /** Sets the listener for records that replace older ones. */
     synchronized void onRenewal(Consumer<KnownNode> told) {
         renewed = told;
     }
@@ -94,7 +94,7 @@ final class Directory implements IdMap {
         return Objects.requireNonNull(records.get(globals.get(SELF)));
     }
 
-    /** Sets this node's record. */
+    /** Replaces this node's own record. */
     synchronized void renew(KnownNode self) {
         records.put(globals.get(SELF), self);
     }
@@ -104,17 +104,17 @@ final class Directory implements IdMap {
         return globals.get(localId).bytes();
     }
 
-    /** The global id for a small one. */
+    /** Returns the global id for a local id. */
     synchronized GlobalId global(int localId) {
         return globals.get(localId);
     }
 
-    /** The global id as hexadecimal digits. */
+    /** Returns the global id for a local id, as hexadecimal digits. */
     synchronized String text(int localId) {
         return texts.get(localId);
     }
 
-    /** Number of small ids in use. */
+    /** Returns the number of local ids in use. */
     synchronized int size() {
         return globals.size();
     }
@@ -124,7 +124,7 @@ final class Directory implements IdMap {
         return local(GlobalId.of(globalId));
     }
 
-    /** The small id of a node, assigned at the first use; -1 if none is left. */
+    /** Returns a node's local id, assigning one on first use, or -1 if none is available. */
     synchronized int local(GlobalId id) {
         Integer known = locals.get(id);
         if (known != null) {
@@ -160,7 +160,7 @@ final class Directory implements IdMap {
         return localId < 0 || localId >= globals.size() ? null : records.get(globals.get(localId));
     }
 
-    /** Whether this is exactly the stored record of another node, which needs no further check. */
+    /** Returns whether this is exactly the stored record of another node, and so needs no verification. */
     boolean holds(SignedRecord signed) {
         try {
             byte[] key =
@@ -174,7 +174,10 @@ final class Directory implements IdMap {
         }
     }
 
-    /** Stores a checked record if it is newer than the known one. False if it is not, or there is no room. */
+    /**
+     * Stores a verified record if it is newer than the known one. Returns false if it is not, or if the directory is
+     * full.
+     */
     boolean accept(KnownNode node) {
         KnownNode known;
         Consumer<KnownNode> told;
@@ -196,7 +199,7 @@ final class Directory implements IdMap {
         return true;
     }
 
-    /** Removes the record of a node that may not be a member any more. */
+    /** Removes the record of a node that is no longer admitted. */
     synchronized void forget(GlobalId id) {
         if (!id.equals(globals.get(SELF))) {
             records.remove(id);
@@ -204,7 +207,7 @@ final class Directory implements IdMap {
         }
     }
 
-    /** All records but this node's own, in no order. */
+    /** Returns the records of all other nodes, in no particular order. */
     synchronized List<KnownNode> others() {
         List<KnownNode> others = new ArrayList<>(records.values());
         GlobalId self = globals.get(SELF);
@@ -212,7 +215,7 @@ final class Directory implements IdMap {
         return others;
     }
 
-    /** Writes the records to a file if they changed since the last call. */
+    /** Writes the records to a file if they have changed since the last save. */
     void save(Path file) throws IOException {
         Records.Builder all = Records.newBuilder();
         synchronized (this) {
@@ -226,14 +229,14 @@ final class Directory implements IdMap {
             DurableFiles.write(file, all.build().toByteArray(), DurableFiles.Readers.OWNER);
         } catch (IOException e) {
             synchronized (this) {
-                changed = true; // a full disk may have room later
+                changed = true; // retry at the next call: a full disk may have room by then
             }
             throw e;
         }
     }
 
     /**
-     * Reads a file written by {@link #save}, without invalid records. Returns the number of records.
+     * Loads a file written by {@link #save}, skipping invalid records, and returns the number of records loaded.
      *
      * @throws IOException if the file is damaged or cannot be read
      */
@@ -259,7 +262,7 @@ final class Directory implements IdMap {
         try {
             return accept(office.check(record, nowMicros));
         } catch (NodeRecords.BadRecord e) {
-            return false; // expired, denied or of another overlay
+            return false; // the record is expired, denied, or from another overlay
         }
     }
 }

@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Dials several addresses until one answers. It starts the next one as soon as one fails, or after a quarter of a second
- * without an answer (RFC 8305). So an address that drops packets costs only that time.
+ * Races TCP connections to several addresses, as in Happy Eyeballs (RFC 8305). The next attempt starts as soon as one
+ * fails, or after 250 ms without a response, so an address that drops packets costs only that long.
  */
 final class FirstToAnswer {
     private static final long HEAD_START_NANOS = 250_000_000L;
@@ -27,7 +27,11 @@ final class FirstToAnswer {
     private final long timeoutNanos;
     private final LongSupplier nanoClock;
 
-    /** @param from own address to dial from; any if it is the wildcard */
+    /**
+     * Creates a connector.
+     *
+     * @param from the local address to dial from; the system chooses one if this is the wildcard address
+     */
     FirstToAnswer(InetAddress from, Duration timeout, LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
         this.from = from;
@@ -35,8 +39,10 @@ final class FirstToAnswer {
     }
 
     /**
-     * @param addresses at least one; tried ones are removed
-     * @throws IOException if none answers, with the first reason
+     * Returns a socket connected to the first address that responds.
+     *
+     * @param addresses at least one address; the winner and those that failed are removed
+     * @throws IOException the first failure, if no address responds
      */
     Socket call(List<InetSocketAddress> addresses) throws IOException {
         if (addresses.size() == 1) {
@@ -90,7 +96,7 @@ final class FirstToAnswer {
                     selector.select(Math.max(1, (waiting.isEmpty() ? left : HEAD_START_NANOS) / NANOS_PER_MILLI));
                     selector.selectedKeys().forEach(this::answered);
                     selector.selectedKeys().clear();
-                    selector.selectNow(); // removes the keys of failed connections
+                    selector.selectNow(); // deregisters the keys of failed connections
                 }
             }
             SocketChannel good = first;
@@ -105,7 +111,10 @@ final class FirstToAnswer {
             why = why == null ? reason : why;
         }
 
-        /** Whether that address is being dialled. */
+        /**
+         * Starts connecting to an address. Returns true if the attempt is pending, and false if it has already
+         * succeeded or failed.
+         */
         private boolean begin(InetSocketAddress address) {
             SocketChannel channel = null;
             try {
@@ -132,7 +141,7 @@ final class FirstToAnswer {
         private void answered(SelectionKey key) {
             SocketChannel channel = (SocketChannel) key.channel();
             if (first != null) {
-                return; // another one answered; it may still be tried later
+                return; // another address won; this one stays in the list for a later attempt
             }
             addresses.remove((InetSocketAddress) key.attachment());
             try {
@@ -146,7 +155,7 @@ final class FirstToAnswer {
             close(channel);
         }
 
-        /** Closes all connections but the first, which becomes a normal socket. */
+        /** Closes all channels except the winner, and switches the winner to blocking mode. */
         private void end() throws IOException {
             selector.keys().stream()
                     .map(key -> (SocketChannel) key.channel())

@@ -5,7 +5,7 @@ interface FrameLink {
     /** Returns the record that the other end presented. */
     KnownNode node();
 
-    /** Returns the small id of the other end. */
+    /** Returns the local id of the other end. */
     int local();
 
     /** Returns whether the connection accepts frames. */
@@ -14,6 +14,9 @@ interface FrameLink {
     /** Queues a frame for writing. */
     void send(Outgoing frame);
 
-    /** Returns whether the record of that node was not sent here yet. The call counts as sending it. */
+    /**
+     * Returns whether the record of the node with that local id has yet to be sent on this connection, and marks it as
+     * sent.
+     */
     boolean owesRecord(int id);
 }

@@ -3,11 +3,15 @@ package egoist.node.transport;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds and dials connections. It separates the senders of frames from sockets and threads. */
+/** Finds and dials connections. This interface lets the senders of frames be tested without sockets or threads. */
 interface FrameLinks {
     /** Receives the result of a dial. */
     interface DialResult {
-        /** @param link the new connection, which {@link FrameLinks#link} already knows; null after a failure */
+        /**
+         * Called when the dial has finished.
+         *
+         * @param link the new connection, already available from {@link FrameLinks#link}; null after a failure
+         */
         void done(@Nullable FrameLink link);
     }
 
@@ -19,12 +23,13 @@ interface FrameLinks {
     List<? extends FrameLink> links();
 
     /**
-     * Starts to dial. Returns false, and never reports a result, if no connection or thread is left.
+     * Starts a dial. Returns false, and never reports a result, if the connection limit is reached or no thread is
+     * available.
      *
      * @param ofLink whether an overlay link depends on the connection, which gives it priority
      */
     boolean dial(Callee callee, boolean ofLink, DialResult result);
 
-    /** Allows immediate dials to nodes that refused, because credentials or the network changed. */
+    /** Ends the back-off for nodes that refused, because the credentials or the network have changed. */
     void beginAgain();
 }

@@ -6,14 +6,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Frames on a stream: a 4-byte big-endian length, 1 to {@link Limits#FRAME}, and that many bytes. */
+/**
+ * Reads and builds length-prefixed frames: a 4-byte big-endian length from 1 to {@link Limits#FRAME}, then that many
+ * bytes.
+ */
 final class Frames {
-    /** Length of the header. */
+    /** The length of the frame header, in bytes. */
     static final int HEADER = 4;
 
     private Frames() {}
 
-    /** An invalid frame. Its connection cannot be used any more. */
+    /** Thrown for an invalid frame, after which the connection is unusable. */
     static final class BadFrame extends IOException {
         BadFrame(String message) {
             super(message);
@@ -21,9 +24,10 @@ final class Frames {
     }
 
     /**
-     * The body of the next frame, or null at the end of the stream. The length is checked before memory is reserved.
+     * Reads the body of the next frame, or returns null at the end of the stream. The length is checked before memory
+     * is allocated.
      *
-     * @param limit greatest accepted length
+     * @param limit the maximum accepted length
      * @param begun runs when the first byte arrives, to set a deadline for the rest
      */
     static byte @Nullable [] read(InputStream in, int limit, Runnable begun) throws IOException {
@@ -48,7 +52,7 @@ final class Frames {
         return body;
     }
 
-    /** The frame with that body. */
+    /** Returns the body with its length header prepended. */
     static byte[] of(byte[] body) {
         if (body.length < 1 || body.length > Limits.FRAME) {
             throw new IllegalArgumentException("a body of " + body.length + " bytes");

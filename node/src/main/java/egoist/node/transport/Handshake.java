@@ -27,11 +27,12 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The start of every connection: TLS 1.3 with a key on both ends, and a hello in each direction. If members are checked by
- * overlay key, each end also sends a proof bound to both TLS keys, so that it cannot be forwarded.
+ * The handshake that starts every connection: mutually authenticated TLS 1.3, then a hello in each direction. With
+ * admission by overlay key, each end also sends a proof that is bound to both TLS keys, so that a third party cannot
+ * relay it.
  */
 final class Handshake {
-    /** The present protocol version, and the oldest supported one. */
+    /** The protocol version, which is also the oldest one supported. */
     static final int VERSION = 1;
 
     private static final int MAX_FRAME = 4096;
@@ -50,13 +51,13 @@ final class Handshake {
     }
 
     /**
-     * The verified other end.
+     * The authenticated other end.
      *
-     * @param aheadMillis difference between its clock and this node's steady one
+     * @param aheadMillis how far its clock is ahead of this node's steady clock
      */
     record Other(KnownNode node, long bootNonce, long aheadMillis) {}
 
-    /** One of the two ends refuses the other. */
+    /** Thrown when either end refuses the other. */
     static final class Refused extends IOException {
         private final Reject.Reason reason;
         private final boolean byOther;
@@ -68,7 +69,7 @@ final class Handshake {
             this.byOther = byOther;
         }
 
-        /** The reason for counters: {@code overlay}, {@code clock-skew} and so on. */
+        /** Returns the reason as a counter key, such as {@code overlay} or {@code clock-skew}. */
         String reason() {
             return reason.name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
@@ -77,12 +78,14 @@ final class Handshake {
             return byOther;
         }
 
-        /** The other end's name; empty if it sent none. */
+        /** Returns the other end's name, or an empty string if it sent none. */
         String name() {
             return name;
         }
 
-        /** The refusal in one sentence. Most reasons are the same for both ends. */
+        /**
+         * Describes the refusal in one sentence. Most reasons are mutual, and are worded as the other end's refusal.
+         */
         String text(String called) {
             String who = name.isEmpty() ? called : name;
             String why = switch (reason) {
@@ -96,19 +99,27 @@ final class Handshake {
         }
     }
 
-    /** Another node answers at the dialled address. */
+    /** Thrown when a node other than the expected one answers at the dialled address. */
     static final class AnotherNode extends IOException {
         AnotherNode(GlobalId id) {
             super("node " + id.brief() + " answers there");
         }
     }
 
-    /** @throws IOException if the handshake fails. The caller closes the socket, and its deadline ends a slow handshake */
+    /**
+     * Performs the handshake with whichever node is at the other end. The caller enforces the timeout.
+     *
+     * @throws IOException if the handshake fails; the caller must close the socket
+     */
     Other perform() throws IOException {
         return perform(null);
     }
 
-    /** @param only the expected node; null for any */
+    /**
+     * Performs the handshake.
+     *
+     * @param only the expected node; null for any
+     */
     Other perform(@Nullable GlobalId only) throws IOException {
         socket.startHandshake();
         GlobalId id = idOf(certificate(socket));
@@ -151,7 +162,7 @@ final class Handshake {
         }
     }
 
-    /** The other end reports the address at which it sees this node. It is authenticated by then. */
+    /** Records the address at which the other end, now authenticated, sees this node. */
     private void seen(GlobalId by, Hello hello) {
         try {
             InetAddress address =
@@ -192,7 +203,7 @@ final class Handshake {
                     hello.getBootNonce() == context.bootNonce() ? Reject.Reason.SELF : Reject.Reason.DUPLICATE_ID;
             throw new Refused(reason, "has this node's own key", false);
         }
-        // A resumed TLS session skips the check of certificates.
+        // Check the deny list again, because a resumed TLS session skips certificate verification.
         if (context.settings().credentials().denyList().denies(id)) {
             throw new Refused(Reject.Reason.ADMISSION, "is on the deny list", false);
         }
@@ -217,8 +228,8 @@ final class Handshake {
     }
 
     /**
-     * The difference between the clocks. Each end reports two times, and the closest pair counts, because one of them may be
-     * wrong.
+     * Returns the clock skew between the two nodes. Each end has both a wall clock and a steady clock, either of which
+     * may be wrong, so the closest pair counts.
      */
     private long skewMillis(Hello hello) {
         WallClock clock = context.clock();
@@ -248,7 +259,10 @@ final class Handshake {
         }
     }
 
-    /** The contents of a proof by the dialling or the accepting end. */
+    /**
+     * Returns the data that an admission proof covers: the overlay, the prover's role, both public keys and the
+     * challenge.
+     */
     private byte[][] bound(boolean byDialler, byte[] challenge) throws IOException {
         byte[] own = context.settings().credentials().identity().publicKey();
         byte[] other = raw(certificate(socket));
@@ -257,7 +271,10 @@ final class Handshake {
         return new byte[][] {domain, dialled ? own : other, dialled ? other : own, challenge};
     }
 
-    /** Informs the other end that it runs twice. The refusal comes late because the other instance was asked first. */
+    /**
+     * Tells the other end that a node with the same key is already connected. This refusal follows the handshake,
+     * because the existing connection had to be probed first.
+     */
     void runsTwice() throws IOException {
         Refused refused = new Refused(Reject.Reason.DUPLICATE_ID, "another node runs with this key", false);
         send(

@@ -8,18 +8,18 @@ import java.security.cert.CertificateException;
 import java.util.List;
 import javax.net.ssl.SSLException;
 
-/** Explains why a connection failed, in words that can be counted. */
+/** Classifies the exceptions of failed connections as counter keys and as messages. */
 final class HandshakeFailures {
     private HandshakeFailures() {}
 
-    /** Whether one end refused the other, so that an immediate retry would fail as well. */
+    /** Returns whether one end refused the other, so that an immediate retry would fail too. */
     static boolean willRepeat(Exception e) {
         String reason = reason(e);
         return e instanceof Handshake.Refused
                 || List.of("certificate", "tls-alert", "duplicate-id").contains(reason);
     }
 
-    /** The refusal in one sentence. */
+    /** Describes a refusal in one sentence. */
     static String text(Exception e, String called) {
         if (e instanceof Handshake.Refused refused) {
             return refused.text(called);

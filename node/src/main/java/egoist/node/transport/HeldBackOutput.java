@@ -11,7 +11,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Output over an emulated path. Each write is delayed by the length of the path, and waits while the path is blocked. */
+/**
+ * An output stream over an emulated path. Each write is delivered after the path's delay, and is held while the path
+ * is blocked.
+ */
 final class HeldBackOutput extends OutputStream {
     private static final int MOST_BYTES = 4 << 20;
     private static final long CUT_MILLIS = 20;

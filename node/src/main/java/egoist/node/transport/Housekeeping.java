@@ -4,10 +4,13 @@ import egoist.node.FileTrouble;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The work of each second: saves known nodes, rereads secrets, checks the machine's addresses and retries dials. */
+/**
+ * The transport's periodic work, once a second: saves the known nodes, reloads secrets, checks the machine's addresses
+ * and retries dials.
+ */
 final class Housekeeping {
     private static final long HOUSEKEEPING_MILLIS = 1000;
-    /** Known nodes are written at most so often, because each time costs the disk two flushes. */
+    /** The number of rounds between saves of the known nodes. Each save costs two disk syncs. */
     private static final int ROUNDS_BETWEEN_SAVES = 5;
 
     private final LinkContext context;
@@ -38,7 +41,7 @@ final class Housekeeping {
         outbound.retry();
     }
 
-    /** A file that cannot be used keeps no other from being read. */
+    /** Runs a file operation and reports its failure, so that one unusable file does not stop the remaining work. */
     private void attempt(FileWork work) {
         try {
             work.run();

@@ -34,8 +34,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the frames of all connections: separates those of the link layer from the peer's messages, decodes and checks them,
- * and passes them on. A frame that needs an unknown record waits until that arrives.
+ * Handles the frames received on all connections: separates link-layer frames from the peer's messages, decodes and
+ * validates them, and delivers them. A frame that refers to a node with an unknown record is held until the record
+ * arrives.
  */
 final class InboundFrames implements Connection.FrameReceiver {
     private static final int MAX_HELD = 64;
@@ -52,18 +53,18 @@ final class InboundFrames implements Connection.FrameReceiver {
     private final Map<Connection, Session> sessions = new ConcurrentHashMap<>();
     private volatile Hooks hooks = new Hooks() {};
 
-    /** Further reactions to frames of the link layer. */
+    /** Callbacks through which other parts of the transport react to received frames. */
     interface Hooks {
-        /** A new record arrived. */
+        /** Called when a new or newer record of another node has been stored. */
         default void learned(KnownNode node) {}
 
-        /** A node reported the available bandwidth to it. */
+        /** Called when a node reports the available bandwidth from this node to it. */
         default void bandwidthReported(int local, int kbps) {}
 
-        /** Another node has a record of this node. */
+        /** Called when another node sends a record with this node's id. */
         default void shown(KnownNode self) {}
 
-        /** The other end found that this node runs twice. */
+        /** Called when the other end reports that another node is running with this node's key. */
         default void runsTwice(Connection from) {}
 
         default void pinged(Connection from, StreamPing ping) {}
@@ -71,13 +72,13 @@ final class InboundFrames implements Connection.FrameReceiver {
         default void ponged(Connection from, StreamPong pong) {}
     }
 
-    /** State of one connection. */
+    /** The decoding state of one connection. */
     private static final class Session {
         private final AnnouncementGate.Check check;
         private final MessageCodec codec;
         private final List<Held> held = new ArrayList<>();
         private int heldBytes;
-        /** Number of copies of the whole database that it may request. */
+        /** Limits how often the other end may request the whole link-state database. */
         private final TokenBucket copies;
 
         private Session(AnnouncementGate.Check check, MessageCodec codec, WallClock clock) {
@@ -101,7 +102,7 @@ final class InboundFrames implements Connection.FrameReceiver {
         hooks = told;
     }
 
-    /** A connection ended. */
+    /** Discards the state of a connection that has ended. */
     void forget(Connection connection) {
         sessions.remove(connection);
     }
@@ -157,7 +158,8 @@ final class InboundFrames implements Connection.FrameReceiver {
         } else if (message instanceof DatabaseSync sync) {
             delivery.message(sender, checked(from, session, sync));
         } else if (message instanceof Ping || message instanceof Pong) {
-            refuse(from, "ping-on-link", "pings by a frame of peers"); // connections have their own frames for pings
+            // pings on a connection must use the link-layer frames
+            refuse(from, "ping-on-link", "pings by a frame of peers");
         } else if (message instanceof JoinRequest join && join.newcomer()) {
             joinRequest(from, session, join);
         } else if (message instanceof SyncRequest sync) {
@@ -180,7 +182,7 @@ final class InboundFrames implements Connection.FrameReceiver {
         later(from, session, "too many ask to join", waitMillis);
     }
 
-    /** Limits requests for copies of the database that need more than one frame. */
+    /** Handles a request for announcements, limiting those whose reply needs more than one frame. */
     private void syncRequest(Connection from, Session session, SyncRequest sync) {
         boolean copy = sync.origins().length == 0 || sync.origins().length > Limits.SYNC_PART;
         if (copy && !session.copies.tryTake(1)) {
@@ -232,7 +234,7 @@ final class InboundFrames implements Connection.FrameReceiver {
         from.send(LinkFrames.request(session.check.unknown()));
     }
 
-    /** Handles waiting frames again after their records arrived or timed out. */
+    /** Handles the held frames for a last time, after records have arrived or the wait has timed out. */
     private void retryAll(Connection from, Session session) {
         List<Held> held = List.copyOf(session.held);
         session.held.clear();
@@ -274,7 +276,10 @@ final class InboundFrames implements Connection.FrameReceiver {
         }
     }
 
-    /** Handles a late refusal: the other end admitted this node, and then found that it runs twice. */
+    /**
+     * Handles a refusal after the handshake, which is valid only if the other end found another running node with this
+     * node's key.
+     */
     private void rejected(Connection from, Reject reject) {
         if (reject.getReason() == Reject.Reason.DUPLICATE_ID) {
             context.counters().rejected("refused-duplicate-id");

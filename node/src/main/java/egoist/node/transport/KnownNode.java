@@ -8,16 +8,16 @@ import egoist.node.wire.SignedRecord;
 import java.util.List;
 
 /**
- * The checked record of a node: its addresses and its keys.
+ * The verified record of a node: its addresses and keys.
  *
- * @param id hash of its key
- * @param publicKey Ed25519 key for its announcements
- * @param probeKey X25519 key for its probes, new at each start
- * @param name its name for people
- * @param endpoints where others reach it, at least one, the best for unknown nodes first
- * @param issuedMicros time of its start; the later of two records is valid
- * @param roster whether it keeps the roster and is not a member
- * @param signed the received record, for forwarding
+ * @param id the hash of the node's public key
+ * @param publicKey the Ed25519 key that verifies its announcements
+ * @param probeKey the X25519 key for its probes, regenerated at each start
+ * @param name the human-readable name
+ * @param endpoints the advertised endpoints in order of preference; at least one
+ * @param issuedMicros when the record was issued; a later record supersedes an earlier one
+ * @param roster whether the node is a bootstrap node rather than a member
+ * @param signed the record as received, for forwarding
  */
 record KnownNode(
         GlobalId id,
@@ -40,7 +40,7 @@ record KnownNode(
         this(id, publicKey, probeKey, name, List.of(endpoint), issuedMicros, roster, signed);
     }
 
-    /** The streams that it carries for others, see {@link Legs}; 0 for none. */
+    /** Returns the bit set of the node's roles in streams (see {@link Legs}), or 0 if it has none. */
     int carries() {
         try {
             return NodeRecord.parseFrom(signed.getPayload()).getCarries();
@@ -49,7 +49,7 @@ record KnownNode(
         }
     }
 
-    /** The endpoint to try first. */
+    /** Returns the preferred endpoint. */
     Endpoint endpoint() {
         return endpoints.get(0);
     }

@@ -3,17 +3,17 @@ package egoist.node.transport;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A relay refuses a circuit. */
+/** Thrown when a relay refuses to carry a circuit. A <em>leg</em> is one TCP connection of a circuit. */
 public final class LegRefused extends IOException {
     private final Reason reason;
 
-    /** Why a relay refuses. */
+    /** The reason for a relay's refusal. */
     public enum Reason {
         /** The relay has reached its limit, or is leaving. */
         BUSY(ProbeRecord.BUSY),
-        /** It does not reach the exit. */
+        /** The relay cannot reach the exit node. */
         NO_WAY(ProbeRecord.NO_WAY),
-        /** It does not relay for this node. */
+        /** The member does not relay for this node. */
         NOT_RELAYING(ProbeRecord.NOT_RELAYING);
 
         private final byte type;

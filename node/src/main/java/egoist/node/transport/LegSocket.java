@@ -11,19 +11,26 @@ import java.net.SocketException;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** A connected socket that checks its input for a refusal before TLS reads it, and that can batch its output. */
+/**
+ * The socket of one stream connection (<em>leg</em>). It checks whether the first input is a refusal record before TLS
+ * reads it, and can batch its output.
+ */
 final class LegSocket extends Socket {
     private final Socket plain;
     private final InputStream in;
     private final BatchingOutputStream out;
 
-    /** Interprets an answer that is not TLS. */
+    /** Decodes a response that is a refusal record instead of TLS. */
     interface Refusals {
-        /** Reads the record that begins with that byte and throws the refusal in it. */
+        /** Reads the rest of the record whose first byte is {@code first}, and throws the refusal that it holds. */
         void read(int first, InputStream in) throws IOException;
     }
 
-    /** @param refusals null if the other end does not answer with records */
+    /**
+     * Wraps a connected socket.
+     *
+     * @param refusals null if the other end never responds with a refusal record
+     */
     LegSocket(Socket plain, OutputStream out, @Nullable Refusals refusals, Semaphore largeBuffers) throws IOException {
         this.plain = plain;
         InputStream raw = plain.getInputStream();

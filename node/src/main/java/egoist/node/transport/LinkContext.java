@@ -17,21 +17,21 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 
 /**
- * What all connections of a node share.
+ * The services and state that all connections of a node share.
  *
- * @param settings settings of the node
- * @param directory known nodes
- * @param office checks records
- * @param addresses where others answer
- * @param own where others reach this node
- * @param counters counters of the transport
- * @param penalties penalties for invalid input
- * @param threads threads of the node
- * @param deadlines closes late connections
- * @param pace rate of all control traffic
+ * @param settings the node's settings
+ * @param directory the known nodes
+ * @param office creates and verifies node records
+ * @param addresses the working addresses of other nodes
+ * @param own this node's advertised endpoints
+ * @param counters the transport's counters
+ * @param penalties the penalties for invalid input
+ * @param threads the node's threads
+ * @param deadlines the watchdog that enforces timeouts
+ * @param pace the rate limit on all outgoing control traffic
  * @param reporter receives events
- * @param clock clock of the node
- * @param bootNonce random number of this start
+ * @param clock the node's clock
+ * @param bootNonce a random number that identifies this run of the node
  */
 record LinkContext(
         NodeSettings settings,
@@ -47,14 +47,14 @@ record LinkContext(
         Reporter reporter,
         WallClock clock,
         long bootNonce) {
-    /** The file of records in the data directory. */
+    /** The file in the data directory that stores the known nodes' records. */
     static final String CACHE = "nodes";
 
-    /** Counter of unusable files. */
+    /** The counter key for file errors. */
     static final String FILE = "file";
 
     /**
-     * The initial state of a node.
+     * Creates the context of a starting node and loads the stored records.
      *
      * @throws IOException if the credentials cannot be used
      */
@@ -68,7 +68,7 @@ record LinkContext(
             ServerSocket server)
             throws IOException {
         try {
-            settings.credentials().tls(settings.overlay()); // reports invalid credentials at the start
+            settings.credentials().tls(settings.overlay()); // fail at startup if the credentials are invalid
             NodeRecords office = new NodeRecords(settings.credentials(), settings.overlay());
             Endpoint listen = new Endpoint(settings.listen().host(), server.getLocalPort());
             Names names = new Names(settings.underlay()::lookUp);
@@ -111,19 +111,19 @@ record LinkContext(
         reporter.rejected(from, reason, detail);
     }
 
-    /** Known addresses of the nodes to join through. */
+    /** Returns the cached addresses of the bootstrap nodes. */
     private static List<InetAddress> joined(NodeSettings settings, Names names) {
         return settings.bootstraps().stream()
                 .flatMap(bootstrap -> names.known(bootstrap.host()).stream())
                 .toList();
     }
 
-    /** The present endpoints of this node, by its own addresses and the observations of others. */
+    /** Returns the endpoints that this node should currently advertise. */
     List<Endpoint> endpointsNow() {
         return own.now(joined(settings, addresses.names()));
     }
 
-    /** The TLS context with the present certificates. */
+    /** Returns the TLS context with the current certificates. */
     SSLContext tls() throws IOException {
         try {
             return settings.credentials().tls(settings.overlay());

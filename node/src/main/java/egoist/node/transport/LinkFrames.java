@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Frames of the link layer: creates them, and distinguishes them from the peer's messages. */
+/** Creates link-layer frames and distinguishes them from the peer's messages. */
 final class LinkFrames {
-    /** Greatest number of records in a request or a frame. */
+    /** The maximum number of records in a request or a frame. */
     static final int MAX_RECORDS = 256;
 
     private static final int FIRST_LINK_FIELD = 32;
@@ -25,7 +25,7 @@ final class LinkFrames {
 
     private LinkFrames() {}
 
-    /** Whether a frame belongs to the link layer, by the number of its first field. */
+    /** Returns whether a frame belongs to the link layer, judging by the number of its first protobuf field. */
     static boolean isLinkFrame(byte[] body) throws IOException {
         int tag = CodedInputStream.newInstance(body).readTag();
         return WireFormat.getTagFieldNumber(tag) >= FIRST_LINK_FIELD;
@@ -51,7 +51,7 @@ final class LinkFrames {
                 LinkEnvelope.newBuilder().setStreamPong(pong).build().toByteArray(), "stream_pong");
     }
 
-    /** The last frame on an unused connection. */
+    /** Returns the frame that announces a graceful close of the connection. */
     static Outgoing farewell() {
         return Outgoing.urgent(
                 LinkEnvelope.newBuilder()
@@ -68,7 +68,7 @@ final class LinkFrames {
                 LinkEnvelope.newBuilder().setRecordRequest(request).build().toByteArray(), "record_request");
     }
 
-    /** Divides records into as many frames as necessary. */
+    /** Packs records into as many frames as necessary. */
     static List<Outgoing> records(Collection<KnownNode> nodes) {
         List<Outgoing> frames = new ArrayList<>();
         Records.Builder some = Records.newBuilder();

@@ -18,15 +18,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of a node: accepts and dials them, and keeps one for each node. They serve any sender. Which nodes are
- * neighbours is decided by the peer.
+ * Accepts and dials the TLS connections of a node, and selects one for each remote node. Connections are independent
+ * of overlay links: any sender may use them, and the peer alone decides which nodes are neighbours.
  */
 public final class LinkTransport implements AutoCloseable {
     private static final int BACKLOG = 4096;
-    /** Pause after a lack of threads, because the next connection would fail as well. */
+    /** The pause in accepting after a thread could not be created, because the next connection would fail too. */
     private static final long THREADLESS_MILLIS = 100;
 
-    /** Difference of clocks that causes a warning. */
+    /** The clock skew above which a warning is reported. */
     private static final long SKEW_SECONDS = 60;
 
     private final LinkContext context;
@@ -42,18 +42,18 @@ public final class LinkTransport implements AutoCloseable {
     private volatile @Nullable Legs legs;
     private volatile boolean closed;
 
-    /** Receives changes of connections, on their threads. */
+    /** Receives connection events, on the connections' own threads. */
     interface Watcher {
-        /** The first connection to that node is open. */
+        /** Called when the first connection to a node has opened. */
         void connected(Connection connection);
 
-        /** The last connection to that node ended. */
+        /** Called when the last connection to a node has ended. */
         void disconnected(Connection connection);
 
-        /** A connection ended, whether or not there are others to its node. */
+        /** Called when any connection has ended, even if others to its node remain. */
         void ended(Connection connection);
 
-        /** There is room for another connection. */
+        /** Called when a slot in the connection quota has become free. */
         void room();
     }
 
@@ -69,7 +69,7 @@ public final class LinkTransport implements AutoCloseable {
         this.acceptor = context.threads().standing("accept", "accept-failed", this::accept);
     }
 
-    /** A server socket at that endpoint. */
+    /** Opens a server socket bound to the endpoint. */
     static ServerSocket bind(Endpoint endpoint) throws IOException {
         ServerSocket server = new ServerSocket();
         server.setReuseAddress(true);
@@ -82,7 +82,7 @@ public final class LinkTransport implements AutoCloseable {
         return server;
     }
 
-    /** Receives connections that do not start with TLS. */
+    /** Sets the handler of incoming stream connections, which are recognised by not starting with TLS. */
     void leaveLegsTo(Legs taking) {
         legs = taking;
     }
@@ -150,7 +150,7 @@ public final class LinkTransport implements AutoCloseable {
         }
         Legs taking = legs;
         if (leg && taking != null) {
-            taking.serve(socket); // it does not count in the quota of connections
+            taking.serve(socket); // stream connections do not count towards the connection quota
         }
     }
 
@@ -165,9 +165,10 @@ public final class LinkTransport implements AutoCloseable {
     }
 
     /**
-     * Performs the handshake on a new socket. It closes the socket on a failure, unless the socket is a leg.
+     * Performs the handshake on a new socket. Closes the socket on failure, unless it turns out to be a stream
+     * connection.
      *
-     * @param dialled what this node dialled, or null if the other one did
+     * @param dialled the target that this node dialled, or null for an incoming connection
      * @param only the expected node; null for any
      */
     private Connection shake(Socket socket, @Nullable Callee dialled, @Nullable GlobalId only) throws IOException {
@@ -204,7 +205,7 @@ public final class LinkTransport implements AutoCloseable {
         }
     }
 
-    /** Stores the record from the handshake. If a newer one is known, the other end is informed. */
+    /** Stores the record from the handshake. If this node knows a newer record of the other end, sends it there. */
     private void acquaint(Connection connection) {
         KnownNode shown = connection.node();
         KnownNode known = context.directory().record(shown.id());
@@ -244,7 +245,11 @@ public final class LinkTransport implements AutoCloseable {
         }
     }
 
-    /** @param first whether it is the only connection to its node */
+    /**
+     * Reads from a registered connection until it ends, then unregisters it.
+     *
+     * @param first whether it is the only connection to its node
+     */
     private void use(Connection connection, boolean first) {
         if (closed) {
             connection.close("stopped");
@@ -262,13 +267,13 @@ public final class LinkTransport implements AutoCloseable {
         }
     }
 
-    /** The open connection to that node, or null. */
+    /** Returns the open connection to a node, or null. */
     @Nullable
     Connection link(int local) {
         return open.to(local);
     }
 
-    /** One connection for each node. */
+    /** Returns one open connection for each connected node. */
     List<Connection> links() {
         return open.links();
     }
@@ -328,7 +333,7 @@ public final class LinkTransport implements AutoCloseable {
                 connection = dialler.call(callee);
                 if (connection != null) {
                     with = connection.remote();
-                    // Registered before it is reported, or the next frame would find no connection and dial again.
+                    // Register before reporting the result, or the next frame would find no connection and dial again.
                     first = open.add(connection);
                 }
             } catch (IOException e) {
@@ -346,17 +351,17 @@ public final class LinkTransport implements AutoCloseable {
         }
     }
 
-    /** The other end found that this node runs twice. */
+    /** Records that the other end found another running node with this node's key. */
     void runsTwice(Connection connection) {
         dialler.runsTwice(connection);
     }
 
-    /** The present refusals by others. */
+    /** Returns the refusals that currently delay dials. */
     List<Refusal> refusals() {
         return dialler.refusals();
     }
 
-    /** Closes all connections to nodes that are denied or not members any more. */
+    /** Closes all connections that match the condition. */
     void closeIf(Predicate<Connection> condition, String because) {
         for (Connection connection : open.all()) {
             if (condition.test(connection)) {
@@ -365,7 +370,7 @@ public final class LinkTransport implements AutoCloseable {
         }
     }
 
-    /** The state of the connections to nodes, without the roster's. */
+    /** Returns the state of the connections to members, excluding bootstrap nodes. */
     List<LinkHealth> health() {
         long setMillis = context.clock().setMillis();
         return links().stream()
@@ -378,7 +383,7 @@ public final class LinkTransport implements AutoCloseable {
                 .toList();
     }
 
-    /** Waits up to that long until all frames were written. */
+    /** Waits until all queued frames are written, or the timeout passes. */
     void drain(Duration patience) {
         long end = context.clock().nanos() + patience.toNanos();
         while (context.clock().nanos() - end < 0 && !open.all().stream().allMatch(Connection::drained)) {

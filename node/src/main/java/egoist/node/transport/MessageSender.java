@@ -71,7 +71,10 @@ final class MessageSender {
         return frames;
     }
 
-    /** Divides data that do not fit in one frame. */
+    /**
+     * Splits a database message that is too large for one frame into two. Other oversized messages are counted and
+     * dropped.
+     */
     private void halves(int to, Message message, List<Outgoing> frames) {
         if (message instanceof DatabaseSync sync && sync.announcements().length > 1) {
             Announcement[] all = sync.announcements();
@@ -83,7 +86,7 @@ final class MessageSender {
         }
     }
 
-    /** The records of these nodes that were not sent on that connection yet. */
+    /** Returns frames with the records of these nodes that have not yet been sent on the connection. */
     private List<Outgoing> owed(@Nullable FrameLink link, int[] ids) {
         List<KnownNode> owed = new ArrayList<>();
         for (int id : ids) {

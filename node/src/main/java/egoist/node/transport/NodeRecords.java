@@ -21,8 +21,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates this node's record and checks those of others. A valid record is signed by the key in it, and its owner is admitted
- * by certificate or overlay key. So it does not matter who sent it.
+ * Creates this node's record and verifies those of other nodes. A valid record is signed by the key that it contains
+ * and proves admission by certificate or overlay key, so it can be trusted regardless of which node forwarded it.
  */
 final class NodeRecords {
     private static final String PURPOSE = "record";
@@ -30,7 +30,7 @@ final class NodeRecords {
     private static final int MAX_NAME = 64;
     private static final int MAX_ENDPOINTS = 8;
     private static final int MAX_PORT = 65_535;
-    /** A record with a certificate must fit in an introduction, which is one datagram. */
+    /** The maximum size of a record in bytes. A record with its certificate must fit in one introduction datagram. */
     static final int MAX_RECORD = 1_150;
 
     private static final long DAY_MICROS = 86_400_000_000L;
@@ -44,14 +44,14 @@ final class NodeRecords {
         this.overlay = overlay;
     }
 
-    /** An invalid record. */
+    /** Thrown for an invalid record. */
     static final class BadRecord extends Exception {
         BadRecord(String message) {
             super(message);
         }
     }
 
-    /** Sets the streams that this node's records announce. False if they are unchanged. */
+    /** Sets the stream roles that this node's future records advertise. Returns false if they are unchanged. */
     synchronized boolean carries(int streams) {
         boolean differs = carries != streams;
         carries = streams;
@@ -63,7 +63,10 @@ final class NodeRecords {
         return own(probeKey, List.of(endpoint), roster, issuedMicros);
     }
 
-    /** The same with several endpoints, the best first. The last ones are left out if the record would be too large. */
+    /**
+     * Creates this node's own record with endpoints in order of preference. Drops the last ones if the record would be
+     * too large.
+     */
     KnownNode own(byte[] probeKey, List<Endpoint> endpoints, boolean roster, long issuedMicros) {
         List<Endpoint> some = endpoints;
         KnownNode own = made(probeKey, some, roster, issuedMicros);
@@ -112,7 +115,11 @@ final class NodeRecords {
                 .build();
     }
 
-    /** @throws BadRecord if the record is invalid; the message says why */
+    /**
+     * Verifies a record and returns its contents.
+     *
+     * @throws BadRecord if the record is invalid; the message says why
+     */
     KnownNode check(SignedRecord signed, long nowMicros) throws BadRecord {
         if (signed.getSerializedSize() > MAX_RECORD) {
             throw new BadRecord("a record of " + signed.getSerializedSize() + " bytes");
@@ -173,7 +180,7 @@ final class NodeRecords {
         }
     }
 
-    /** Whether the certificate in a record that was checked before is still valid. */
+    /** Returns whether the certificate in a previously verified record is still valid. */
     boolean isCertified(SignedRecord signed) {
         try {
             certified(signed, null);
@@ -189,7 +196,7 @@ final class NodeRecords {
         return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(bytes);
     }
 
-    /** The name in a record's certificate; empty if there is none. */
+    /** Returns the name in a record's certificate, or an empty string if there is no certificate. */
     static String certifiedName(SignedRecord signed) {
         try {
             return Identity.nameIn(certificate(signed));

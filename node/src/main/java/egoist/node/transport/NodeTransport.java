@@ -28,8 +28,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection between a peer and the network. It sends each kind of message over its transport, and passes on received ones.
- * Nodes have small ids here, and this node has 0.
+ * The transport between a peer and the network. It sends each message over TLS or UDP according to its kind, and
+ * delivers received messages. Nodes are identified by local ids, with 0 for this node.
  */
 public class NodeTransport implements AutoCloseable {
     private final LinkContext context;
@@ -49,9 +49,9 @@ public class NodeTransport implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Binds the sockets. They accept and send nothing before {@link #start}.
+     * Binds the sockets. Nothing is accepted or sent before {@link #start}.
      *
-     * @throws IOException if it cannot listen, or the credentials cannot be used
+     * @throws IOException if a socket cannot be bound, or the credentials cannot be used
      */
     public NodeTransport(
             NodeSettings settings, NodeCounters counters, WallClock clock, Reporter reporter, Delivery delivery)
@@ -65,7 +65,7 @@ public class NodeTransport implements AutoCloseable {
                 delivery);
     }
 
-    /** The same with threads that belong to a supervised group. */
+    /** Binds the sockets of a transport whose threads belong to the node's supervised {@code threads}. */
     public NodeTransport(
             NodeSettings settings,
             NodeCounters counters,
@@ -126,14 +126,14 @@ public class NodeTransport implements AutoCloseable {
                 threads.standing("housekeeping", new Housekeeping(context, secrets, surroundings, outbound)::round);
     }
 
-    /** Starts to accept and to read. */
+    /** Starts accepting connections and receiving datagrams. */
     public void start() {
         links.start();
         probes.start();
         housekeeper.start();
     }
 
-    /** Sends a message of the peer without a guarantee. Called by the peer's thread. */
+    /** Sends a message of the peer on a best-effort basis. Must be called on the peer's thread. */
     public void send(int to, Message message) {
         if (to == Bootstrap.ID) {
             messages.sendToRoster(message);
@@ -160,7 +160,7 @@ public class NodeTransport implements AutoCloseable {
         }
     }
 
-    /** Sends a probe as a datagram, or over a connection if datagrams do not get through. */
+    /** Sends the echo of a path probe as a datagram, or over a connection if UDP is blocked. */
     private void echo(int to, KnownNode node, PathEcho echo) {
         if (pinger.streams(to)) {
             messages.send(to, echo);
@@ -228,7 +228,7 @@ public class NodeTransport implements AutoCloseable {
     private void learned(KnownNode node) {
         int local = context.directory().local(node.id());
         if (local >= 0) {
-            context.addresses().forDatagrams(node); // looks up its names in advance
+            context.addresses().forDatagrams(node); // starts resolving the node's host names in advance
             outbound.learned(local);
         }
     }
@@ -259,7 +259,7 @@ public class NodeTransport implements AutoCloseable {
         public void disconnected(Connection connection) {
             snapshots.forget(connection.local());
             if (Connection.IDLE.equals(connection.closedBecause())) {
-                return; // there was nothing to send
+                return; // an idle connection was closed, which does not indicate a failure
             }
             outbound.verify(connection.local(), again -> {
                 if (again == null && !closed) {
@@ -270,43 +270,43 @@ public class NodeTransport implements AutoCloseable {
     }
 
     /**
-     * Reads changed files of secrets at once.
+     * Reloads the secret files that have changed, without waiting for them to be stable.
      *
-     * @return the changes as text; empty for none
+     * @return a description of the changes, or an empty string
      * @throws IOException if a file cannot be used; the message names it
      */
     public String readSecrets() throws IOException {
         return secrets.look(true);
     }
 
-    /** Decides which small ids can be reassigned. */
+    /** Sets the test for which local ids may be reassigned. The id of a connected node never is. */
     public void reuse(IntPredicate allowed) {
         context.directory().reuse(id -> links.link(id) == null && allowed.test(id));
     }
 
-    /** The connections for streams of applications. */
+    /** Returns the service that opens and accepts connections for application streams. */
     public Legs legs() {
         return legs;
     }
 
-    // State, for those who show it.
+    // State for status reports.
 
-    /** The endpoint where others reach this node. */
+    /** Returns this node's preferred advertised endpoint. */
     public Endpoint endpoint() {
         return context.directory().self().endpoint();
     }
 
-    /** All endpoints where others reach it, in the order of preference. */
+    /** Returns all advertised endpoints in order of preference. */
     public List<Endpoint> endpoints() {
         return context.directory().self().endpoints();
     }
 
-    /** The present refusals by others. */
+    /** Returns the refusals that currently delay dials to other nodes. */
     public List<Refusal> refusals() {
         return links.refusals();
     }
 
-    /** Expiry of this node's certificate. */
+    /** Returns the expiry time of this node's certificate. */
     public Instant certificateEnd() {
         return context.settings()
                 .credentials()
@@ -320,22 +320,27 @@ public class NodeTransport implements AutoCloseable {
         return context.directory().global(local);
     }
 
-    /** The global id as hexadecimal digits. */
+    /** Returns the global id for a local id, as hexadecimal digits. */
     public String text(int local) {
         return context.directory().text(local);
     }
 
-    /** The position of a node on the ring, by its global id, so that all nodes agree. */
+    /**
+     * Returns a node's position on the ring. It is derived from the global id, so that all nodes agree on the order.
+     */
     public long place(int local) {
         return ByteBuffer.wrap(context.directory().globalId(local)).getLong();
     }
 
-    /** The small id of a node. */
+    /** Returns a node's local id, assigning one on first use, or -1 if none is available. */
     public int local(GlobalId id) {
         return context.directory().local(id);
     }
 
-    /** The name and the endpoint of another node; null if its record is unknown. */
+    /**
+     * The public details from a node's record: its id, name and preferred endpoint, and whether it is a bootstrap
+     * node.
+     */
     public record Card(GlobalId id, String name, Endpoint endpoint, boolean roster) {}
 
     public @Nullable Card card(int local) {
@@ -343,7 +348,7 @@ public class NodeTransport implements AutoCloseable {
         return node == null ? null : new Card(node.id(), node.name(), node.endpoint(), node.roster());
     }
 
-    /** Whether that node is on the deny list. */
+    /** Returns whether a node is on the deny list. */
     public boolean denies(int local) {
         return context.settings()
                 .credentials()
@@ -351,22 +356,22 @@ public class NodeTransport implements AutoCloseable {
                 .denies(context.directory().global(local));
     }
 
-    /** The latest round trip to a node in microseconds, or -1. */
+    /** Returns the latest round-trip time to a node in microseconds, or -1. */
     public long roundTripMicros(int local) {
         return pinger.roundTripMicros(local);
     }
 
-    /** How the latest round trip was measured: {@code udp}, {@code tcp} or {@code none}. */
+    /** Returns how the latest round-trip time was measured: {@code udp}, {@code tcp} or {@code none}. */
     public String probedBy(int local) {
         return pinger.probedBy(local);
     }
 
-    /** Small ids of the connected nodes. */
+    /** Returns the local ids of the connected nodes. */
     public List<Integer> linked() {
         return links.links().stream().map(Connection::local).toList();
     }
 
-    /** The state of the connections to nodes, without the roster's. */
+    /** Returns the state of the connections to members, excluding bootstrap nodes. */
     public List<LinkHealth> linkHealth() {
         return links.health();
     }
@@ -375,12 +380,15 @@ public class NodeTransport implements AutoCloseable {
         return links.connections();
     }
 
-    /** Closes all connections as unused, so that other nodes do not check whether this one stopped. */
+    /**
+     * Closes all connections gracefully, as if idle, so that other nodes do not redial to check whether this one has
+     * failed.
+     */
     public void farewell() {
         links.links().forEach(Connection::hangUp);
     }
 
-    /** Waits up to that long until all frames were written. */
+    /** Waits until all queued frames are written, or the timeout passes. */
     public void drain(Duration patience) {
         links.drain(patience);
     }
@@ -393,6 +401,6 @@ public class NodeTransport implements AutoCloseable {
         context.deadlines().close();
         context.addresses().close();
         housekeeper.end();
-        housekeeper.join(); // it writes into the data directory, which is given up next
+        housekeeper.join(); // the thread writes to the data directory, which is unlocked next
     }
 }

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 
 /**
- * Unpredictable numbers for pings. They are drawn many at a time, because all nodes of a process share one lock of the system's
- * generator.
+ * Generates unpredictable nonces for pings. They are drawn in batches, because all nodes of a process contend for the
+ * lock of the system's random generator.
  */
 final class Nonces {
     private static final int AT_ONCE = 256;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The open connections of a node, and the one in use for each other node. Any thread may call it. */
+/** The open connections of a node, and the preferred one for each remote node. Thread-safe. */
 final class OpenLinks {
     private static final long ALIVE_CHECK_MILLIS = 2000;
 
@@ -21,13 +21,13 @@ final class OpenLinks {
         this.self = self;
     }
 
-    /** Adds a connection. True if it is the first to its node. */
+    /** Adds a connection. Returns true if it is the first to its node. */
     boolean add(Connection connection) {
         all.add(connection);
         return prefer(connection);
     }
 
-    /** Removes a connection. True if it was the last to its node. */
+    /** Removes a connection. Returns true if it was the last to its node. */
     boolean remove(Connection connection) {
         all.remove(connection);
         return retire(connection);
@@ -41,7 +41,10 @@ final class OpenLinks {
         return all.size();
     }
 
-    /** Whether no other instance of that node is connected. Closes an old connection that does not answer. */
+    /**
+     * Returns whether no other running instance with the same key is connected. Pings an existing connection from
+     * another instance, and closes it if there is no reply.
+     */
     boolean isOnlyLife(Connection fresh) {
         Connection old = preferred.get(fresh.local());
         if (old == null || !old.isOpen() || old.bootNonce() == fresh.bootNonce()) {
@@ -65,8 +68,8 @@ final class OpenLinks {
     }
 
     /**
-     * Uses the connection unless there is a better one. Both ends must prefer the same of two connections, so the one dialled
-     * by the smaller id wins. True if there was none before.
+     * Makes the connection the preferred one unless the existing one takes precedence. Both ends must prefer the same
+     * connection, so the one dialled by the smaller id wins. Returns true if there was none before.
      */
     private boolean prefer(Connection connection) {
         boolean[] first = new boolean[1];
@@ -82,7 +85,7 @@ final class OpenLinks {
         return connection.dialled() == (self.compareTo(connection.node().id()) < 0);
     }
 
-    /** True if there is no other connection to that node. */
+    /** Replaces an ended connection with another open one to the same node. Returns true if there is none. */
     private boolean retire(Connection connection) {
         Connection left = preferred.computeIfPresent(connection.local(), (local, used) -> {
             if (used != connection) {
@@ -98,14 +101,14 @@ final class OpenLinks {
         return left == null;
     }
 
-    /** The open connection to that node, or null. */
+    /** Returns the preferred open connection to a node, or null. */
     @Nullable
     Connection to(int local) {
         Connection connection = preferred.get(local);
         return connection != null && connection.isOpen() ? connection : null;
     }
 
-    /** One connection for each node. */
+    /** Returns the preferred open connection of each connected node. */
     List<Connection> links() {
         return preferred.values().stream().filter(Connection::isOpen).toList();
     }

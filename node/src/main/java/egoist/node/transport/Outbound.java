@@ -11,11 +11,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends frames to nodes, and dials them if necessary. Any thread may call it.
+ * Sends frames to nodes, dialling them if necessary. Thread-safe.
  *
- * <p>Frames for one node reach its connection in the order of {@link #sendFrame}, whichever end dialled. While there is no
- * connection, the newest {@value #MAX_WAITING} frames wait for up to three seconds, or until a dial fails. The peer repeats what
- * matters, and late frames would only mislead.
+ * <p>Frames for one node reach its connection in the order of {@link #sendFrame}, whichever end dialled. While there
+ * is no connection, the newest {@value #MAX_WAITING} frames wait for up to three seconds, or until a dial fails.
+ * Dropping them is safe, because the peer resends important messages and stale ones would only mislead.
  *
  * <p>Frames are passed to connections under this object's lock, which keeps their order. Dials start outside it.
  */
@@ -37,11 +37,11 @@ final class Outbound {
     @GuardedBy("this")
     private final Map<Integer, Backoff> backoffs = new HashMap<>();
 
-    /** Whether a dial is waiting for another connection to end. */
+    /** Whether a dial is waiting for a free slot in the connection quota. */
     @GuardedBy("this")
     private boolean crowded;
 
-    /** Frames for a node without a connection. */
+    /** The queued frames for a node that has no connection. */
     private static final class Waiting {
         private final ArrayDeque<Outgoing> frames = new ArrayDeque<>();
         private boolean dialling;
@@ -84,7 +84,7 @@ final class Outbound {
         start(dial);
     }
 
-    /** Continues with a node whose record arrived, or which has connected. */
+    /** Sends or dials for the queued frames of a node whose record has arrived, or which has connected. */
     void learned(int local) {
         Dial dial;
         synchronized (this) {
@@ -94,18 +94,18 @@ final class Outbound {
         start(dial);
     }
 
-    /** Ends the pause between dials to a node that showed that it is alive. The next frame or retry dials it. */
+    /** Ends the dial back-off for a node that has proved to be alive. The next frame or retry dials it. */
     synchronized void alive(int local) {
         backoffs.remove(local);
     }
 
-    /** Ends all pauses, also those after refusals. */
+    /** Ends all back-offs, including those after refusals. */
     synchronized void beginAgain() {
         links.beginAgain();
         backoffs.clear();
     }
 
-    /** Dials the nodes whose pause ended while frames were waiting. Called once a second. */
+    /** Dials the nodes that have queued frames and whose back-off has ended. Called once a second. */
     void retry() {
         List<Dial> dials = new ArrayList<>();
         synchronized (this) {
@@ -119,7 +119,7 @@ final class Outbound {
         dials.forEach(this::start);
     }
 
-    /** Dials one node that had to wait until a connection ended. Those with overlay links come first. */
+    /** Dials one node that was waiting for a free connection slot, preferring those needed for overlay links. */
     void room() {
         Dial dial = null;
         synchronized (this) {
@@ -229,7 +229,9 @@ final class Outbound {
         askForRecord(to); // the node may have another address
     }
 
-    /** Another node may listen at the dialled address by now. */
+    /**
+     * Returns whether the connection leads to the expected node. Another node may have taken over the dialled address.
+     */
     private static boolean isTo(@Nullable FrameLink link, int local) {
         return link != null && link.local() == local;
     }

@@ -9,8 +9,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frames waiting for one neighbour: a short queue, and the newest announcement of each origin. A slow reader misses
- * superseded announcements. A neighbour that does not read is detected by the number of waiting bytes.
+ * The frames waiting to be written to one connection: a FIFO queue, and the newest announcement of each origin. A slow
+ * reader therefore skips superseded announcements. A neighbour that stops reading is detected by the number of queued
+ * bytes.
  */
 final class Outbox {
     private final int limitBytes;
@@ -26,7 +27,7 @@ final class Outbox {
 
     @GuardedBy("this")
     private boolean closed;
-    /** The frame that follows all others, or null. */
+    /** The final frame, to be sent after all others, or null. */
     @GuardedBy("this")
     private @Nullable Outgoing last;
 
@@ -34,7 +35,9 @@ final class Outbox {
         this.limitBytes = limitBytes;
     }
 
-    /** Adds a frame. False if there is no room because the neighbour is too slow. */
+    /**
+     * Adds a frame. Returns false if the byte limit is now exceeded, which means that the neighbour reads too slowly.
+     */
     synchronized boolean offer(Outgoing outgoing) {
         if (closed) {
             return true;
@@ -50,7 +53,7 @@ final class Outbox {
         return bytes <= limitBytes;
     }
 
-    /** Sets the frame that follows all others. The outbox closes when that frame is taken. */
+    /** Sets the final frame, to be sent after all others. The outbox closes when that frame is taken. */
     synchronized void finish(Outgoing frame) {
         if (!closed) {
             last = frame;
@@ -58,7 +61,7 @@ final class Outbox {
         }
     }
 
-    /** The neighbour sent that announcement itself, so it need not get it. */
+    /** Removes a queued announcement because the neighbour has itself sent an identical one. */
     synchronized void has(int origin, byte[] body) {
         Outgoing waiting = floods.get(origin);
         byte[] frame = waiting == null ? new byte[0] : waiting.frame();
@@ -68,7 +71,7 @@ final class Outbox {
         }
     }
 
-    /** Waits for the next frame; null when closed. */
+    /** Waits for the next frame. Returns null once the outbox is closed. */
     synchronized @Nullable Outgoing take() throws InterruptedException {
         while (!closed && isEmpty()) {
             wait();
@@ -76,7 +79,7 @@ final class Outbox {
         return poll();
     }
 
-    /** The next frame; null if there is none. */
+    /** Removes and returns the next frame, or returns null if there is none. */
     synchronized @Nullable Outgoing poll() {
         if (depth() == 0) {
             Outgoing end = last;
@@ -98,7 +101,7 @@ final class Outbox {
         return depth() == 0 && last == null;
     }
 
-    /** Number of waiting frames. */
+    /** Returns the number of queued frames. */
     synchronized int depth() {
         return queue.size() + floods.size();
     }

@@ -1,15 +1,16 @@
 package egoist.node.transport;
 
 /**
- * One frame to send.
+ * A frame to send.
  *
- * @param frame length and body
- * @param kind name for the counters
- * @param floodOrigin origin of an announcement, which a newer one may replace in the queue; -1 for other frames
- * @param paced whether the rate of control traffic applies
- * @param ofLink whether it belongs to an overlay link, which has priority when connections are scarce
- * @param queuedNanos when it entered its present queue, on the scale of {@link WallClock#nanos}
- * @param written runs when the frame was written, but not if it was dropped
+ * @param frame the length header and the body
+ * @param kind the counter key
+ * @param floodOrigin the local id of an announcement's origin, whose newer announcement may replace this one in the
+ *     queue; -1 for other frames
+ * @param paced whether the rate limit on control traffic applies
+ * @param ofLink whether the frame belongs to an overlay link, which has priority when connections are scarce
+ * @param queuedNanos when the frame entered its current queue, as a {@link WallClock#nanos} value
+ * @param written runs when the frame has been written, but not if it is dropped
  */
 record Outgoing(
         byte[] frame, String kind, int floodOrigin, boolean paced, boolean ofLink, long queuedNanos, Runnable written) {
@@ -23,27 +24,30 @@ record Outgoing(
         return new Outgoing(body, kind, -1, true, false);
     }
 
-    /** An announcement that a newer one of its origin may replace. */
+    /** Creates the frame of an announcement, which a newer one from the same origin may replace in the queue. */
     static Outgoing flood(byte[] body, String kind, int origin) {
         return new Outgoing(body, kind, origin, true, false);
     }
 
-    /** Probes and good-byes, which do not wait for the rate limit. */
+    /** Creates a frame that bypasses the rate limit, for probes and farewells. */
     static Outgoing urgent(byte[] body, String kind) {
         return new Outgoing(body, kind, -1, false, false);
     }
 
-    /** Keep-alives and handshakes. They do not wait either, and have priority when connections are scarce. */
+    /**
+     * Creates a frame that maintains an overlay link, such as a keep-alive. It bypasses the rate limit and has
+     * priority when connections are scarce.
+     */
     static Outgoing ofLink(byte[] body, String kind) {
         return new Outgoing(body, kind, -1, false, true);
     }
 
-    /** The same frame as it enters a queue. */
+    /** Returns a copy stamped with the time at which it enters a queue. */
     Outgoing queuedAt(long nanos) {
         return new Outgoing(frame, kind, floodOrigin, paced, ofLink, nanos, written);
     }
 
-    /** The same with an action after writing. */
+    /** Returns a copy that runs {@code action} after it has been written. */
     Outgoing then(Runnable action) {
         return new Outgoing(frame, kind, floodOrigin, paced, ofLink, queuedNanos, action);
     }

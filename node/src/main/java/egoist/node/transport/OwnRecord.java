@@ -7,11 +7,15 @@ import egoist.node.view.NodeEvent;
 import java.util.List;
 
 /**
- * This node's own record. It is replaced when the overlay keys changed, because it contains a proof with them. It is also
- * replaced when others have a newer one, from a copy of this node or from a run with a wrong clock.
+ * Maintains this node's own record. The record is reissued when the node's endpoints or credentials change. It is also
+ * reissued when other nodes hold a newer one, which comes from a copy of this node or from an earlier run with a wrong
+ * clock.
  */
 final class OwnRecord {
-    /** Two nodes with one key replace each other's record without end. The growing pause limits the traffic. */
+    /**
+     * The initial back-off between reissues caused by a newer record. Two nodes with the same key would otherwise
+     * supersede each other's records continuously.
+     */
     private static final long FIRST_PAUSE_NANOS = 5_000_000_000L;
 
     private static final long LONGEST_PAUSE_NANOS = 300_000_000_000L;
@@ -37,12 +41,15 @@ final class OwnRecord {
         this.reached = context.directory().self().endpoints();
     }
 
-    /** Creates a record newer than all before, and sends it to all connected nodes, which pass it on. */
+    /** Issues a record that supersedes all earlier ones and sends it to all connected nodes, which forward it. */
     synchronized void renew() {
         renew(context.directory().self().issuedMicros());
     }
 
-    /** Replaces the record if the endpoints of this node changed. Returns the new ones, or none. */
+    /**
+     * Reissues the record if this node's endpoints have changed. Returns the new endpoints, or an empty list if they
+     * are unchanged.
+     */
     synchronized List<Endpoint> move() {
         List<Endpoint> now = context.endpointsNow();
         if (now.equals(reached)) {
@@ -67,7 +74,10 @@ final class OwnRecord {
         renewed.send(fresh);
     }
 
-    /** Handles a valid record of this node from elsewhere. If it is newer than its own, others would use its address. */
+    /**
+     * Handles a valid record with this node's id that another node sent. If it is newer than the current one,
+     * supersedes it, because other nodes would otherwise use its address.
+     */
     synchronized void heard(KnownNode shown) {
         KnownNode own = context.directory().self();
         long now = context.clock().nanos();

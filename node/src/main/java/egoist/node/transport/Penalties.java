@@ -5,11 +5,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * Penalty points of nodes for invalid input. They fade over ten minutes and survive reconnecting. A node with too many is shut
- * out.
+ * Tracks the penalty points that nodes receive for invalid input. Points decay over ten minutes and survive a
+ * reconnect. A node with too many is temporarily banned.
  */
 final class Penalties {
-    /** A node with more points than this is refused for {@link #SHUT_OUT_NANOS}. */
+    /** A node with more points than this is banned for {@link #SHUT_OUT_NANOS}. */
     private static final double LIMIT = 100;
 
     private static final double FADE_NANOS = 600e9;
@@ -26,7 +26,7 @@ final class Penalties {
         this.nanoClock = nanoClock;
     }
 
-    /** Adds points to a node. True if that shuts it out. */
+    /** Adds penalty points to a node. Returns true if the node is now banned. */
     boolean penalise(GlobalId id, int points) {
         if (penalties.size() > MAX_NODES) {
             penalties.clear();
@@ -40,7 +40,7 @@ final class Penalties {
         return score.shutUntilNanos - now > 0;
     }
 
-    /** The present points of a node; 0 for one that behaved. */
+    /** Returns a node's current penalty points, or 0 if it has none. */
     double lost(GlobalId id) {
         Score score = penalties.get(id);
         return score == null ? 0 : Math.max(0, score.lost * (1 - (nanoClock.getAsLong() - score.atNanos) / FADE_NANOS));

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pings and their answers. They are datagrams, or frames on a TLS connection after two datagrams without an answer. Round trips
- * are measured at the sockets, without the time of the other end's threads.
+ * Sends and answers pings. Pings are UDP datagrams, and fall back to frames on the TLS connection after two unanswered
+ * datagrams. Round-trip times are measured at the sockets and exclude the other end's processing time.
  */
 final class Pinger {
     private static final int MISSES_BEFORE_STREAM = 2;
@@ -29,7 +29,10 @@ final class Pinger {
     private final StreamSender streams;
     private final Delivery delivery;
     private final long timeoutNanos;
-    /** Answers are passed on up to this age. A peer whose answers are all late increases its timeouts. */
+    /**
+     * The maximum age of a ping whose reply is still delivered. Late replies let the peer notice that it should extend
+     * its timeouts.
+     */
     private final long lateNanos;
 
     private final Nonces nonces = new Nonces();
@@ -44,9 +47,11 @@ final class Pinger {
     }
 
     /**
-     * @param at destination, or null for a connection
-     * @param introduced whether the other end first needed a record of this node, so that the answer measures more than the
-     *     path
+     * A ping that awaits its reply.
+     *
+     * @param at the destination address, or null if the ping was sent on a connection
+     * @param introduced whether this node's record was sent with the ping; the reply then includes the time to verify
+     *     it
      */
     private record Flight(
             int to, @Nullable InetSocketAddress at, long sentNanos, boolean introduced, AtomicBoolean missed) {
@@ -57,15 +62,22 @@ final class Pinger {
 
     private record Question(int from, long sentMicros) {}
 
-    /** @param from destination of the answer, or null for a connection */
+    /**
+     * A received ping that the peer has yet to answer.
+     *
+     * @param from the address to reply to, or null to reply on the connection
+     */
     private record Asked(long nonce, long atNanos, @Nullable InetSocketAddress from) {}
 
-    /** How probes reach a node. */
+    /** The probing state of one remote node. */
     private final class Path {
-        /** The node's instance that answered last. It needs no further introduction. */
+        /**
+         * The issue time of the remote node's record when it last replied. A different time means that it may have
+         * restarted and needs a new introduction.
+         */
         private volatile long answeredBy;
 
-        /** The record of this node that was introduced to that instance. */
+        /** The issue time of this node's record that was last introduced to the remote node. */
         private volatile long knownBy;
 
         private final AtomicInteger misses = new AtomicInteger();
@@ -95,25 +107,25 @@ final class Pinger {
         return paths.computeIfAbsent(local, id -> new Path());
     }
 
-    /** The latest round trip to that node in microseconds, or -1. */
+    /** Returns the latest round-trip time to a node in microseconds, or -1. */
     long roundTripMicros(int local) {
         Path path = paths.get(local);
         return path == null ? -1 : path.roundTripMicros;
     }
 
-    /** How the latest round trip was measured: {@code udp}, {@code tcp} or {@code none}. */
+    /** Returns how the latest round-trip time was measured: {@code udp}, {@code tcp} or {@code none}. */
     String probedBy(int local) {
         Path path = paths.get(local);
         return path == null ? NOT_YET : path.by;
     }
 
-    /** Whether datagrams to that node do not get through. */
+    /** Returns whether probes to a node use its connection because datagrams go unanswered. */
     boolean streams(int local) {
         Path path = paths.get(local);
         return path != null && path.misses.get() >= MISSES_BEFORE_STREAM;
     }
 
-    /** Forgets a small id that is given to another node. */
+    /** Forgets a local id that is being reassigned. */
     void forget(int local) {
         paths.remove(local);
     }
@@ -145,7 +157,8 @@ final class Pinger {
         GlobalId self = context.directory().self().id();
         List<InetSocketAddress> addresses = context.addresses().forDatagrams(node);
         if (addresses.isEmpty()) {
-            path(to).misses.incrementAndGet(); // its name does not resolve, but there may be a connection
+            // the host name does not resolve; count a miss, so that pings fall back to a connection
+            path(to).misses.incrementAndGet();
         }
         for (InetSocketAddress at : addresses) {
             long nonce = nonces.next();
@@ -155,7 +168,7 @@ final class Pinger {
         }
     }
 
-    /** Sends the peer's answer to a ping. */
+    /** Sends the peer's reply to a ping. */
     void pong(int to, KnownNode node, Pong pong) {
         Asked question = asked.remove(new Question(to, pong.sentMicros()));
         if (question == null) {
@@ -193,7 +206,10 @@ final class Pinger {
         }
     }
 
-    /** Handles an answer that arrived as a datagram. A ping with an introduction is repeated, to measure the path alone. */
+    /**
+     * Handles a reply that arrived as a datagram. A ping that carried an introduction is repeated, to measure only the
+     * network delay.
+     */
     void ponged(int from, KnownNode node, ProbeRecord probe, long atNanos) {
         Path path = path(from);
         Flight flight = flights.get(probe.nonce());
@@ -214,7 +230,7 @@ final class Pinger {
         }
     }
 
-    /** Handles an answer that arrived on a connection. */
+    /** Handles a reply that arrived on a connection. */
     void ponged(int from, StreamPong pong) {
         long heldMicros = Integer.toUnsignedLong(pong.getHeldMicros());
         answered(from, pong.getNonce(), context.clock().nanos(), heldMicros, pong.getLoadThousandths(), "tcp");
@@ -256,7 +272,7 @@ final class Pinger {
     private void missed(Flight flight) {
         Path path = path(flight.to);
         if (path.answeredNanos - flight.sentNanos >= 0) {
-            return; // another of its addresses answered
+            return; // the node replied at another of its addresses
         }
         KnownNode node = context.directory().record(flight.to);
         if (path.misses.incrementAndGet() >= MISSES_BEFORE_STREAM && node != null) {

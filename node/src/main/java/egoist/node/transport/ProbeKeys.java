@@ -13,27 +13,27 @@ import org.bouncycastle.crypto.params.X25519PublicKeyParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that authenticate probes, one for each pair of nodes. Both ends derive it by X25519 from their records, so pings
- * need no connection. The keys are new at each start.
+ * The keys that authenticate probes, one per pair of nodes. Both ends derive the key by X25519 from their records, so
+ * pings need no connection. The keys change at each start.
  */
 final class ProbeKeys {
     private final X25519PrivateKeyParameters secret = new X25519PrivateKeyParameters(new SecureRandom());
     private final Map<GlobalId, Shared> shared = new ConcurrentHashMap<>();
 
-    /** The key shared with a node, valid as long as the node's record stays the same. */
+    /** A cached shared key, with the other node's public key from which it was derived. */
     private record Shared(byte[] shown, byte[] key) {}
 
-    /** The public key in this node's record, 32 bytes. */
+    /** Returns the 32-byte public key for this node's record. */
     byte[] publicKey() {
         return secret.generatePublicKey().getEncoded();
     }
 
-    /** Removes the key of a node that is not known any more. */
+    /** Removes the key of a node that is no longer known. */
     void forget(GlobalId id) {
         shared.remove(id);
     }
 
-    /** The key shared with that node; null if its record has no valid public key. */
+    /** Returns the key shared with a node, or null if its record has no valid public key. */
     byte @Nullable [] with(KnownNode node) {
         Shared known = shared.get(node.id());
         if (known != null && Arrays.equals(known.shown, node.probeKey())) {
@@ -48,7 +48,7 @@ final class ProbeKeys {
             shared.put(node.id(), new Shared(node.probeKey(), key));
             return key;
         } catch (IllegalStateException e) {
-            return null; // a key of small order
+            return null; // the public key is a point of small order
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }

@@ -11,35 +11,36 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A probe as it travels: 64 bytes, nothing of variable length.
+ * The wire format of a probe, a fixed 64 bytes:
  *
- * <pre>magic u16 | version u8 | type u8 | overlay tag u32 | from 16 B | nonce u64 | t1 u64 | t2 u64 | mac 16 B</pre>
+ * <p>{@code magic u16 | version u8 | type u8 | overlay tag u32 | from 16 B | nonce u64 | t1 u64 | t2 u64 | mac 16 B}
  *
- * @param type one of the constants
- * @param from who sent it
- * @param nonce of a ping, repeated by its pong; of a chirp, the number of the train and of the packet; of an echo, that of
- *     the path's probe
+ * @param type one of the type constants, such as {@link #PING}
+ * @param from the sender
+ * @param nonce in a ping and its pong, a random number; in a chirp, the numbers of the train and the packet; in an
+ *     echo, the nonce of the path probe
  * @param t1 the sender's time in microseconds; a pong repeats the ping's
- * @param t2 of a pong: load in thousandths (high half), microseconds between ping and pong (low half)
+ * @param t2 in a pong, the load in thousandths (high half) and the microseconds between ping and pong (low half)
  */
 record ProbeRecord(byte type, GlobalId from, long nonce, long t1, long t2) {
     static final int BYTES = 64;
     static final byte PING = 1;
     static final byte PONG = 2;
-    /** A packet of a train; longer on the wire, the rest being padding. */
+    /** A packet of a bandwidth-measuring train, padded beyond 64 bytes on the wire. */
     static final byte CHIRP = 3;
-    /** The sender's record follows the type: who pings a node that does not know it yet. */
+    /** Carries the sender's record after the header, for a receiver that may not know the sender yet. */
     static final byte INTRODUCTION = 4;
 
-    /** A probe of a path came by; its nonce. */
+    /** Confirms that the path probe with this nonce has passed the sender. */
     static final byte PATH_ECHO = 5;
 
-    // Records that begin or refuse a leg travel over TCP alone; both times together are the id of the node it is about.
+    // The following types open or refuse a stream connection and are sent only over TCP. In them, t1 and t2 together
+    // hold a node's id.
 
-    /** The circuit of that node ends here. */
+    /** Tells the receiver that it is the exit of a circuit from the node in t1 and t2. */
     static final byte CALL = 16;
 
-    /** Relay to that node. */
+    /** Asks the receiver to relay a circuit to the node in t1 and t2. */
     static final byte OPEN = 17;
 
     static final byte BUSY = 18;
@@ -47,7 +48,7 @@ record ProbeRecord(byte type, GlobalId from, long nonce, long t1, long t2) {
     static final byte NOT_RELAYING = 20;
 
     static final short MAGIC = (short) 0xE607;
-    /** The first byte on the wire; TLS never begins with it. */
+    /** The first byte of every record, which distinguishes it from the start of TLS. */
     static final int MAGIC_FIRST = 0xE6;
 
     static final byte VERSION = 1;
@@ -57,7 +58,9 @@ record ProbeRecord(byte type, GlobalId from, long nonce, long t1, long t2) {
     private static final int HALF = 32;
     private static final long LOW = 0xFFFF_FFFFL;
 
-    /** The overlay's name as four bytes, so that strangers are told apart before anything is computed. */
+    /**
+     * Returns a 4-byte hash of the overlay's name, so that foreign datagrams can be dropped before any cryptography.
+     */
     static int tag(String overlay) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(overlay.getBytes(StandardCharsets.UTF_8));
@@ -79,7 +82,7 @@ record ProbeRecord(byte type, GlobalId from, long nonce, long t1, long t2) {
         return t2 & LOW;
     }
 
-    /** The bytes, authenticated by the key two nodes share. */
+    /** Encodes the record and appends its MAC under the key that the two nodes share. */
     byte[] encode(int overlayTag, byte[] key) {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES)
                 .putShort(MAGIC)
@@ -94,7 +97,7 @@ record ProbeRecord(byte type, GlobalId from, long nonce, long t1, long t2) {
         return bytes.put(mac(bytes.array(), key)).array();
     }
 
-    /** What the bytes say, not yet authenticated; null where they are no probe of that overlay. */
+    /** Decodes a record without authenticating it. Returns null if the bytes are not a probe of this overlay. */
     static @Nullable ProbeRecord decode(byte[] bytes, int length, int overlayTag) {
         if (length < BYTES || !isOurs(bytes, length, overlayTag)) {
             return null;
@@ -104,7 +107,7 @@ record ProbeRecord(byte type, GlobalId from, long nonce, long t1, long t2) {
         return new ProbeRecord(bytes[3], from, buffer.getLong(), buffer.getLong(), buffer.getLong());
     }
 
-    /** Whether magic, version and overlay are right. */
+    /** Returns whether the magic number, version and overlay tag match. */
     static boolean isOurs(byte[] bytes, int length, int overlayTag) {
         if (length < 8) {
             return false;
@@ -113,7 +116,7 @@ record ProbeRecord(byte type, GlobalId from, long nonce, long t1, long t2) {
         return buffer.getShort() == MAGIC && buffer.get() == VERSION && buffer.getInt(4) == overlayTag;
     }
 
-    /** Whether the first 64 bytes were made with that key. */
+    /** Returns whether the MAC in the first 64 bytes is valid under the key. */
     static boolean authentic(byte[] bytes, byte[] key) {
         return MessageDigest.isEqual(mac(bytes, key), Arrays.copyOfRange(bytes, SIGNED_BYTES, BYTES));
     }

@@ -19,11 +19,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The socket for probes: pings, pongs, packets of chirps, echoes of path probes, and introductions of nodes to others. It
- * answers only authentic datagrams, and no answer is longer than its question.
+ * The UDP socket for probes: pings, pongs, chirp packets, echoes of path probes, and <em>introductions</em>, which
+ * carry the sender's record. Only authenticated datagrams are answered, and a reply is never longer than its request,
+ * which prevents amplification attacks.
  */
 final class ProbeSocket implements AutoCloseable {
-    /** Length of an introduction's header: magic, version, type, overlay tag. */
+    /** The length of an introduction's header: magic, version, type and overlay tag. */
     private static final int INTRODUCTION_HEADER = 8;
 
     private static final int MAX_DATAGRAM = 1500;
@@ -45,15 +46,17 @@ final class ProbeSocket implements AutoCloseable {
     /** Receives authenticated input, on the socket's thread. */
     interface Receiver {
         /**
+         * Handles an authenticated probe.
+         *
          * @param from the sender
-         * @param at its address
+         * @param at the sender's address
          * @param probe the contents
-         * @param atNanos time of arrival, on the scale of {@link WallClock#nanos}
-         * @param bytes length of the datagram
+         * @param atNanos the arrival time, as a {@link WallClock#nanos} value
+         * @param bytes the length of the datagram
          */
         void probe(KnownNode from, InetSocketAddress at, ProbeRecord probe, long atNanos, int bytes);
 
-        /** A node introduced itself. */
+        /** Called when an introduction has supplied a new or newer record. */
         void introduced(KnownNode node);
     }
 
@@ -88,17 +91,19 @@ final class ProbeSocket implements AutoCloseable {
         }
     }
 
-    /** Derives the key for that node in advance, so that sending a probe is fast. */
+    /** Derives the key for a node in advance, so that the derivation does not inflate a measured round trip. */
     void prepare(KnownNode to) {
         keys.with(to);
     }
 
-    /** Sends a probe to the addresses of that node. For {@code introduce} see below. */
+    /**
+     * Sends a probe to a node's working or first address, preceded by an introduction if {@code introduce} is true.
+     */
     void send(KnownNode to, ProbeRecord probe, int bytes, boolean introduce) {
         context.addresses().forDatagrams(to).stream().limit(1).forEach(at -> send(to, at, probe, bytes, introduce));
     }
 
-    /** Sends a probe to an address. An introduction precedes it if the other end may not know this node. */
+    /** Sends a probe to an address, preceded by an introduction if {@code introduce} is true. */
     void send(KnownNode to, InetSocketAddress at, ProbeRecord probe, int bytes, boolean introduce) {
         byte[] key = keys.with(to);
         if (key == null) {
@@ -186,12 +191,12 @@ final class ProbeSocket implements AutoCloseable {
         long now = context.clock().nanos();
         String refusal = take((InetSocketAddress) packet.getSocketAddress(), buffer, packet.getLength(), now);
         if (refusal != null) {
-            // The sender may be forged, so all senders share one line.
+            // Source addresses can be forged, so report without one; the log then limits all such lines together.
             context.refuse("", refusal, "a datagram was dropped");
         }
     }
 
-    /** Handles one datagram. Returns why it was rejected, or null. */
+    /** Handles one datagram. Returns the reason why it was rejected, or null if it was accepted. */
     @Nullable
     String take(InetSocketAddress at, byte[] bytes, int length, long nowNanos) {
         InetAddress source = at.getAddress();

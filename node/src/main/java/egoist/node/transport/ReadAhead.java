@@ -6,14 +6,15 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Reads ahead, because TLS reads twice for each record. The buffer grows while reads fill it and shrinks when they do not. Its
- * largest size needs a permit, so that many stalled connections cannot exhaust the heap.
+ * An adaptive input buffer that saves system calls, because TLS reads twice per record. The buffer grows while reads
+ * fill it and shrinks when they do not. Its largest size needs a permit, so that many stalled connections cannot
+ * exhaust the heap.
  */
 final class ReadAhead extends InputStream {
     private static final int SMALL = 512;
     private static final int MEDIUM = 8 * 1024;
     private static final int LARGE = 64 * 1024;
-    /** The buffer shrinks when a read fills less than this fraction of it. */
+    /** The buffer shrinks when a read fills less than 1/{@code SHRINK_SHARE} of it. */
     private static final int SHRINK_SHARE = 16;
 
     private final InputStream in;
@@ -81,7 +82,7 @@ final class ReadAhead extends InputStream {
         }
     }
 
-    /** Releases the permit. The socket's owner closes the input below. */
+    /** Releases the permit. Does not close the underlying stream, which belongs to the socket. */
     @Override
     public void close() {
         closed = true;

@@ -9,15 +9,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * Addresses of nodes that refuse this one: for another overlay or authority, a penalty, its clock, or because it runs twice. An
- * immediate retry would fail as well. The pause before the next one starts at a second and doubles up to five minutes.
+ * Backs off from endpoints that refused this node, because of a different overlay or authority, a penalty, clock skew
+ * or a duplicate key. An immediate retry would fail too, so the pause starts at one second and doubles up to five
+ * minutes.
  */
 final class Refusals {
     private static final long FIRST_NANOS = 1_000_000_000L;
     private static final long LONGEST_NANOS = 300_000_000_000L;
     /**
-     * A refusal within this time after the handshake counts as a refusal of the handshake, because a node that runs twice is
-     * detected a moment later.
+     * How long a connection must last before the back-off is reset. A duplicate key is detected only after the
+     * handshake, and such refusals must keep increasing the pause.
      */
     private static final long PROVEN_NANOS = 60_000_000_000L;
 
@@ -32,17 +33,17 @@ final class Refusals {
         this.nanoClock = nanoClock;
     }
 
-    /** Whether the pause for that address is not over. */
+    /** Returns whether the endpoint's back-off is still running. */
     boolean tooEarly(Endpoint endpoint) {
         Pause pause = pauses.get(endpoint);
         return pause != null && !pause.accepted && pause.untilNanos - nanoClock.getAsLong() > 0;
     }
 
     /**
-     * Records a refusal.
+     * Records a refusal and starts the next back-off.
      *
-     * @param reason for programs
-     * @param text for people
+     * @param reason the counter key
+     * @param text the human-readable explanation
      */
     void refused(Endpoint endpoint, String reason, String text) {
         if (pauses.size() >= MAX_ADDRESSES) {
@@ -56,18 +57,20 @@ final class Refusals {
         });
     }
 
-    /** Ends all pauses, because this node's credentials or network changed. */
+    /** Ends all back-offs, because this node's credentials or network have changed. */
     void forget() {
         pauses.clear();
     }
 
-    /** Records that the address admitted this node. */
+    /** Records that the node at the endpoint admitted this node. */
     void accepted(Endpoint endpoint) {
         long now = nanoClock.getAsLong();
         pauses.computeIfPresent(endpoint, (at, before) -> new Pause(before.nanos, now, true, "", ""));
     }
 
-    /** The present refusals. One that was not retried long after its pause does not count. */
+    /**
+     * Returns the current refusals, omitting those whose back-off ended more than five minutes ago without a retry.
+     */
     List<Refusal> all() {
         long now = nanoClock.getAsLong();
         return pauses.entrySet().stream()

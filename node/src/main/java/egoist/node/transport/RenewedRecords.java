@@ -3,11 +3,14 @@ package egoist.node.transport;
 import java.util.List;
 
 /**
- * Spreads a record that replaces an older one: each node sends it to all connected ones, once. So a change reaches all members
- * at once, also those that exchange no pings with its node for a while.
+ * Floods a record that supersedes an older one: each node sends it once to all connected nodes. A change therefore
+ * reaches all members promptly, including those that rarely exchange pings with its owner.
  */
 final class RenewedRecords {
-    /** Limits what a member causes that renews its record without end. The others learn it by introductions. */
+    /**
+     * The rate limit on forwarding, against a member that reissues its record continuously. Nodes that miss a record
+     * learn it from an introduction.
+     */
     private static final double PER_SECOND = 5;
 
     private static final double AT_ONCE = 256;
@@ -20,7 +23,7 @@ final class RenewedRecords {
         this.links = links;
     }
 
-    /** Passes on the record of another node. */
+    /** Forwards another node's record, subject to the rate limit. */
     void passOn(KnownNode node) {
         if (limit.tryTake(1)) {
             send(node);

@@ -3,15 +3,15 @@ package egoist.node.transport;
 import egoist.node.view.NodeEvent;
 import egoist.node.view.StreamAccess;
 
-/** Receives the events of a node's parts. Implementations must not block. */
+/** Receives events from the components of a node. Implementations must not block. */
 @FunctionalInterface
 public interface Reporter {
     void happened(NodeEvent event);
 
-    /** A stream to a service of this node ended or was refused. */
+    /** Reports that a stream to a service of this node ended or was refused. */
     default void accessed(StreamAccess access) {}
 
-    /** Input was rejected. */
+    /** Reports rejected input. */
     default void rejected(String from, String reason, String detail) {
         happened(new NodeEvent(NodeEvent.Kind.REJECTED, from, reason, detail));
     }

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Sends frames to the roster, in order: to the first bootstrap node that answers, otherwise to any known node. */
+/**
+ * Sends frames, in order, to the node that supplies the member list (the <em>roster</em>): the first bootstrap node
+ * that answers, or else any known node.
+ */
 final class RosterSender {
     /** Number of known nodes that are tried after the bootstrap nodes. */
     private static final int KNOWN_TRIED = 3;
@@ -53,7 +56,7 @@ final class RosterSender {
         seek(new ArrayDeque<>(candidates()));
     }
 
-    /** Returns the bootstrap nodes in an order that differs between nodes, then some known nodes. */
+    /** Returns the endpoints to try: the bootstrap nodes in random order, then a few known nodes. */
     private Set<Endpoint> candidates() {
         List<Endpoint> shuffled = new ArrayList<>(bootstraps);
         Collections.shuffle(shuffled, random);
@@ -93,7 +96,11 @@ final class RosterSender {
         return null;
     }
 
-    /** @param found null if no candidate answered; the peer then asks again */
+    /**
+     * Ends the search and sends the queued frames.
+     *
+     * @param found null if no candidate answered; the frames are then dropped, and the peer retries
+     */
     private synchronized void finish(@Nullable FrameLink found) {
         seeking = false;
         roster = found;

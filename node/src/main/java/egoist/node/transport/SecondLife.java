@@ -2,7 +2,7 @@ package egoist.node.transport;
 
 import java.io.IOException;
 
-/** A connected node runs twice, and the other instance is still alive. */
+/** Thrown when a node connects while another running instance with the same key is still connected. */
 final class SecondLife extends IOException {
     private final String id;
 

@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Checks the files of overlay keys, certificates and denied nodes for changes, and applies these to the connections. */
+/**
+ * Watches the files of overlay keys, certificates and denied nodes, and applies their changes to the open connections.
+ */
 final class SecretFiles {
     private final LinkContext context;
     private final LinkTransport links;
@@ -25,9 +27,11 @@ final class SecretFiles {
     }
 
     /**
-     * @param atOnce whether to read certificate files that changed a moment ago
-     * @return the changes as text; empty for none
-     * @throws IOException if a file cannot be used; the message names it, and the former secrets stay valid
+     * Reloads the files that have changed and applies the changes.
+     *
+     * @param atOnce whether to read certificate files even if they changed a moment ago
+     * @return a description of the changes, or an empty string
+     * @throws IOException if a file cannot be used; the message names it, and the previous secrets stay in effect
      */
     synchronized String look(boolean atOnce) throws IOException {
         Credentials credentials = context.settings().credentials();
@@ -50,7 +54,7 @@ final class SecretFiles {
         return changes.text();
     }
 
-    /** Closes the connections to these nodes and forgets them. */
+    /** Closes the connections to the matching nodes and removes their records. */
     private void shutOut(Predicate<KnownNode> which, String because) {
         List<KnownNode> out =
                 context.directory().others().stream().filter(which).toList();

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** The numbers that members' requests had lately, so that a repeated one is not served twice. */
+/** Remembers the nonces of members' recent requests, so that a replayed request is not served twice. */
 public final class SeenNumbers {
     private static final int MOST = 100_000;
 
@@ -20,13 +20,17 @@ public final class SeenNumbers {
 
     private record Numbered(GlobalId from, long number) {}
 
-    /** @param kept how long a number is remembered, unless very many come */
+    /**
+     * Creates an empty set.
+     *
+     * @param kept how long a nonce is remembered, unless the size limit evicts it earlier
+     */
     public SeenNumbers(Duration kept, LongSupplier nanoClock) {
         this.keptNanos = kept.toNanos();
         this.nanoClock = nanoClock;
     }
 
-    /** Records that number. Returns whether it is new. */
+    /** Records a member's nonce and returns whether it is new. */
     public synchronized boolean isNew(GlobalId from, long number) {
         long now = nanoClock.getAsLong();
         Iterator<Long> oldest = seen.values().iterator();

@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the copies of the database that are sent at once to four, so that a crowd of newcomers is served in turn. A copy
- * counts until its last frame was written, however slowly the node reads.
+ * Limits concurrent transfers of the whole link-state database to four, so that many joining nodes are served in turn.
+ * A transfer counts until its last frame is written, however slowly the receiver reads.
  */
 final class Snapshots {
-    /** Greatest number of copies sent at once. */
+    /** The maximum number of concurrent transfers. */
     static final int AT_ONCE = 4;
 
-    /** Time after which a rejected node should ask again. */
+    /** The time after which a rejected node should retry. */
     static final int RETRY_MILLIS = 1000;
 
-    /** Age after which a request is considered dropped, or its connection broken. */
+    /** The age at which an unanswered request is assumed lost and stops counting. */
     private static final long LONGEST_NANOS = 60_000_000_000L;
 
     private final LongSupplier nanoClock;
@@ -24,7 +24,7 @@ final class Snapshots {
     @GuardedBy("this")
     private final Map<Integer, Asked> asked = new HashMap<>();
 
-    /** The unanswered requests of one node. Answers have the order of the requests. */
+    /** The unanswered requests of one node. Replies are sent in the order of the requests. */
     private static final class Asked {
         private int awaited;
         private boolean copy;
@@ -40,9 +40,9 @@ final class Snapshots {
     }
 
     /**
-     * Records a request. False if the node must ask again later. Any thread may call it.
+     * Registers a request. Returns false if the node must retry later. Thread-safe.
      *
-     * @param copy whether the answer needs more than one frame
+     * @param copy whether the reply needs more than one frame
      */
     synchronized boolean mayAsk(int node, boolean copy) {
         long now = nanoClock.getAsLong();
@@ -59,7 +59,7 @@ final class Snapshots {
         return true;
     }
 
-    /** Records that the last frame of an answer was written. */
+    /** Records that the last frame of a reply has been written. */
     synchronized void sent(int node) {
         asked.computeIfPresent(node, (id, one) -> --one.awaited > 0 ? one : null);
     }
@@ -69,7 +69,7 @@ final class Snapshots {
         asked.remove(node);
     }
 
-    /** Number of nodes that are receiving a copy. */
+    /** Returns the number of transfers in progress. */
     synchronized int sending() {
         int sending = 0;
         for (Asked one : asked.values()) {

@@ -12,7 +12,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Options of all TCP sockets of a node. */
+/** Helpers that configure, secure and close a node's TCP sockets. */
 final class Sockets {
     private static final String[] PROTOCOLS = {"TLSv1.3"};
     private static final String[] APPLICATION = {"egoist/1"};
@@ -20,8 +20,8 @@ final class Sockets {
     private static final int RECORD_HEAD = 5;
     private static final int ANY = -1;
     /**
-     * The first bytes of a TLS record: the kind (a handshake) and the major version. The minor version, one of a few, and the
-     * length follow.
+     * The first bytes of a TLS record: the content type (handshake), the major version, and a minor version that
+     * varies.
      */
     private static final int[] FIXED = {0x16, 3, ANY};
 
@@ -30,19 +30,26 @@ final class Sockets {
 
     private Sockets() {}
 
-    /** A TLS socket over a plain one that can be closed separately. Closing the TLS socket would wait for a blocked writer. */
+    /**
+     * A TLS socket with its underlying plain socket. The plain one is kept for closing, because closing the TLS socket
+     * would wait for a blocked writer.
+     */
     record Secured(Socket plain, SSLSocket tls) {
-        /** Ends all reads and writes at once. */
+        /** Aborts all reads and writes immediately. */
         void close() {
             Sockets.close(plain);
         }
     }
 
-    /** The input does not start like TLS. */
+    /** Thrown when the input does not start like a TLS handshake. */
     static final class NotTls extends IOException {
         private final int first;
 
-        /** @param first the first received byte; -1 if it was like that of TLS */
+        /**
+         * Creates the exception.
+         *
+         * @param first the first byte received, or -1 if that byte was valid for TLS
+         */
         NotTls(int first) {
             super("does not speak TLS");
             this.first = first;
@@ -54,10 +61,11 @@ final class Sockets {
     }
 
     /**
-     * Prepares a socket for TLS. Without TCP_NODELAY, a handshake waits for delayed acknowledgements. An accepting end checks
-     * the first bytes itself and closes silently if they are not TLS, where the JDK would send an alert.
+     * Layers TLS over a socket. Sets TCP_NODELAY, without which the handshake waits for delayed acknowledgements. The
+     * accepting end checks the first bytes itself, so that a non-TLS client gets no response; the JDK would send an
+     * alert.
      *
-     * @throws NotTls if the other end started with something else
+     * @throws NotTls if the other end did not start with TLS
      */
     static Secured secure(Socket plain, SSLContext context, boolean client) throws IOException {
         plain.setTcpNoDelay(true);
@@ -80,8 +88,8 @@ final class Sockets {
     }
 
     /**
-     * Reads the header of a TLS record and the kind of its message, which must be a client's hello. The TLS socket reads them
-     * again.
+     * Reads a TLS record header and the handshake type, which must be ClientHello. Returns the consumed bytes for the
+     * TLS socket to read again.
      */
     private static InputStream beginning(InputStream in) throws IOException {
         byte[] head = new byte[RECORD_HEAD + 1];
@@ -106,7 +114,7 @@ final class Sockets {
         }
     }
 
-    /** Closes a socket. A failure to close has no consequences. */
+    /** Closes a socket, ignoring any error. */
     static void close(Socket socket) {
         try {
             socket.close();

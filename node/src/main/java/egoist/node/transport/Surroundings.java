@@ -12,8 +12,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Detects changes around a running node: its machine slept, its clock was set, or its addresses changed, by its own interfaces
- * or as others see them. Then it updates its record, closes dead connections, and retries unreachable nodes.
+ * Detects changes in a running node's environment: a suspended machine, a clock that was set, or changed addresses,
+ * whether local or as other nodes see them. In response it updates the node's record, closes dead connections and
+ * retries unreachable nodes.
  */
 final class Surroundings {
     private static final int LOOKS_BETWEEN_ADDRESSES = 3;
@@ -25,7 +26,7 @@ final class Surroundings {
     private final Outbound outbound;
     private final OwnRecord own;
     private final ClockWatch clock;
-    /** Connections that must show a sign of life, with the time of the request. */
+    /** The connections that were pinged to check that they are alive, with the time of the ping. */
     private final Map<Connection, Long> asked = new HashMap<>();
 
     private Set<InetAddress> addresses;
@@ -47,7 +48,7 @@ final class Surroundings {
         return all;
     }
 
-    /** Called once a second by one thread. */
+    /** Checks for changes. Called once a second by one thread. */
     void look() {
         closeSilent();
         String jump = clock.look();
@@ -81,7 +82,7 @@ final class Surroundings {
         context.reporter().happened(new NodeEvent(kind, "", "", text));
     }
 
-    /** Retries failed connections and checks open ones. */
+    /** Ends all dial back-offs, and pings the open connections to find dead ones. */
     private void beginAgain() {
         outbound.beginAgain();
         long now = context.clock().nanos();

@@ -11,7 +11,10 @@ import java.io.IOException;
  */
 @Deprecated
 public final class Switchboard extends NodeTransport {
-    /** The same as {@link NodeTransport#NodeTransport(NodeSettings, NodeCounters, WallClock, Reporter, Delivery)}. */
+    /**
+     * Creates a transport; see {@link NodeTransport#NodeTransport(NodeSettings, NodeCounters, WallClock, Reporter,
+     * Delivery)}.
+     */
     public Switchboard(
             NodeSettings settings, NodeCounters counters, WallClock clock, Reporter reporter, Delivery delivery)
             throws IOException {

@@ -3,7 +3,7 @@ package egoist.node.transport;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.function.LongSupplier;
 
-/** Limits a rate, with a burst. Any thread may call it. */
+/** A thread-safe token bucket that limits a rate and allows bursts. */
 final class TokenBucket {
     private static final double NANOS = 1e9;
 
@@ -26,7 +26,7 @@ final class TokenBucket {
         this.tokens = burst;
     }
 
-    /** Takes that many tokens if they are available. */
+    /** Takes the tokens and returns true if that many are available; otherwise takes none. */
     synchronized boolean tryTake(double amount) {
         refill();
         if (tokens < amount) {
@@ -36,13 +36,15 @@ final class TokenBucket {
         return true;
     }
 
-    /** Whether that many tokens are available. */
+    /** Returns whether that many tokens are available, without taking them. */
     synchronized boolean has(double amount) {
         refill();
         return tokens >= amount;
     }
 
-    /** Takes that many tokens, and returns the time to wait for them. */
+    /**
+     * Takes the tokens, going into debt if necessary, and returns the milliseconds to wait until the debt is repaid.
+     */
     synchronized long takeMillis(double amount) {
         refill();
         tokens -= amount;

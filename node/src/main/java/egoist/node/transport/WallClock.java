@@ -3,14 +3,17 @@ package egoist.node.transport;
 import java.util.function.LongSupplier;
 
 /**
- * The node's time: the machine's clock at the start, advanced by a monotonic clock, so that it neither jumps nor goes back. It
- * departs from the machine's clock when the machine sleeps or its clock is set. Only the clocks of others can show which of the
- * two is right.
+ * The node's time. Its <em>steady clock</em> is the machine's clock at startup advanced by a monotonic clock, so it
+ * never jumps or goes back. It diverges from the machine's clock when the machine is suspended or its clock is set,
+ * and only other nodes' clocks can show which of the two is right.
  */
 public final class WallClock {
     private static final long NANOS_PER_MICRO = 1000;
     private static final long MICROS_PER_MILLI = 1000;
-    /** A greater correction means that the clock was wrong at the start, because no machine sleeps so long. */
+    /**
+     * A forward correction larger than this means that the clock was wrong at startup, since no machine is suspended
+     * for so long.
+     */
     private static final long WRONG_START_MILLIS = 30L * 86_400_000;
 
     private final LongSupplier wallMillis;
@@ -18,12 +21,14 @@ public final class WallClock {
     private final long readMicros;
     private final long startMicros;
     private final long startNanos;
-    /** Whether other nodes agree with this clock rather than with the machine's. */
+    /** Whether the last node compared agreed more with the steady clock than with the machine's clock. */
     private volatile boolean steadyIsRight;
 
     /**
-     * @param wallMillis the machine's clock, milliseconds since 1970
-     * @param earliestMicros earliest start, later than all times of former runs
+     * Creates and starts a clock.
+     *
+     * @param wallMillis the machine's clock, in milliseconds since 1970
+     * @param earliestMicros the earliest allowed start time, later than all times used by earlier runs
      */
     public WallClock(LongSupplier wallMillis, long earliestMicros) {
         this(wallMillis, earliestMicros, System::nanoTime);
@@ -46,55 +51,68 @@ public final class WallClock {
         return (nanos() - startNanos) / NANOS_PER_MICRO;
     }
 
-    /** Microseconds since 1970, later than all times of former runs. */
+    /** Returns monotonic microseconds since 1970, later than all times used by earlier runs. */
     public long micros() {
         return startMicros + passedMicros();
     }
 
-    /** The latest possible time. A much later date comes from a wrong clock. */
+    /**
+     * Returns the later of this clock and the machine's clock. A received timestamp far beyond it must come from a
+     * wrong clock.
+     */
     long latestMicros() {
         return Math.max(micros(), wallMillis.getAsLong() * MICROS_PER_MILLI);
     }
 
-    /** The machine's clock, milliseconds since 1970. */
+    /** Returns the machine's clock, in milliseconds since 1970. */
     long wallMillis() {
         return wallMillis.getAsLong();
     }
 
-    /** The machine's clock without corrections and sleep since the start. */
+    /**
+     * Returns the steady clock in milliseconds since 1970, which ignores corrections and suspensions since startup.
+     */
     long steadyMillis() {
         return (readMicros + passedMicros()) / MICROS_PER_MILLI;
     }
 
-    /** The best estimate of the time in milliseconds, for comparison with others. */
+    /**
+     * Returns the time to report to other nodes, in milliseconds since 1970: the steady or the machine's clock,
+     * whichever was closer to another node's at the last comparison.
+     */
     public long comparedMillis() {
         return steadyIsRight ? steadyMillis() : wallMillis();
     }
 
-    /** Records the time of another node. */
+    /** Records whether the steady clock or the machine's clock is closer to another node's time. */
     void compare(long otherMillis) {
         long steady = Math.abs(otherMillis - steadyMillis());
         long wall = Math.abs(otherMillis - wallMillis());
         steadyIsRight = steady < wall;
     }
 
-    /** Milliseconds by which the machine's clock was set forward since the start, or back if negative. Sleep counts as well. */
+    /**
+     * Returns the milliseconds by which the machine's clock has jumped since startup, including suspensions; negative
+     * if it was set back.
+     */
     public long setMillis() {
         return wallMillis() - steadyMillis();
     }
 
-    /** Microseconds by which a former run was ahead of the machine's clock at the start, or 0. */
+    /** Returns the microseconds by which an earlier run's times were ahead of the machine's clock at startup, or 0. */
     public long formerLifeAheadMicros() {
         return startMicros - readMicros;
     }
 
-    /** Time of this clock's start, milliseconds since 1970. */
+    /**
+     * Returns the startup time in milliseconds since 1970, corrected if the machine's clock later proved far behind.
+     */
     public long bornMillis() {
         long set = setMillis();
         return readMicros / MICROS_PER_MILLI + (set > WRONG_START_MILLIS ? set : 0);
     }
 
-    /** Start of this clock. */
+    /** Returns the value of {@link #micros} at startup. */
     public long startMicros() {
         return startMicros;
     }

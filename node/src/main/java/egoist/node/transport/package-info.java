@@ -1,10 +1,23 @@
 /**
- * The transport between nodes: TLS connections with frames, UDP probes, and the checks of all input. Start at {@link
- * egoist.node.transport.LinkTransport} and {@link egoist.node.transport.ProbeSocket}. All limits assume a hostile network.
+ * The transport between nodes: frames on TLS connections, UDP probes, and the validation of all input. All limits
+ * assume a hostile network. Start at {@link egoist.node.transport.NodeTransport}.
  *
- * <p>One thread accepts connections. Each connection has a thread that reads, after the handshake, and one that writes. One
- * thread reads datagrams. A watchdog closes what misses its deadline, because no socket option of the JDK limits a slow
- * handshake or a blocked write.
+ * <ul>
+ *   <li>Connections: {@link egoist.node.transport.LinkTransport} accepts and dials ({@code Dialler},
+ *       {@code Handshake}, {@code ConnectionQuota}); {@code OpenLinks} holds each {@code Connection}.
+ *   <li>Sending: {@code MessageSender} encodes, {@code Outbound} queues until a connection exists, and {@code Outbox}
+ *       queues per connection.
+ *   <li>Receiving: {@code InboundFrames} decodes, {@code AnnouncementGate} verifies, and {@code Penalties} bans
+ *       offenders.
+ *   <li>Probes: {@code ProbeSocket}, {@code Pinger} and {@code Chirper}.
+ *   <li>Records: a <em>record</em> is a node's signed statement of its keys and addresses. {@code NodeRecords}
+ *       verifies records, and {@code Directory} stores them and maps global ids to the peer's local ids.
+ *   <li>Streams: {@link egoist.node.transport.Legs} opens the connections that carry application streams.
+ * </ul>
+ *
+ * <p>One thread accepts connections, one receives datagrams and one does {@code Housekeeping}. Each connection has a
+ * reader and a writer thread. A watchdog ({@code Deadlines}) closes sockets that miss a deadline, because no socket
+ * option bounds a slow handshake or a blocked write. Sending never blocks the peer's thread.
  */
 @NullMarked
 package egoist.node.transport;

@@ -4,11 +4,11 @@ import egoist.protocol.message.Leaving;
 import java.util.List;
 
 /**
- * The newest announcement of one origin.
+ * The latest link-state announcement of one node.
  *
- * @param origin global id of the links' owner
- * @param leaving whether it will leave soon
- * @param links its links and their announced costs
+ * @param origin the global id of the node that announced the links
+ * @param leaving whether that node is about to leave
+ * @param links its outgoing links and their announced costs
  */
 public record Announced(String origin, long epoch, long sequence, Leaving leaving, List<Target> links) {
     public Announced {
@@ -18,13 +18,13 @@ public record Announced(String origin, long epoch, long sequence, Leaving leavin
     /**
      * One announced link.
      *
-     * @param peer global id of the neighbour
-     * @param cost announced cost, in the unit of the metric
-     * @param counted cost in the paths of this node: the higher of what both ends announce, if both are believed. It is -1 if
-     *     the link does not count because the other end denies it
+     * @param peer the global id of the neighbour
+     * @param cost the announced cost, in the unit of the metric
+     * @param counted the cost that this node uses when computing paths: the higher of the costs that the two ends
+     *     announce, if both are trusted, or -1 if the other end denies that the link exists
      */
     public record Target(String peer, long cost, long counted) {
-        /** A link that counts with its announced cost. */
+        /** Creates a link whose announced cost is used unchanged. */
         public Target(String peer, long cost) {
             this(peer, cost, cost);
         }

@@ -4,29 +4,29 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a node carries for applications at one moment.
+ * A snapshot of the application streams that a node carries.
  *
- * @param streams those that are open, the oldest first
- * @param failures the newest of those that failed, the newest last
- * @param ways how new streams get to each member that some went to lately
- * @param sums what was counted since the node started
+ * @param streams the open streams, oldest first
+ * @param failures the most recent failures, oldest first
+ * @param ways the current route to each member that streams have gone to recently
+ * @param sums the totals since the node started
  */
 public record Carried(List<Stream> streams, List<Failure> failures, List<Way> ways, Sums sums) {
-    /** Of a node that has nothing to do with streams. */
+    /** The snapshot of a node that carries no streams. */
     public static final Carried NOTHING = new Carried(List.of(), List.of(), List.of(), Sums.NONE);
 
     /**
-     * An open stream, or a circuit that is relayed.
+     * An open stream, or a circuit that this node relays.
      *
-     * @param number counts from the start of the node
-     * @param role what this node is to it: {@code entry}, {@code relay} or {@code exit}
-     * @param from the application here, or the id of the node where it begins
-     * @param to id of the node where it ends
-     * @param service the number it is exposed by there; 0 where that is not seen
-     * @param relay id of the relay, empty where it goes straight
-     * @param sinceMillis when it began, in milliseconds since 1970
-     * @param sentBytes towards the service
-     * @param receivedBytes from it
+     * @param number the serial number since the node started
+     * @param role this node's role: {@code entry}, {@code relay} or {@code exit}
+     * @param from the local application, or the id of the entry node
+     * @param to the id of the exit node
+     * @param service the port number under which the exit exposes the service; 0 if this node cannot see it
+     * @param relay the id of the relay, or empty for the direct route
+     * @param sinceMillis the start time, in milliseconds since 1970
+     * @param sentBytes the bytes sent towards the service
+     * @param receivedBytes the bytes received from the service
      */
     public record Stream(
             long number,
@@ -39,31 +39,34 @@ public record Carried(List<Stream> streams, List<Failure> failures, List<Way> wa
             long sentBytes,
             long receivedBytes) {}
 
-    /** A stream that did not come about, or was cut: {@code reason} is one of a small set, {@code text} for people. */
+    /**
+     * A stream that failed to open or was aborted. {@code reason} is a code from a small fixed set, and {@code text}
+     * is a human-readable explanation.
+     */
     public record Failure(long atMillis, String from, String to, String reason, String text) {}
 
     /**
-     * How new streams get to a member.
+     * The route (<em>way</em>) that new streams to a member take.
      *
-     * @param to its id
-     * @param relay id of the relay they take, empty for the direct way
-     * @param rttMicros round trip measured through a circuit that goes so, or -1
-     * @param directMicros the same by the direct way
-     * @param sinceMillis since when, or -1 for always
-     * @param beside relays that are ready beside it, and the round trips over them
+     * @param to the member's id
+     * @param relay the id of the relay, or empty for the direct route
+     * @param rttMicros the round-trip time measured on this route, or -1
+     * @param directMicros the round-trip time measured on the direct route, or -1
+     * @param sinceMillis when this route was chosen, in milliseconds since 1970, or -1 if the route has never changed
+     * @param beside the round-trip time through each standby relay, by the relay's id
      */
     public record Way(
             String to, String relay, long rttMicros, long directMicros, long sinceMillis, Map<String, Long> beside) {}
 
     /**
-     * Counts by small fixed sets of names.
+     * Stream totals. The keys of all maps come from small fixed sets.
      *
-     * @param opened streams from here that came about, by way
-     * @param failed streams that did not, by reason
-     * @param sentBytes by role, towards services
-     * @param receivedBytes by role, from services
-     * @param busyCircuits that begin here and carry a stream
-     * @param idleCircuits that are kept for the next
+     * @param opened the streams opened from this node, by kind of route
+     * @param failed the failed streams, by reason
+     * @param sentBytes the bytes sent towards services, by this node's role
+     * @param receivedBytes the bytes received from services, by this node's role
+     * @param busyCircuits the number of circuits from this node that carry a stream
+     * @param idleCircuits the number of circuits kept open for future streams
      */
     public record Sums(
             Map<String, Long> opened,

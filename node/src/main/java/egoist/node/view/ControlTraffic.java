@@ -12,16 +12,18 @@ public final class ControlTraffic {
     private static final double PATH_PROBE_BITS =
             216 * 8; // 90 bytes with the headers of TLS, TCP and IP, and their acknowledgements
     private static final double MICROS = 1e6;
-    private static final double COPIES = 1.5; // copies of each announcement on a link, over connections used both ways
+    // copies of each announcement per link, since connections are used in both directions
+    private static final double COPIES = 1.5;
 
     private ControlTraffic() {}
 
     /**
-     * Bits a second while nothing changes, with the headers of UDP and TCP. This covers pings and answers, keep-alives on out-
-     * and in-links, flooded refreshes of announcements, pings that watch own links for loss, and path probes. A probed path has
-     * log n / log k links, and every hop sends an echo.
+     * Returns the expected bits per second in a stable overlay, including UDP and TCP headers. This covers pings and
+     * their replies, keep-alives on outgoing and incoming links, flooded refreshes of announcements, loss-detection
+     * pings on outgoing links, and path probes. A probed path is assumed to have log n / log k links, and every hop
+     * sends an echo.
      *
-     * @param n members
+     * @param n the number of members
      */
     public static double expectedBits(PeerConfig peer, int n) {
         int k = peer.degree();
@@ -44,8 +46,9 @@ public final class ControlTraffic {
     }
 
     /**
-     * Bits a second of a node by the paper's formula (EGOIST, TR 2013, section 4.3): pings to members without a link once an
-     * epoch, and its own announcement every {@code announceSeconds}. The formula ignores answers and forwarded messages.
+     * Returns a node's bits per second according to the paper's formula (EGOIST, TR 2013, section 4.3): one ping per
+     * epoch to each member that is not a neighbour, and the node's own announcement every {@code announceSeconds}. The
+     * formula ignores replies and forwarded messages.
      */
     public static double paperBits(int n, int k, double epochSeconds, double announceSeconds) {
         return Math.max(0, n - k - 1) * 320 / epochSeconds + (192 + 32.0 * k) / announceSeconds;

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The ages of the newest announcements, as observed by periodic updates. Those present at the first update count as new then.
- * One thread updates, all threads read.
+ * Tracks the age of each origin's latest announcement by polling the link-state database. An age counts from the poll
+ * that first saw the announcement. Thread-safe.
  */
 public final class DatabaseAges {
     private Map<String, Seen> seen = Map.of();
 
     private record Seen(long epoch, long sequence, long atMillis) {}
 
-    /** Records new announcements in the link-state database. */
+    /** Records the time of each announcement that is new since the last call. */
     public synchronized void look(List<Announced> database, long nowMillis) {
         Map<String, Seen> now = new HashMap<>();
         for (Announced announced : database) {
@@ -25,7 +25,7 @@ public final class DatabaseAges {
         seen = now;
     }
 
-    /** Age of the announcement that arrived first, in milliseconds; 0 if there is none. */
+    /** Returns the age of the oldest announcement in milliseconds, or 0 if there is none. */
     public synchronized long oldestMillis(long nowMillis) {
         return seen.values().stream()
                 .mapToLong(one -> nowMillis - one.atMillis)

@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The latest events with numbers, so that a reader can continue after an interruption. It keeps a bounded number. */
+/** A bounded buffer of the latest events. Events are numbered, so that a reader can resume after an interruption. */
 public final class Feed {
     private final int capacity;
     private final ArrayDeque<Entry> entries = new ArrayDeque<>();
@@ -15,13 +15,13 @@ public final class Feed {
     /**
      * One event.
      *
-     * @param sequence increases by one from entry to entry
-     * @param kind words joined by dashes
-     * @param subject global id of the node that the event is about, or empty
-     * @param name name of that node, or empty
-     * @param gained global ids of new neighbours after a rewiring
-     * @param lost global ids of removed neighbours
-     * @param text one line for people
+     * @param sequence the event's number, which increases by one per entry
+     * @param kind the kind of event, such as {@code link-opened}
+     * @param subject the global id of the node that the event is about, or empty
+     * @param name the name of that node, or empty
+     * @param gained the global ids of the neighbours added by a rewiring
+     * @param lost the global ids of the neighbours removed by a rewiring
+     * @param text a one-line description
      * @param reason the event's {@link NodeEvent#reason}, or empty
      * @param detail the event's {@link NodeEvent#detail}, or empty
      */
@@ -36,7 +36,7 @@ public final class Feed {
             String text,
             String reason,
             String detail) {
-        /** An entry without reason and detail. */
+        /** Creates an entry with an empty reason and detail. */
         public Entry(
                 long sequence,
                 Instant at,
@@ -50,7 +50,7 @@ public final class Feed {
         }
     }
 
-    /** @param capacity number of entries to keep */
+    /** Creates a feed that keeps the latest {@code capacity} entries. */
     public Feed(int capacity) {
         this.capacity = capacity;
     }
@@ -88,7 +88,10 @@ public final class Feed {
         add(at, kind, subject, name, List.of(), List.of(), text);
     }
 
-    /** Stored entries after that number, oldest first. If there are more than {@code limit}, it returns the newest. */
+    /**
+     * Returns the stored entries numbered above {@code sequence}, oldest first. If there are more than {@code limit},
+     * returns only the newest.
+     */
     public synchronized List<Entry> after(long sequence, int limit) {
         List<Entry> found = new ArrayList<>();
         for (Entry entry : entries) {
@@ -112,7 +115,7 @@ public final class Feed {
         return true;
     }
 
-    /** Ends all waiting, because the node stops. The entries stay readable. */
+    /** Wakes all waiting readers because the node is stopping. The entries remain readable. */
     public synchronized void close() {
         closed = true;
         notifyAll();
@@ -123,7 +126,7 @@ public final class Feed {
         return closed;
     }
 
-    /** Number of the newest entry; 0 if there is none. */
+    /** Returns the number of the newest entry, or 0 if there is none. */
     public synchronized long newest() {
         return next - 1;
     }

@@ -30,7 +30,7 @@ public final class FlightEvents implements NodeListener {
         long roundTrip;
     }
 
-    /** A new announcement of an origin. */
+    /** A newer announcement entered the link-state database. */
     @Name("egoist.Announcement")
     @Label("Announcement")
     @Category(CATEGORY)
@@ -50,7 +50,7 @@ public final class FlightEvents implements NodeListener {
         int links;
     }
 
-    /** A problem solved by the policy. */
+    /** A rewiring decision of the policy. */
     @Name("egoist.Decision")
     @Label("Decision")
     @Category(CATEGORY)
@@ -62,7 +62,7 @@ public final class FlightEvents implements NodeListener {
         long took;
     }
 
-    /** An event that the log contains as well. */
+    /** A state change, as also written to the log. */
     @Name("egoist.Change")
     @Label("Change of State")
     @Category(CATEGORY)

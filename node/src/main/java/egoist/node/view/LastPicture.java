@@ -4,8 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The overlay as a node knows it. The picture and its paths are computed again only when the node's knowledge changed, and the
- * node checks that at most ten times a second. So frequent requests cause little work. Safe for use by many threads.
+ * Caches the latest snapshot (<em>picture</em>) of the overlay as a node knows it. The snapshot and its paths are
+ * recomputed only when the node's members, links or announcements have changed, so frequent requests are cheap.
+ * Thread-safe.
  */
 public final class LastPicture {
     private final NodeView view;
@@ -13,14 +14,17 @@ public final class LastPicture {
     private @Nullable OverlayPicture picture;
     private long drawn;
 
-    /** The inputs of a picture. Unchanged inputs are the same lists, so that comparing them is fast. */
+    /**
+     * The inputs of a snapshot. The node returns the same list objects until it updates them, so comparing is usually
+     * fast.
+     */
     private record Known(List<Member> members, List<Announced> database, List<Link> links) {}
 
     public LastPicture(NodeView view) {
         this.view = view;
     }
 
-    /** The present overlay as the node knows it. */
+    /** Returns a snapshot of the overlay as the node currently knows it. */
     public synchronized OverlayPicture now() {
         Known now = new Known(view.members(), view.database(), view.links());
         OverlayPicture last = picture;
@@ -34,7 +38,7 @@ public final class LastPicture {
         return fresh;
     }
 
-    /** Number of computed pictures. */
+    /** Returns how many snapshots have been computed. */
     public synchronized long drawn() {
         return drawn;
     }

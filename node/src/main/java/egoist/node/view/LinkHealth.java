@@ -3,9 +3,10 @@ package egoist.node.view;
 /**
  * The state of a connection to another node.
  *
- * @param peer global id of the other end
- * @param waiting frames waiting to be written
- * @param forfeited penalty points for invalid input, fading over ten minutes; at a hundred it is shut out
- * @param clockAheadMillis difference of its clock to this node's at the handshake
+ * @param peer the global id of the other end
+ * @param waiting the number of frames queued for sending
+ * @param forfeited the other node's penalty points for invalid input; they decay over ten minutes, and 100 points
+ *     cause a ban
+ * @param clockAheadMillis how far the other node's clock was ahead of this node's at the handshake
  */
 public record LinkHealth(String peer, int waiting, double forfeited, long clockAheadMillis) {}

@@ -1,10 +1,12 @@
 package egoist.node.view;
 
 /**
- * The effect of the machine on this node. A late node must not suspect others.
+ * Measures how much an overloaded or suspended machine delays this node. A node that runs late extends its timeouts,
+ * so that it does not wrongly declare others failed.
  *
- * @param lateMicros greatest recent delay of the peer's wake-ups, fading over a minute; near 0 on a healthy machine
- * @param stalledMicros total time for which the process stood still; the peer's time stopped as well
- * @param patience resulting factor on the peer's timeouts; 1 on a healthy machine
+ * @param lateMicros the maximum recent lateness of the peer's timers, decaying over a minute; near 0 on a healthy
+ *     machine
+ * @param stalledMicros the total time for which the process was stalled, during which the peer's clock stopped too
+ * @param patience the factor applied to the peer's timeouts; 1 on a healthy machine
  */
 public record LocalHealth(long lateMicros, long stalledMicros, int patience) {}

@@ -3,13 +3,13 @@ package egoist.node.view;
 import java.util.Map;
 
 /**
- * Who measured what to whom.
+ * The link costs that members have measured to each other.
  *
- * @param waiting members yet to answer; there are no costs before all did or had their time
- * @param costs for each member its link costs to others in the unit of the metric, all by global ids
+ * @param waiting the number of members that have neither replied nor timed out; {@code costs} is empty until this is 0
+ * @param costs the costs by source and then by destination global id, in the unit of the metric
  */
 public record Measurements(int waiting, Map<String, Map<String, Long>> costs) {
-    /** Nothing known, and nobody to ask. */
+    /** No measurements and no pending replies. */
     public static final Measurements NONE = new Measurements(0, Map.of());
 
     public Measurements {

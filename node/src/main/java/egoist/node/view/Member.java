@@ -3,28 +3,28 @@ package egoist.node.view;
 import java.util.Locale;
 
 /**
- * A member as this node knows it.
+ * A member of the overlay as this node knows it.
  *
- * @param id its global id
- * @param name its name, or empty
- * @param address where it listens, {@code host:port}, or empty
- * @param state whether it is alive
- * @param self whether it is this node
- * @param cost smoothed cost of a link from this node to it, in the unit of the metric; -1 if unknown
- * @param rttMicros latest round trip to it; -1 if unknown
- * @param probedBy {@code udp}, {@code tcp} if datagrams do not get through, or {@code none}
+ * @param id the member's global id
+ * @param name the member's name, or empty
+ * @param address the member's address as {@code host:port}, or empty
+ * @param state whether the member is alive
+ * @param self whether the member is this node
+ * @param cost the smoothed cost of a link from this node to the member, in the unit of the metric; -1 if unknown
+ * @param rttMicros the latest round-trip time to the member; -1 if unknown
+ * @param probedBy the transport of probes: {@code udp}, {@code tcp} if UDP is blocked, or {@code none}
  */
 public record Member(
         String id, String name, String address, State state, boolean self, long cost, long rttMicros, String probedBy) {
-    /** Whether a member is alive. */
+    /** The liveness of a member as this node sees it. */
     public enum State {
-        /** It answers, or is new. */
+        /** The member responds, or has just joined. */
         ALIVE,
-        /** It did not answer this node. Other nodes may disagree. */
+        /** The member stopped responding to this node. Other nodes may still reach it. */
         FAILED,
-        /** It said good-bye. */
+        /** The member announced its departure. */
         LEFT,
-        /** It is on the deny list of this node. Others may accept it. */
+        /** The member is on this node's deny list. Other nodes may still accept it. */
         DENIED;
 
         public String label() {

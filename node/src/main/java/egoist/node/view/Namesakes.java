@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Members that call themselves the same, so that nobody can tell which of them is meant. */
+/** Finds members that share a name, which makes the name ambiguous. */
 public final class Namesakes {
     private Namesakes() {}
 
-    /** A sentence for each name that several living members bear. */
+    /** Returns one warning for each name that several live members use. */
     public static List<String> among(List<Member> members) {
         TreeMap<String, List<Member>> byName = members.stream()
                 .filter(member ->

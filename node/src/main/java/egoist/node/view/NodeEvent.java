@@ -3,27 +3,27 @@ package egoist.node.view;
 import java.util.Locale;
 
 /**
- * One change of state.
+ * A state change of a node.
  *
  * @param kind what happened
- * @param peer global id or address of the other node, or empty
- * @param reason a few words joined by dashes from a small set, so that events can be counted; or empty
- * @param detail one sentence for people, or empty; never contains a secret
+ * @param peer the global id or address of the other node, or empty
+ * @param reason a hyphenated code from a small fixed set, suitable for counting, or empty
+ * @param detail a human-readable sentence, or empty; never contains a secret
  */
 public record NodeEvent(Kind kind, String peer, String reason, String detail) {
     /** The kinds of events. Users see the name in lower case with dashes. */
     public enum Kind {
         /** The node started. */
         STARTED,
-        /** It joined, has its links and has measured all members. */
+        /** The node became ready: it has joined, has its links and has measured the members. */
         READY,
-        /** It is not ready any more. */
+        /** The node is no longer ready. */
         NOT_READY,
-        /** It said good-bye to all partners. */
+        /** The node notified its neighbours and left the overlay. */
         LEFT,
-        /** A new member is known. */
+        /** A member joined or came back. */
         MEMBER_JOINED,
-        /** A member said good-bye or stopped answering. */
+        /** A member left or stopped responding. */
         MEMBER_GONE,
         /** This node opened a link. */
         LINK_OPENED,
@@ -37,22 +37,22 @@ public record NodeEvent(Kind kind, String peer, String reason, String detail) {
         IN_LINK_CLOSED,
         /** A decision changed this node's wiring. */
         REWIRED,
-        /** Overlay keys or the deny list were reloaded. */
+        /** Overlay keys, certificates or the deny list were reloaded. */
         CREDENTIALS,
-        /** The addresses where others reach this node changed. */
+        /** This node's advertised addresses changed. */
         ADDRESS,
-        /** The machine slept, or its clock was set. */
+        /** The machine was suspended, or its clock was set. */
         CLOCK,
-        /** New streams to a member take another way. */
+        /** The route of new streams to a member changed. */
         WAY,
         /** Input was rejected. */
         REJECTED,
         /** A connection attempt failed. */
         CONNECT_FAILED,
-        /** An operator should act. */
+        /** Something needs the operator's attention. */
         WARNING;
 
-        /** {@code link-opened}. */
+        /** Returns the name that users see, such as {@code link-opened}. */
         public String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }

@@ -2,25 +2,25 @@ package egoist.node.view;
 
 /** Receives the events of a node, on the node's own threads. Implementations must return quickly and never throw. */
 public interface NodeListener {
-    /** An event for the log. */
+    /** Called for each state change of the node. */
     void happened(NodeEvent event);
 
     /**
-     * A round trip was measured.
+     * Called when a round-trip time has been measured.
      *
      * @param peer the global id of the other end
      */
     default void roundTrip(String peer, long micros) {}
 
-    /** A newer announcement of an origin became valid. */
+    /** Called when a newer announcement enters the link-state database. */
     default void announced(Announced newer) {}
 
-    /** The policy made a decision, with or without a change, in this time. */
+    /** Called with the duration of each decision of the policy, whether or not it changed the wiring. */
     default void decided(long micros) {}
 
-    /** A stream of an application here reached its service in this time. */
+    /** Called with the time that a local application's stream took to reach its service. */
     default void streamOpened(long micros) {}
 
-    /** A stream to a service of this node ended or was refused. */
+    /** Called when a stream to a service of this node ends or is refused. */
     default void accessed(StreamAccess access) {}
 }

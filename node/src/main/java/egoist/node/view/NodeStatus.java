@@ -4,26 +4,26 @@ import egoist.protocol.PeerStatus;
 import java.util.List;
 
 /**
- * A summary of a node.
+ * A summary of a node's state.
  *
- * @param id its global id, 32 hexadecimal digits
- * @param name its name for people, which is not unique
+ * @param id the global id, as 32 hexadecimal digits
+ * @param name the human-readable name, which need not be unique
  * @param role {@code node} or {@code bootstrap}
- * @param overlay name of the overlay
- * @param listen address where it listens, {@code host:port}
- * @param advertise address that it announces to others
- * @param policy name of the configured policy
- * @param metric name of the configured metric
- * @param degree k, greatest number of own links
- * @param epochMicros T, time between two decisions
- * @param startedMillis time of the start, milliseconds since 1970
- * @param tickedMillis milliseconds since the last round of the peer's thread
- * @param notReady why it is not ready, one sentence; empty if it is
- * @param insecure whether it admits all nodes
- * @param certificateExpiryMillis expiry of its certificate, milliseconds since 1970; 0 without one
- * @param peer status of the peer, with small ids
- * @param addresses all announced addresses, {@code advertise} first
- * @param refusals refusals between this node and others
+ * @param overlay the name of the overlay
+ * @param listen the listening address, as {@code host:port}
+ * @param advertise the primary advertised address
+ * @param policy the name of the configured policy
+ * @param metric the name of the configured metric
+ * @param degree k, the maximum number of outgoing links
+ * @param epochMicros T, the time between rewiring decisions
+ * @param startedMillis the start time, in milliseconds since 1970
+ * @param tickedMillis the milliseconds since the last loop iteration of the peer's thread
+ * @param notReady the reason why the node is not ready, or empty if it is ready
+ * @param insecure whether the node admits any other node
+ * @param certificateExpiryMillis the expiry of the node's certificate, in milliseconds since 1970; 0 without one
+ * @param peer the status of the peer, in terms of local ids
+ * @param addresses all advertised addresses, {@code advertise} first
+ * @param refusals the refused connections between this node and others
  */
 public record NodeStatus(
         String id,
@@ -45,7 +45,7 @@ public record NodeStatus(
         List<String> addresses,
         List<Refusal> refusals) {
 
-    /** The same with one address and no refusals. */
+    /** Creates a status with one advertised address and no refusals. */
     public NodeStatus(
             String id,
             String name,
@@ -84,7 +84,7 @@ public record NodeStatus(
                 List.of());
     }
 
-    /** Whether it has joined, has its links and has measured all members. */
+    /** Returns whether the node is ready, that is, whether {@link #notReady} is empty. */
     public boolean ready() {
         return notReady.isEmpty();
     }

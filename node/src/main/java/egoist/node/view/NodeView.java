@@ -6,72 +6,75 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A running node as operators see it. Every method may be called by any thread at any time and answers from a snapshot that
- * is at most about a second old, so that a reader never slows the node down. Nodes are named by their global id, 32
- * hexadecimal digits.
+ * The operator's view of a running node. Every method may be called from any thread and answers from a snapshot that
+ * is at most about a second old, so that readers never slow the node down. Nodes are identified by their global ids,
+ * as 32 hexadecimal digits.
  */
 public interface NodeView {
-    /** How it is. */
+    /** Returns a summary of the node's state. */
     NodeStatus status();
 
-    /** Every member it knows, itself first. */
+    /** Returns all known members, this node first. */
     List<Member> members();
 
-    /** What its operator holds of links to single nodes. */
+    /** Returns the operator's exclusions and biases for links. */
     LinkRules rules();
 
-    /** Its own links, out before in. */
+    /** Returns the node's outgoing links, followed by its incoming links. */
     List<Link> links();
 
-    /** The newest announcement of every origin: its picture of the whole overlay. */
+    /** Returns the link-state database: the latest announcement of every origin. */
     List<Announced> database();
 
-    /** What members measured to each other: the first look has them asked, later ones tell when all have answered. */
+    /**
+     * Returns the link costs that members have measured to each other. The first call starts querying the members;
+     * call again until {@link Measurements#waiting} is 0.
+     */
     default Measurements measurements() {
         return Measurements.NONE;
     }
 
-    /** What was counted at the sockets. */
+    /** Returns the transport's counters. */
     Traffic traffic();
 
-    /** What it carries for applications. */
+    /** Returns the application streams that the node carries. */
     default Carried carried() {
         return Carried.NOTHING;
     }
 
-    /** Its services, forwards and other rules for streams. */
+    /** Returns the node's exposed services, forwards and other stream rules. */
     default StreamRules streamRules() {
         return StreamRules.NONE;
     }
 
     /**
-     * Lets a name mean another member than it did when it was first used for streams.
+     * Unpins a name from the member that it referred to when it was first used for a stream.
      *
-     * @return whether it meant one
-     * @throws IOException if that cannot be written down
+     * @return whether the name was pinned
+     * @throws IOException if the change cannot be saved
      */
     default boolean forgetName(String name) throws IOException {
         return false;
     }
 
-    /** How its open links are doing. */
+    /** Returns the state of each open connection to another node. */
     List<LinkHealth> linkHealth();
 
-    /** What threads did that are gone although the node runs: none, unless something is badly wrong. */
+    /** Returns the purposes of the node's threads that have died unexpectedly. The list is empty on a healthy node. */
     default List<String> missingThreads() {
         return List.of();
     }
 
-    /** How well its machine treats it. */
+    /** Returns how much the machine's load is delaying the node. */
     LocalHealth localHealth();
 
-    /** From now on tells this listener what happens, from whatever thread it happens on: it must be quick. */
+    /** Adds a listener for future events. It is called on the node's threads and must return quickly. */
     void listen(NodeListener listener);
 
     /**
-     * Asks the node to leave the overlay and stop; returns at once.
+     * Asks the node to leave the overlay and stop. Returns immediately.
      *
-     * @param restarts whether others are to keep it as a member, as it will be back in a moment
+     * @param restarts whether the node will be back shortly, so that others should keep it as a member
      */
     void leave(boolean restarts);
 }

@@ -15,11 +15,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 
-/** The overlay as one node knows it at one moment: members, links with costs, and the best paths. Its contents never change. */
+/**
+ * An immutable snapshot (<em>picture</em>) of the overlay as one node, the <em>observing node</em>, knows it: the
+ * members, the links with their costs, and the best paths.
+ */
 public final class OverlayPicture {
     private static final int NONE = -1;
     private static final int BRIEF = 8;
-    /** Number of stored searches: enough to explain the path to a member, and for some other sources. */
+    /**
+     * The maximum number of cached path searches: enough to explain the path to a member and to serve a few other
+     * sources.
+     */
     private static final int MOST_FOUND = 80;
 
     private final List<Vertex> vertices = new ArrayList<>();
@@ -30,14 +36,14 @@ public final class OverlayPicture {
     private final LongAdder searches = new LongAdder();
 
     /**
-     * A node of the picture.
+     * A node in the snapshot.
      *
-     * @param address where others reach it, or empty
-     * @param self whether it is the observing node
-     * @param alive whether it is a live member
-     * @param draining whether it will leave soon; paths avoid it if possible
-     * @param rttMicros latest round trip from the observing node, or -1
-     * @param cost smoothed cost of a link from that node, or -1
+     * @param address the node's advertised address, or empty
+     * @param self whether this is the observing node
+     * @param alive whether the node is a live member
+     * @param draining whether the node is about to leave; paths avoid it if possible
+     * @param rttMicros the latest round-trip time from the observing node, or -1
+     * @param cost the smoothed cost of a link from the observing node, or -1
      */
     public record Vertex(
             String id,
@@ -50,20 +56,20 @@ public final class OverlayPicture {
             long cost) {}
 
     /**
-     * A link.
+     * A directed link.
      *
-     * @param from position of its owner among {@link #vertices()}
-     * @param to position of the neighbour
-     * @param cost announced cost; for links of the observing node, its latest measurement
-     * @param donated known for links of the observing node only
+     * @param from the index of the link's owner in {@link #vertices()}
+     * @param to the index of the neighbour
+     * @param cost the announced cost or, for links of the observing node, its latest measurement
+     * @param donated whether the link serves to keep the overlay connected; known only for links of the observing node
      */
     public record Arc(int from, int to, long cost, boolean donated) {}
 
     /**
      * A best path.
      *
-     * @param cost of the whole path
-     * @param hops its links in order; empty from a node to itself
+     * @param cost the cost of the whole path
+     * @param hops the links in order; empty for the path from a node to itself
      */
     public record Path(long cost, List<Arc> hops) {}
 
@@ -71,7 +77,7 @@ public final class OverlayPicture {
         this.algebra = algebra;
     }
 
-    /** The observing node's knowledge about itself. */
+    /** Builds a snapshot from the observing node's members, link-state database and own links. */
     static OverlayPicture of(NodeStatus status, List<Member> members, List<Announced> database, List<Link> links) {
         OverlayPicture picture = new OverlayPicture(
                 Metrics.widerIsBetter(status.metric()) ? PathAlgebra.BOTTLENECK : PathAlgebra.ADDITIVE);
@@ -148,40 +154,43 @@ public final class OverlayPicture {
         }
     }
 
-    /** All nodes: the observing node first, the others by id. */
+    /** Returns all nodes: the observing node first, then the others by id. */
     public List<Vertex> vertices() {
         return Collections.unmodifiableList(vertices);
     }
 
-    /** Links out of the vertex at that position. */
+    /** Returns the outgoing links of the vertex with that index. */
     public List<Arc> links(int from) {
         return Collections.unmodifiableList(arcs.get(from));
     }
 
-    /** Position of a node, or -1. */
+    /** Returns the index of the node with that global id, or -1. */
     public int position(String id) {
         return index.getOrDefault(id, NONE);
     }
 
-    /** The name of the node at that position, otherwise the first digits of its id. */
+    /** Returns the name of the node with that index or, if it has none, the first digits of its id. */
     public String label(int position) {
         Vertex vertex = vertices.get(position);
         return vertex.name().isEmpty() ? brief(vertex.id()) : vertex.name();
     }
 
-    /** The first digits of an id, enough for people to distinguish nodes. */
+    /** Returns the first eight digits of an id, for display. */
     public static String brief(String id) {
         return id.length() <= BRIEF ? id : id.substring(0, BRIEF);
     }
 
-    /** Best paths from one vertex to all others. Without a path, the cost is {@code unreachable()}. */
+    /**
+     * Returns the best paths from one vertex, indexed by destination. Use {@link #unreachable} to test whether a path
+     * exists.
+     */
     public Path[] paths(int from) {
         return pathsWithout(from, NONE);
     }
 
     /**
-     * The same without paths over the vertex at {@code avoided}. Results are stored and shared, so callers must not change
-     * them.
+     * Returns the best paths from one vertex that do not pass through the vertex {@code avoided}. The array is cached
+     * and shared, so callers must not modify it.
      */
     public Path[] pathsWithout(int from, int avoided) {
         long key = (long) from * (vertices.size() + 1) + avoided + 1;
@@ -197,7 +206,7 @@ public final class OverlayPicture {
         return paths;
     }
 
-    /** Number of searches so far. */
+    /** Returns how many path searches have run, not counting cache hits. */
     public long searches() {
         return searches.sum();
     }
@@ -236,7 +245,10 @@ public final class OverlayPicture {
         return paths;
     }
 
-    /** The nearest vertex that paths continue from. Draining ones come last. */
+    /**
+     * Returns the next vertex that Dijkstra's algorithm settles. Draining vertices come last, so that paths avoid
+     * them.
+     */
     private int nearest(long[] costs, boolean[] done) {
         int nearest = NONE;
         for (int vertex = 0; vertex < costs.length; vertex++) {
@@ -261,17 +273,17 @@ public final class OverlayPicture {
         return hops;
     }
 
-    /** Cost of a path extended by a link. */
+    /** Returns the cost of a path after appending a link. */
     public long extended(long pathCost, long linkCost) {
         return algebra.extend(pathCost, (int) linkCost);
     }
 
-    /** Order of path costs, better ones first. */
+    /** Compares two path costs, ordering the better one first. */
     public int compare(long one, long other) {
         return algebra.better(one, other) ? -1 : algebra.better(other, one) ? 1 : 0;
     }
 
-    /** Whether the cost means that there is no path. */
+    /** Returns whether a path cost means that no path exists. */
     public boolean unreachable(long cost) {
         return cost == algebra.unreachable();
     }

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the node's events, and the differences between two states of its link-state database, to the {@link Feed}. So readers
- * see rewirings of the whole overlay. Called by one thread.
+ * Writes to the {@link Feed} both the node's own events and the changes in its link-state database, so that readers
+ * see the rewirings of the whole overlay. Only one thread may call {@link #look}.
  */
 public final class OverlayWatch implements NodeListener {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
@@ -36,11 +36,14 @@ public final class OverlayWatch implements NodeListener {
     }
 
     private String name(String peer) {
-        // Unknown callers are named by their address, which must stay complete.
+        // A peer that is not yet authenticated is identified by its address, which must not be shortened like an id.
         return names.getOrDefault(peer, ID.matcher(peer).matches() ? OverlayPicture.brief(peer) : peer);
     }
 
-    /** Adds the changes since the last picture to the feed. The same picture costs no time. */
+    /**
+     * Adds the wiring changes since the previous snapshot to the feed. Returns immediately if the snapshot is the
+     * same.
+     */
     public void look(OverlayPicture picture) {
         if (picture == last) {
             return;

@@ -4,19 +4,19 @@ import egoist.node.view.OverlayPicture.Path;
 import java.util.OptionalLong;
 
 /**
- * The costs of a node's paths, which its wiring should minimise (EGOIST, CoNEXT 2008, section 2.2), and those of direct
- * connections.
+ * The costs of a node's overlay paths, which its wiring should minimise (EGOIST, CoNEXT 2008, section 2.2), and those
+ * of its direct connections.
  *
- * @param reachable live members with a path
- * @param unreachable live members without a path
- * @param mean mean cost of these paths, in the unit of the metric
- * @param meanDirect mean cost of direct connections to all live members with a known round trip; for the metric delay only
- * @param shorter members whose path costs less than the direct connection by a tenth and 5 ms
+ * @param reachable the number of live members with a path
+ * @param unreachable the number of live members without a path
+ * @param mean the mean cost of the paths, in the unit of the metric
+ * @param meanDirect the mean cost of the direct connections to all measured live members; only for the metric delay
+ * @param shorter the number of members whose path beats the direct connection by at least 10% and 5 ms
  */
 public record PathCosts(int reachable, int unreachable, OptionalLong mean, OptionalLong meanDirect, int shorter) {
     private static final long WORTH_MICROS = 5_000;
 
-    /** Costs of the observing node. All are zero for a bootstrap node, which has no links. */
+    /** Computes the costs of the observing node. A bootstrap node has no links, and therefore no paths. */
     public static PathCosts of(OverlayPicture picture, String metric) {
         if (picture.vertices().isEmpty() || !picture.vertices().get(0).self()) {
             return new PathCosts(0, 0, OptionalLong.empty(), OptionalLong.empty(), 0);
@@ -57,7 +57,10 @@ public record PathCosts(int reachable, int unreachable, OptionalLong mean, Optio
         return path <= direct * 0.9 && direct - path >= WORTH_MICROS;
     }
 
-    /** Cost of the direct connection, for the metric delay: the smoothed cost of a link from the observing node. */
+    /**
+     * Returns the smoothed cost of the direct connection. It is known only from the observing node and for the metric
+     * delay.
+     */
     public static OptionalLong direct(OverlayPicture picture, int from, int to, String metric) {
         boolean ours = picture.vertices().get(from).self() && from != to;
         long cost = picture.vertices().get(to).cost();

@@ -8,8 +8,8 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For each member, the time since when its best path is the same, and the number of changes, as observed by periodic updates.
- * One thread updates, all threads read.
+ * Tracks when the best path to each member last changed, and counts the changes, by comparing periodic snapshots.
+ * Thread-safe.
  */
 public final class PathHistory {
     private Map<String, Way> ways = Map.of();
@@ -18,7 +18,9 @@ public final class PathHistory {
 
     private record Way(List<String> hops, long sinceMillis) {}
 
-    /** Compares the best paths with those of the last picture. The same picture costs no time. */
+    /**
+     * Compares the best paths with those of the previous snapshot. Returns immediately if the snapshot is the same.
+     */
     public synchronized void look(OverlayPicture picture, long nowMillis) {
         if (picture == last) {
             return;
@@ -39,14 +41,14 @@ public final class PathHistory {
         ways = now;
     }
 
-    /** Number of replaced, lost and recovered paths to known members. */
+    /** Returns how often a path to a known member was replaced, lost or recovered. */
     public synchronized long changes() {
         return changes;
     }
 
     /**
-     * Time at which the present path to that member was first observed, in milliseconds since 1970; empty before the first
-     * update.
+     * Returns when the current path to a member was first observed, in milliseconds since 1970; empty if no snapshot
+     * has included the member.
      */
     public synchronized OptionalLong sinceMillis(String id) {
         Way way = ways.get(id);

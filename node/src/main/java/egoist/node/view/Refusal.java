@@ -1,11 +1,11 @@
 package egoist.node.view;
 
 /**
- * A refusal between this node and another one. The time between attempts grows.
+ * A connection that this node or the other end refused. It is retried with growing back-off.
  *
- * @param address called address, {@code host:port}
- * @param reason a few words joined by dashes from a small set
- * @param text one sentence: who refused whom and why
- * @param againSeconds time until the next attempt
+ * @param address the dialled address, as {@code host:port}
+ * @param reason a hyphenated code from a small fixed set
+ * @param text a sentence that states which side refused and why
+ * @param againSeconds the time until the next attempt
  */
 public record Refusal(String address, String reason, String text, long againSeconds) {}

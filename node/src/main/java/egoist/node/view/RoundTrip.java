@@ -5,15 +5,16 @@ import egoist.node.view.OverlayPicture.Path;
 import java.util.Optional;
 
 /**
- * The best known round trip between two nodes.
+ * The best available estimate of the round-trip time between two nodes.
  *
- * @param how {@code measured} by this node, {@code announced} by one of the two, or {@code path} for the overlay's path in both
- *     directions
+ * @param how the source: {@code measured} by this node, {@code announced} by one of the two, or {@code path} for the
+ *     sum of the overlay paths in both directions
  */
 public record RoundTrip(long micros, String how) {
 
     /**
-     * The best known value; empty if there is none. Round trips between two other nodes are known for the metric delay only.
+     * Returns the best available estimate, if there is one. Estimates between two other nodes exist only for the
+     * metric delay.
      */
     public static Optional<RoundTrip> between(OverlayPicture picture, int from, int to, String metric) {
         if (from == to) {

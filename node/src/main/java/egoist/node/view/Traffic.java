@@ -4,13 +4,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counters of the sockets since the start. All keys come from small fixed sets.
+ * The transport's counters since startup. All keys come from small fixed sets.
  *
  * @param rejected rejected input by reason
  * @param bytesIn received control bytes by class of message
  * @param bytesOut sent control bytes by class of message
  * @param handshakes TLS handshakes by result
- * @param connections open connections
+ * @param connections the number of open connections
  */
 public record Traffic(
         Map<String, Long> rejected,

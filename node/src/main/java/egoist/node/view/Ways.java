@@ -6,11 +6,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The best path to a member over each own link, best first, to explain the path in use. No path leads back over this node. */
+/**
+ * Computes the alternative paths (<em>ways</em>) to a member: the best path through each outgoing link of the
+ * observing node. No path passes through that node again.
+ */
 public final class Ways {
     private Ways() {}
 
-    /** The paths from the observing node to the vertex at that position. */
+    /** Returns the alternative paths to the vertex with that index, best first. */
     public static List<Path> to(OverlayPicture picture, int destination) {
         List<Path> ways = new ArrayList<>();
         for (Arc first : picture.links(0)) {

@@ -7,10 +7,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * The members that a rule applies to, given by names or first digits of ids.
+ * The members that a rule applies to, given by names or id prefixes.
  *
- * @param everybody whether it applies to all members
- * @param members the members otherwise; may be empty
+ * @param everybody whether the rule applies to all members
+ * @param members the names and id prefixes if {@code everybody} is false; may be empty
  */
 public record Audience(boolean everybody, List<String> members) {
     public static final Audience ALL = new Audience(true, List.of());
@@ -19,7 +19,10 @@ public record Audience(boolean everybody, List<String> members) {
     private static final String ALL_TEXT = "all";
     private static final String NOBODY_TEXT = "nobody";
 
-    /** Syntax of other rules, wildcards, negations and IP addresses, all of which would otherwise pass for names. */
+    /**
+     * Matches words that would otherwise be mistaken for names: parts of other rules, wildcards, negations and IP
+     * addresses.
+     */
     private static final Pattern NOT_A_NAME =
             Pattern.compile("(?i)to|[-!].*|.*[=<>:;*?/|\\[\\]{}\"].*|[0-9]{1,3}(\\.[0-9]{1,3}){3}");
 
@@ -69,7 +72,7 @@ public record Audience(boolean everybody, List<String> members) {
     /**
      * Returns whether the rule applies to a member.
      *
-     * @param means whether a name or id prefix means that member
+     * @param means tests whether a name or id prefix refers to that member
      */
     public boolean admits(Predicate<String> means) {
         return everybody || members.stream().anyMatch(means);

@@ -3,18 +3,18 @@ package egoist.node.stream.rule;
 import egoist.node.Endpoint;
 
 /**
- * A service of this machine that members may use.
+ * A local service that members may connect to.
  *
- * @param service its number for others
- * @param at where it listens
- * @param to who may use it
+ * @param service the port number under which members request the service
+ * @param at the address that the service listens on
+ * @param to the members that may use the service
  * @param proxyProtocol whether each connection starts with a PROXY protocol header that identifies the member
  */
 public record Exposure(int service, Endpoint at, Audience to, boolean proxyProtocol) {
     private static final String PROXY_PROTOCOL = "proxy-protocol";
     private static final String WRITTEN = "write '5432 to n1 n2' or '80=127.0.0.1:8080 to all'";
 
-    /** A service without a PROXY protocol header. */
+    /** Creates an exposure without a PROXY protocol header. */
     public Exposure(int service, Endpoint at, Audience to) {
         this(service, at, to, false);
     }

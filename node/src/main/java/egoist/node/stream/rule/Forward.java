@@ -3,16 +3,16 @@ package egoist.node.stream.rule;
 import egoist.node.Endpoint;
 
 /**
- * A port of this machine that leads to a member's service.
+ * A local port that is forwarded to a member's service.
  *
- * @param listen where applications connect
- * @param to the service
- * @param direct whether its streams never use a relay
+ * @param listen the address that applications connect to
+ * @param to the member and its service
+ * @param direct whether the streams must never use a relay
  */
 public record Forward(Endpoint listen, Target to, boolean direct) {
     private static final String WRITTEN = "write '5432 -> db1:5432'";
 
-    /** A forward that uses the best route. */
+    /** Creates a forward that uses the best route, whether direct or relayed. */
     public Forward(Endpoint listen, Target to) {
         this(listen, to, false);
     }

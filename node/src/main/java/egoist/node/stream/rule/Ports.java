@@ -4,7 +4,7 @@ import egoist.node.Endpoint;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses ports. */
+/** Parses the ports, addresses and trailing options in stream rules. */
 final class Ports {
     private static final int LAST = 65_535;
     private static final String LOOPBACK = "127.0.0.1";
@@ -30,7 +30,12 @@ final class Ports {
         return new Endpoint(LOOPBACK, port);
     }
 
-    /** @param in the text that contains the port, and {@code written} its syntax, both for messages */
+    /**
+     * Parses a port number.
+     *
+     * @param in the whole rule, for error messages
+     * @param written a hint on the rule's syntax, for error messages
+     */
     static int port(String text, String in, String written) {
         String digits = text.strip();
         int port = digits.matches("[0-9]{1,5}") ? Integer.parseInt(digits) : -1;
@@ -41,7 +46,7 @@ final class Ports {
         return port;
     }
 
-    /** A port without a host is on loopback. */
+    /** Parses {@code host:port}, or a port alone, which means that port on loopback. */
     static Endpoint endpoint(String text, String in, String written) {
         int colon = text.lastIndexOf(':');
         if (colon < 0) {

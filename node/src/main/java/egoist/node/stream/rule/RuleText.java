@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** Splits the text of a setting into rules. Commas and line breaks separate them. */
 final class RuleText {
-    /** YAML keeps comments inside a block of lines as text. */
+    /** Matches a comment. Comments must be removed here because YAML keeps them as text inside a block scalar. */
     private static final Pattern COMMENT = Pattern.compile("(?m)(^|\\h)#.*$");
 
     private RuleText() {}

@@ -12,13 +12,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All rules for streams.
+ * All stream rules of a node.
  *
- * @param expose services that members may use at this node
- * @param forward services of members that local applications can use
- * @param socks port of the proxy that reaches members by name, or null
- * @param relay members that this node relays for
- * @param limits bounds on streams
+ * @param expose the local services that members may use
+ * @param forward the local ports that are forwarded to members' services
+ * @param socks the address of the SOCKS proxy that reaches members by name, or null
+ * @param relay the members that this node relays for
+ * @param limits the limits on streams
  */
 public record StreamRules(
         List<Exposure> expose,
@@ -35,26 +35,26 @@ public record StreamRules(
     }
 
     /**
-     * Bounds on streams.
+     * Limits on streams.
      *
-     * @param streams streams that start or end here at a time
-     * @param relayed relayed circuits at a time
-     * @param relayKbits relayed kbit/s
+     * @param streams the maximum number of concurrent streams that start or end at this node
+     * @param relayed the maximum number of concurrent relayed circuits
+     * @param relayKbits the maximum rate of relayed traffic, in kbit/s
      * @param routeWait how long a stream waits for a route before it is reset
      */
     public record Limits(int streams, int relayed, int relayKbits, Duration routeWait) {
         public static final Limits USUAL = new Limits(1024, 256, 100_000);
 
-        /** The same with the default wait for a route, 15 minutes. */
+        /** Creates limits with the default wait for a route, 15 minutes. */
         public Limits(int streams, int relayed, int relayKbits) {
             this(streams, relayed, relayKbits, Duration.ofMinutes(15));
         }
     }
 
     /**
-     * Parses rules as settings contain them.
+     * Parses the settings {@code expose}, {@code forward}, {@code socks} and {@code relay}.
      *
-     * @param relay empty for the default: nodes that use streams also relay
+     * @param relay empty for the default: a node with a forward or a proxy relays for all members
      * @throws IllegalArgumentException if a rule is invalid; the message says why
      */
     public static StreamRules of(String expose, String forward, String socks, String relay, Limits limits) {
@@ -64,7 +64,11 @@ public record StreamRules(
         return new StreamRules(exposed, forwards, proxy, relay(relay, !forwards.isEmpty() || proxy != null), limits);
     }
 
-    /** @throws IllegalArgumentException if a rule is invalid; the message says why */
+    /**
+     * Parses the setting {@code expose}.
+     *
+     * @throws IllegalArgumentException if a rule is invalid; the message says why
+     */
     public static List<Exposure> exposed(String text) {
         List<Exposure> all = RuleText.split(text, "\\sto(?!\\S)").stream()
                 .map(Exposure::parse)
@@ -76,7 +80,11 @@ public record StreamRules(
         return all;
     }
 
-    /** @throws IllegalArgumentException if a rule is invalid; the message says why */
+    /**
+     * Parses the setting {@code forward}.
+     *
+     * @throws IllegalArgumentException if a rule is invalid; the message says why
+     */
     public static List<Forward> forwards(String text) {
         List<Forward> all =
                 RuleText.split(text, "->").stream().map(Forward::parse).toList();
@@ -86,7 +94,11 @@ public record StreamRules(
         return all;
     }
 
-    /** @throws IllegalArgumentException if a rule is invalid; the message says why */
+    /**
+     * Parses the setting {@code socks}; returns null if it is blank.
+     *
+     * @throws IllegalArgumentException if the address is invalid or not on loopback
+     */
     public static @Nullable Endpoint proxy(String text) {
         if (text.isBlank()) {
             return null;
@@ -99,7 +111,12 @@ public record StreamRules(
         return at;
     }
 
-    /** @throws IllegalArgumentException if a rule is invalid; the message says why */
+    /**
+     * Parses the setting {@code relay}.
+     *
+     * @param usesOthers whether the node has a forward or a proxy, in which case a blank text means all members
+     * @throws IllegalArgumentException if the text is invalid; the message says why
+     */
     public static Audience relay(String text, boolean usesOthers) {
         return switch (text.strip().toLowerCase(Locale.ROOT)) {
             case "" -> usesOthers ? Audience.ALL : Audience.NOBODY;
@@ -109,7 +126,7 @@ public record StreamRules(
         };
     }
 
-    /** Whether only programs of this machine reach that address. */
+    /** Returns whether the address is a loopback address, which only local programs can reach. */
     public static boolean isLoopback(Endpoint at) {
         return at.host().equals("localhost")
                 || at.host().equals("::1")
@@ -121,7 +138,7 @@ public record StreamRules(
         return all.stream().map(key).filter(one -> !seen.add(one)).findFirst();
     }
 
-    /** Whether any rule concerns streams. */
+    /** Returns whether the node exposes, forwards, proxies and relays nothing. */
     public boolean isEmpty() {
         return expose.isEmpty() && forward.isEmpty() && socks == null && relay.equals(Audience.NOBODY);
     }

@@ -3,13 +3,17 @@ package egoist.node.stream.rule;
 /**
  * A service of a member.
  *
- * @param member its name, or the first digits of its id
- * @param service a number that it exposes
+ * @param member the member's name or id prefix
+ * @param service the port number under which the member exposes the service
  */
 public record Target(String member, int service) {
     private static final String WRITTEN = "a member and a port it exposes, like db1:5432";
 
-    /** @throws IllegalArgumentException if the text is invalid; the message says why */
+    /**
+     * Parses {@code member:port}.
+     *
+     * @throws IllegalArgumentException if the text is invalid; the message says why
+     */
     public static Target parse(String text) {
         int colon = text.lastIndexOf(':');
         if (colon < 1 || text.substring(0, colon).isBlank()) {

@@ -1,4 +1,9 @@
-/** The operator's rules for streams: who may use which service, and where each port leads. Plain logic without sockets. */
+/**
+ * The operator's rules for streams, as immutable values with their parsers.
+ * {@link egoist.node.stream.rule.StreamRules} holds each {@code Exposure} (a local service and the {@code Audience}
+ * that may use it) and each {@code Forward} (a local port and its {@code Target}). {@code RuleText} and {@code Ports}
+ * help to parse them. The package opens no sockets, and does not resolve names to members.
+ */
 @NullMarked
 package egoist.node.stream.rule;
 

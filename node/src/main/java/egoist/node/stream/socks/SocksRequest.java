@@ -9,7 +9,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** What an application asks a proxy for, and the answers it understands. Reads no byte more than belongs to the request. */
+/**
+ * Reads a SOCKS 5 request and writes the replies. Never reads past the end of the request, so the application's data
+ * stays in the stream.
+ */
 public final class SocksRequest {
     private static final int VERSION = 5;
     private static final int NO_SECRET = 0;
@@ -23,7 +26,7 @@ public final class SocksRequest {
 
     private SocksRequest() {}
 
-    /** What became of a request; its number is what travels. */
+    /** The SOCKS reply codes (RFC 1928, section 6). */
     public enum Reply {
         REACHED(0),
         FAILED(1),
@@ -41,7 +44,10 @@ public final class SocksRequest {
         }
     }
 
-    /** The application asks for something this proxy does not do, and was told so. */
+    /**
+     * Thrown when the application requests something that this proxy does not support, after the error reply has been
+     * sent.
+     */
     public static final class Unfit extends IOException {
         Unfit(String message) {
             super(message);
@@ -49,15 +55,16 @@ public final class SocksRequest {
     }
 
     /**
-     * Greets the application and reads what it wants.
+     * Negotiates the authentication method and reads the request.
      *
-     * @throws Unfit if that is not a connection to a name
-     * @throws IOException if it speaks something else, or goes
+     * @throws Unfit if the request is not an unauthenticated CONNECT to a name
+     * @throws IOException if the client does not speak SOCKS 5, or disconnects
      */
     public static Target read(InputStream from, OutputStream to) throws IOException {
         DataInputStream in = new DataInputStream(from);
         if (in.readUnsignedByte() != VERSION) {
-            throw new IOException("speaks no SOCKS 5"); // a page in a browser, say, which gets no answer
+            // for example an HTTP request from a web page, which gets no reply
+            throw new IOException("speaks no SOCKS 5");
         }
         byte[] methods = new byte[in.readUnsignedByte()];
         in.readFully(methods);
@@ -115,7 +122,7 @@ public final class SocksRequest {
         throw new Unfit(why);
     }
 
-    /** Tells the application what came of it. */
+    /** Sends a reply to the application. */
     public static void write(Reply reply, OutputStream to) throws IOException {
         to.write(new byte[] {VERSION, (byte) reply.number, 0, IPV4, 0, 0, 0, 0, 0, 0});
     }

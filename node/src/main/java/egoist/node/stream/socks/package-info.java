@@ -1,4 +1,4 @@
-/** The proxy that applications of this machine reach members through by name (SOCKS 5, RFC 1928). */
+/** The wire format of the SOCKS 5 proxy (RFC 1928), through which local applications reach members by name. */
 @NullMarked
 package egoist.node.stream.socks;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Finds the words in valid rules that may not mean the intended member. */
+/** Finds the names and id prefixes in valid rules that may not refer to the intended member. */
 public final class RuleWarnings {
     private RuleWarnings() {}
 
@@ -18,9 +18,10 @@ public final class RuleWarnings {
     private record Word(String text, String rule) {}
 
     /**
-     * Returns one line for each word that means no member or is a short id prefix, and for a forward that the proxy hides.
+     * Returns a warning for each name that matches no member, each short id prefix, and each forward on the proxy's
+     * port.
      *
-     * @param problem returns why a word means no member
+     * @param problem returns the reason why a name or id prefix matches no member, if it does not
      */
     public static List<String> of(StreamRules rules, List<Member> members, Function<String, Optional<String>> problem) {
         List<String> warnings = new ArrayList<>();
@@ -42,7 +43,7 @@ public final class RuleWarnings {
         return warnings;
     }
 
-    /** Returns a problem if no member has that name or id prefix. It serves where no node runs to resolve the word. */
+    /** Returns a warning if no member has that name or id prefix. Used when there is no running node to resolve it. */
     public static Optional<String> unknown(String word, List<Member> members) {
         if (members.stream()
                 .anyMatch(one -> NameMatching.same(one.name(), word) || NameMatching.isPrefix(word, one.id()))) {
