@@ -442,7 +442,7 @@ public final class Node implements NodeView, AutoCloseable {
             announcer.happened(NodeEvent.Kind.LEFT, "", "", "");
         } catch (ExecutionException | TimeoutException e) {
             announcer.happened(
-                    NodeEvent.Kind.WARNING, "", "leave", "left before its good-bye was sent to all partners");
+                    NodeEvent.Kind.WARNING, "", "leave", "left before all neighbours were notified");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -93,7 +93,7 @@ class AuthorityExchangeTest {
             for (int i = 0; i <= 3; i++) {
                 Path store = files(i).resolve("node.p12");
                 next.renew(Identity.load(store, PASSWORD), YEAR).store(store, PASSWORD);
-                assertTrue(overlay.nodes.get(i).readSecrets().contains("good until"));
+                assertTrue(overlay.nodes.get(i).readSecrets().contains("valid until"));
             }
             for (Node node : overlay.nodes) {
                 Await.until(
@@ -101,7 +101,7 @@ class AuthorityExchangeTest {
             }
             for (int i = 0; i <= 3; i++) {
                 next.writeCertificate(files(i).resolve("ca.crt"));
-                assertTrue(overlay.nodes.get(i).readSecrets().contains("1 counts now"));
+                assertTrue(overlay.nodes.get(i).readSecrets().contains("1 is trusted now"));
             }
             overlay.start(settings(overlay, 4, next));
             overlay.await("a newcomer who knows the new authority alone", LONG, overlay::whole);

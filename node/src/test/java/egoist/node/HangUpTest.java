@@ -59,7 +59,7 @@ class HangUpTest {
 
             write("name: hung\nlinks: {exclude: n7, bias: n8=bad}\n");
             signal(process, "HUP");
-            await("the former one stays valid");
+            await("the previous one stays in effect");
             assertTrue(answer(map + "v1/config").contains("\"links.exclude\",\"value\":\"n7\""), "nothing has changed");
             signal(process, "TERM");
             assertTrue(
@@ -92,7 +92,7 @@ class HangUpTest {
             write("name: hung\nlinks: {bias: n8=bad}\n");
             List<String> refused = reload(api);
             assertEquals("1", refused.get(0));
-            assertTrue(refused.get(1).contains("the former one stays valid"), refused.toString());
+            assertTrue(refused.get(1).contains("the previous one stays in effect"), refused.toString());
         } finally {
             process.destroyForcibly();
         }

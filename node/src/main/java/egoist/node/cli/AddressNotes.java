@@ -62,16 +62,17 @@ final class AddressNotes {
                 .toList();
         if (!everywhere && config.advertised().isEmpty() && !elsewhere.isEmpty()) {
             notes.add(
-                    "it listens on loopback alone and joins through " + text(elsewhere)
-                            + ": nodes on other machines cannot reach it; leave 'listen' out, or give an address that they can reach");
+                    "the node listens only on loopback but joins through " + text(elsewhere)
+                            + ": nodes on other machines cannot reach it; omit 'listen', or specify an address that"
+ + " they can reach");
         }
         boolean inside = announced.stream().allMatch(one -> isPrivate(one.host()));
         boolean outside = elsewhere.stream().anyMatch(one -> !isPrivate(one.host()));
         if (everywhere && inside && outside) {
-            notes.add("all of " + text(announced) + " are private addresses, and it joins through " + text(elsewhere)
+            notes.add("all of " + text(announced) + " are private addresses, and the node joins through " + text(elsewhere)
                     + ": nodes outside can reach this one only if its port "
                     + config.listen().port()
-                    + " is forwarded; 'advertise' takes both addresses, the outer one first");
+                    + " is forwarded; list both addresses in 'advertise', the public one first");
         }
         return notes;
     }

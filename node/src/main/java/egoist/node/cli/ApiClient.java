@@ -86,7 +86,7 @@ final class ApiClient {
                 throw new UserError(ExitCodes.ERROR, document.path("error").asString(response.body()));
             }
             if (document.path("version").asInt(0) != VERSION) {
-                throw new UserError(ExitCodes.ERROR, endpoint + " has another version than " + VERSION);
+                throw new UserError(ExitCodes.ERROR, endpoint + " uses an API version other than " + VERSION);
             }
             return document;
         } catch (JacksonException e) {

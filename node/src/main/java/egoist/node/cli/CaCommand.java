@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /** Groups the commands that manage the overlay's certificate authority. */
 @Command(
         name = "ca",
-        description = "Creates the authority of an overlay, and certificates for its nodes.",
+        description = "Creates an overlay's certificate authority and issues node certificates.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {CaCreateCommand.class, CaIssueCommand.class, CaRenewCommand.class},

@@ -19,7 +19,8 @@ import picocli.CommandLine.Spec;
 /** Creates the certificate authority of an overlay. */
 @Command(
         name = "create",
-        description = "Creates the authority of an overlay: keep ca.p12, and copy ca.crt to every node.",
+        description = "Creates an overlay's certificate authority. Keep ca.p12 secret, and copy ca.crt to every"
+ + " node.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -34,7 +35,7 @@ public final class CaCreateCommand implements Callable<Integer> {
     @Option(names = "--overlay", required = true, paramLabel = "NAME", description = "Name of the overlay.")
     private String overlay;
 
-    @Option(names = "--out", required = true, paramLabel = "DIRECTORY", description = "Directory for its files.")
+    @Option(names = "--out", required = true, paramLabel = "DIRECTORY", description = "Directory for the authority's files.")
     private Path directory;
 
     @Option(
@@ -47,7 +48,7 @@ public final class CaCreateCommand implements Callable<Integer> {
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "File with the key store's password; created if left out.")
+            description = "File with the key store's password; generated if omitted.")
     private @Nullable Path passwordFile;
 
     @Override

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 /** Issues a new certificate for a node's existing key. */
 @Command(
         name = "renew",
-        description = "Creates a new certificate for a node from 'ca issue'. Its key, id and password stay the same.",
+        description = "Renews a certificate created by 'ca issue'. The node's key, id and password stay the same.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {

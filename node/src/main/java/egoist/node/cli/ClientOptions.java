@@ -16,14 +16,14 @@ final class ClientOptions {
     @Option(
             names = "--api",
             paramLabel = "HOST:PORT",
-            description = "Pages of the node to ask (default: $EGOIST_API, else 127.0.0.1:61224).")
+            description = "Address of the node's HTTP API (default: $EGOIST_API, else 127.0.0.1:61224).")
     private @Nullable String api;
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "5",
-            description = "Seconds to wait for an answer (default: ${DEFAULT-VALUE}).")
+            description = "Seconds to wait for a response (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 
     private @Nullable ApiClient client;

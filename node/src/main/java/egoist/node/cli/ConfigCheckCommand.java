@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Runs the checks that a node runs at startup, without starting a node. */
 @Command(
         name = "check",
-        description = "Checks the configuration like a start, and prints who may reach what. Starts nothing.",
+        description = "Validates the configuration without starting a node, and prints the access rules.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node config check -c node.yaml", "  EGOIST_K=8 egoist node config check"})
@@ -39,7 +39,7 @@ public final class ConfigCheckCommand implements Callable<Integer> {
             names = "--format",
             paramLabel = "table|json",
             defaultValue = "table",
-            description = "For people, or for programs (default: ${DEFAULT-VALUE}).")
+            description = "Output format (default: ${DEFAULT-VALUE}).")
     private Reading.Layout format;
 
     @Override

@@ -17,8 +17,9 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "keys",
         description =
-                "Lists every setting with its default, and whether a running node reloads it on SIGHUP. The flag is"
-                        + " --KEY, the variable EGOIST_ and the key in capitals, with _ for dots and hyphens.",
+                "Lists every setting, its default, and whether a running node reloads it on SIGHUP. A"
+ + " setting's flag is --KEY. Its environment variable is EGOIST_ followed by the key in"
+ + " upper case, with _ for dots and hyphens.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -35,7 +36,7 @@ public final class ConfigKeysCommand implements Callable<Integer> {
             names = "--format",
             paramLabel = "table|json",
             defaultValue = "table",
-            description = "For people, or for programs (default: ${DEFAULT-VALUE}).")
+            description = "Output format (default: ${DEFAULT-VALUE}).")
     private Reading.Layout format;
 
     @Override

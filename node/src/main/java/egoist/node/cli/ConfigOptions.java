@@ -35,15 +35,16 @@ final class ConfigOptions {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "The YAML file (default: $EGOIST_CONFIG, else none).")
+            description = "YAML configuration file (default: $EGOIST_CONFIG, else none).")
     private @Nullable Path file;
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
             description =
-                    "Overrides one setting of the file and the environment; may be repeated. Each setting also has a flag"
-                            + " of its own, such as --listen or --protocol.ping: 'egoist node config keys' lists them.")
+                    "Overrides one setting from the file or the environment; may be repeated. Each setting"
+ + " also has a flag of its own, such as --listen or --protocol.ping: 'egoist node config"
+ + " keys' lists them.")
     private List<String> sets = new ArrayList<>();
 
     ConfigOptions(Map<String, String> environment) {
@@ -105,7 +106,7 @@ final class ConfigOptions {
                     ExitCodes.USAGE,
                     "the configuration is invalid\n\n" + InvalidConfigException.text(read.problems())
                             + "; 'egoist node explain "
-                            + read.problems().get(0).code().id() + "' says more");
+                            + read.problems().get(0).code().id() + "' gives details");
         }
         return read.value();
     }

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Prints every effective setting. */
 @Command(
         name = "show",
-        description = "Prints every effective setting. Secrets are in separate files; only their names are shown.",
+        description = "Prints the effective value of every setting. Secret files are shown by path only.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -36,14 +36,14 @@ public final class ConfigShowCommand implements Callable<Integer> {
 
     @Option(
             names = "--origin",
-            description = "Also the origin of each value, and whether a running node reloads it on SIGHUP.")
+            description = "Also print where each value comes from, and whether a running node reloads it on SIGHUP.")
     private boolean origin;
 
     @Option(
             names = "--format",
             paramLabel = "table|json",
             defaultValue = "table",
-            description = "For people, or for programs (default: ${DEFAULT-VALUE}).")
+            description = "Output format (default: ${DEFAULT-VALUE}).")
     private Reading.Layout format;
 
     @Override

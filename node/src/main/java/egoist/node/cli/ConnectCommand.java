@@ -26,7 +26,8 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "connect",
         description =
-                "Joins standard input and output to a member's service, through the running node's proxy ('socks').",
+                "Connects standard input and output to a member's service through the running node's"
+ + " SOCKS proxy (setting 'socks').",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -61,7 +62,7 @@ public final class ConnectCommand implements Callable<Integer> {
             join(socket);
             return ExitCodes.OK;
         } catch (IOException e) {
-            throw new UserError(ExitCodes.ERROR, to + ": " + text(e) + "; the node's log says more");
+            throw new UserError(ExitCodes.ERROR, to + ": " + text(e) + "; see the node's log for details");
         }
     }
 
@@ -87,7 +88,7 @@ public final class ConnectCommand implements Callable<Integer> {
         String said = String.valueOf(e.getMessage());
         return switch (said) {
             case "SOCKS: Connection not allowed by ruleset" -> "it is not exposed to this node";
-            case "SOCKS: Host unreachable" -> "no member, or more than one, is called that";
+            case "SOCKS: Host unreachable" -> "that name matches no member, or more than one";
             case "SOCKS: Network unreachable" -> "there is no route to that member";
             case "SOCKS: Connection refused" -> "the service does not answer";
             default -> said;

@@ -39,7 +39,7 @@ public final class DecodeCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FILE",
-            description = "File of frames, each with its length in 4 bytes and a message; - for standard input.")
+            description = "File of frames, each a 4-byte length followed by a message; - for standard input.")
     private String file;
 
     @Override

@@ -42,8 +42,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "dev",
         description =
-                "Runs a bootstrap node and some nodes in one process on the loopback interface, with emulated delays"
-                        + " between them, and prints the address of the live map. For trials.",
+                "Runs a trial overlay in one process: a bootstrap node and several nodes on the loopback"
+ + " interface, with emulated delays between them. Prints the address of the live map.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node dev", "  egoist node dev --nodes 12 --k 3 --api-port 0"})
@@ -68,36 +68,35 @@ public final class DevCommand implements Callable<Integer> {
             names = "--k",
             paramLabel = "K",
             defaultValue = "2",
-            description = "Links of each node (default: ${DEFAULT-VALUE}).")
+            description = "Number of links per node (default: ${DEFAULT-VALUE}).")
     private int degree;
 
     @Option(
             names = "--epoch",
             paramLabel = "DURATION",
             defaultValue = "10s",
-            description = "Time between two decisions (default: ${DEFAULT-VALUE}).")
+            description = "Time between rewiring decisions (default: ${DEFAULT-VALUE}).")
     private String epoch;
 
     @Option(
             names = "--policy",
             paramLabel = "NAME",
             defaultValue = "best-response",
-            description = "Policy that chooses their links, or a jar or Java file that has one (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "Policy that chooses the links: a name, or a jar or Java file (default: ${DEFAULT-VALUE}).")
     private String policy;
 
     @Option(
             names = "--api-port",
             paramLabel = "PORT",
             defaultValue = "" + NodeFormat.API_PORT,
-            description = "Port of the live map; 0 for any free one (default: ${DEFAULT-VALUE}).")
+            description = "Port of the live map; 0 for any free port (default: ${DEFAULT-VALUE}).")
     private int apiPort;
 
     @Option(
             names = "--for",
             paramLabel = "SECONDS",
             defaultValue = "0",
-            description = "Time after which it stops; 0 for never (default: ${DEFAULT-VALUE}).")
+            description = "Stop after this many seconds; 0 runs until interrupted (default: ${DEFAULT-VALUE}).")
     private long seconds;
 
     private final List<Node> running = new ArrayList<>();
@@ -166,8 +165,8 @@ public final class DevCommand implements Callable<Integer> {
             out.println("a bootstrap node and " + nodes + " nodes run on 127.0.0.1, k " + degree + ", epoch " + epoch);
             out.println("  live map  http://127.0.0.1:" + pages.port() + "/");
             out.println("  a page    " + streams.address()
-                    + " here, which n1 brings from n2: straight at first, and over n3 when that"
-                    + " has proved to be faster");
+                    + " is served by n2 and forwarded by n1: directly at first, then through n3 once that"
+ + " proves faster");
             out.println("  try       egoist node why n2 --api 127.0.0.1:" + pages.port());
             out.println("            egoist node streams --api 127.0.0.1:" + pages.port());
             out.println(
@@ -241,7 +240,7 @@ public final class DevCommand implements Callable<Integer> {
             }
         }
         if (trouble != null) {
-            spec.commandLine().getErr().println("egoist node: " + data + " is left over: " + FileTrouble.text(trouble));
+            spec.commandLine().getErr().println("egoist node: " + data + " could not be deleted: " + FileTrouble.text(trouble));
         }
     }
 

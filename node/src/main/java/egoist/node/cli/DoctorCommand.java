@@ -34,7 +34,7 @@ public final class DoctorCommand implements Callable<Integer> {
             names = "--format",
             paramLabel = "table|json",
             defaultValue = "table",
-            description = "For people, or for programs (default: ${DEFAULT-VALUE}).")
+            description = "Output format (default: ${DEFAULT-VALUE}).")
     private Reading.Layout format;
 
     @Override

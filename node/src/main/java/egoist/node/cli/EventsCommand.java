@@ -29,12 +29,13 @@ public final class EventsCommand implements Callable<Integer> {
             names = "--format",
             paramLabel = "table|json",
             defaultValue = "table",
-            description = "For people, or one JSON document a line (default: ${DEFAULT-VALUE}).")
+            description = "Output format; json with -f prints one object per line (default: ${DEFAULT-VALUE}).")
     private Reading.Layout format;
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Continue until interrupted, or until the node has been away for a minute.")
+            description = "Keep printing new events until interrupted, or until the node has been unreachable for a"
+ + " minute.")
     private boolean follow;
 
     @Override

@@ -64,7 +64,7 @@ final class Examination {
             tcp();
             udp();
         } else {
-            found(Verdict.OK, "ports", config.listen() + " is in use by " + config.name() + ", which runs");
+            found(Verdict.OK, "ports", config.listen() + " is in use by " + config.name() + ", which is running");
         }
         addresses();
         bootstraps();
@@ -110,7 +110,7 @@ final class Examination {
         List<Endpoint> reached = AddressNotes.announced(config);
         List<String> notes = AddressNotes.of(config, reached);
         if (notes.isEmpty()) {
-            found(Verdict.OK, "address", "others are told " + AddressNotes.text(reached));
+            found(Verdict.OK, "address", "advertised as " + AddressNotes.text(reached));
         }
         notes.forEach(note -> found(Verdict.NOTE, "address", note));
     }
@@ -122,7 +122,7 @@ final class Examination {
         for (Endpoint bootstrap : config.bootstraps()) {
             String trouble = trouble(bootstrap);
             boolean there = trouble.isEmpty();
-            found(there ? Verdict.OK : Verdict.NOTE, "bootstrap", bootstrap + (there ? " is there" : ": " + trouble));
+            found(there ? Verdict.OK : Verdict.NOTE, "bootstrap", bootstrap + (there ? " is reachable" : ": " + trouble));
         }
     }
 
@@ -143,7 +143,7 @@ final class Examination {
                 }
             }
         } catch (UnknownHostException e) {
-            why.add("there is no host of that name");
+            why.add("unknown host");
         }
         return why.toString();
     }
@@ -186,7 +186,7 @@ final class Examination {
             Identity identity = Secrets.identity(config);
             Instant ends = identity.certificate().getNotAfter().toInstant();
             Duration left = Duration.between(Instant.now(), ends);
-            String text = "certificate of " + identity.name() + " ends " + ends;
+            String text = "certificate of " + identity.name() + " expires " + ends;
             Verdict how = left.isNegative() ? Verdict.FAILED : left.compareTo(SOON) < 0 ? Verdict.NOTE : Verdict.OK;
             found(how, "certificate", text);
         } catch (IOException e) {

@@ -13,8 +13,9 @@ import picocli.CommandLine.Spec;
         name = "leave",
         description = {
             "Makes the node leave the overlay and stop. SIGTERM does the same.",
-            "It announces that it is leaving, forwards traffic until others have found other paths (protocol.drain),"
-                    + " says good-bye and stops. A second SIGTERM stops it at once."
+            "The node announces its departure, forwards traffic until others have found new paths"
+ + " (protocol.drain), notifies its neighbours and stops. A second SIGTERM stops it"
+ + " immediately."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -32,7 +33,7 @@ public final class LeaveCommand implements Callable<Integer> {
 
     @Option(
             names = "--restart",
-            description = "It restarts: for a minute, others keep it as a member without pinging it.")
+            description = "Announce a restart: other nodes keep this one as a member for a minute, without pinging it.")
     private boolean restart;
 
     @Override

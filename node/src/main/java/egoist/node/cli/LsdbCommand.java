@@ -11,13 +11,13 @@ import tools.jackson.databind.JsonNode;
 /** Prints the link-state database. */
 @Command(
         name = "lsdb",
-        description = "Prints the newest announcement of every origin, or of one.",
+        description = "Prints the link-state database: the latest announcement of every node, or of one.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node lsdb", "  egoist node lsdb n7 --format json"})
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class LsdbCommand extends Reading {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "ORIGIN", description = "Only the announcement of this node.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "ORIGIN", description = "Print only this node's announcement.")
     private @Nullable String origin;
 
     LsdbCommand() {

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 /** Writes the round-trip times between members as a matrix that the simulator can read. */
 @Command(
         name = "measurements",
-        description = "Collects the round trips between members in ms, for 'egoist sim run'.",
+        description = "Collects the round-trip times between members, in ms, as a matrix for 'egoist sim run'.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -39,8 +39,8 @@ public final class MeasurementsCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "File for the matrix, such as mine.csv; the names are written to mine.nodes.csv."
-                    + " If left out, the matrix is printed.")
+            description = "File for the matrix, such as mine.csv; the names are written to mine.nodes.csv. If"
+ + " omitted, the matrix is printed.")
     private @Nullable Path out;
 
     @Override

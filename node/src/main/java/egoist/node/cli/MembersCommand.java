@@ -13,20 +13,21 @@ import tools.jackson.databind.node.ObjectNode;
 /** Prints the members of the overlay. */
 @Command(
         name = "members",
-        description = "Prints the members of the overlay that this node knows.",
+        description = "Prints the members of the overlay known to this node.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node members", "  egoist node members --state failed --format json"})
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class MembersCommand extends Reading {
-    @Option(names = "--state", paramLabel = "alive|failed|left|denied", description = "Only members in this state.")
+    @Option(names = "--state", paramLabel = "alive|failed|left|denied", description = "List only members in this state.")
     private @Nullable State state;
 
     @Option(
             names = "--forget",
             paramLabel = "NAME",
             description =
-                    "Let that name mean another member than it did when a stream first went there; needs the token.")
+                    "Unpin a name from the member that it referred to when first used for a stream. Requires"
+ + " the API token.")
     private @Nullable String forgotten;
 
     @Mixin

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 /** Prints the node's links. */
 @Command(
         name = "neighbors",
-        description = "Prints the links of this node, and those of others to it.",
+        description = "Prints this node's outgoing and incoming links.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node neighbors", "  egoist node neighbors --format json"})

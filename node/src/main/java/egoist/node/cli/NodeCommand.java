@@ -58,11 +58,11 @@ import picocli.CommandLine.Spec;
         })
 public final class NodeCommand implements Runnable {
     private static final String INTRODUCTION = """
-        egoist node runs a real peer of an overlay, and asks a running one.
+        egoist node runs a node of an overlay, or queries a running node.
 
-          egoist node dev                   a bootstrap and five peers on this machine, to play with
-          egoist node start -c node.yaml    runs a peer until it is told to leave
-          egoist node status                how the peer on this machine is doing
+          egoist node dev                   runs a trial overlay of five nodes on this machine
+          egoist node start -c node.yaml    runs a node until it is stopped
+          egoist node status                shows the state of the node on this machine
 
         Try:   egoist node dev
         Help:  egoist node --help, egoist node start --help\

@@ -10,7 +10,8 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "path",
         description =
-                "Prints the best path in the overlay from this node to A, or from A to B, and the direct connection.",
+                "Prints the best overlay path from this node to A, or from A to B, and the cost of the"
+ + " direct connection.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node path n7", "  egoist node path n3 n7 --format json"})

@@ -37,7 +37,7 @@ public sealed class Reading implements Callable<Integer>
             names = "--format",
             paramLabel = "table|json",
             defaultValue = "table",
-            description = "For people, or for programs (default: ${DEFAULT-VALUE}).")
+            description = "Output format (default: ${DEFAULT-VALUE}).")
     private Layout format;
 
     private final String path;

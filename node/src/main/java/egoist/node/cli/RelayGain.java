@@ -56,11 +56,11 @@ record RelayGain(int members, int nearer, double meanMicros) {
             return "not known yet: no round trips were measured";
         }
         if (nearer == 0) {
-            return "nothing: the direct way is best to all " + members + " members";
+            return "nothing: the direct route is best to all " + members + " members";
         }
         return String.format(
                 Locale.ROOT,
-                "%d of %d members would be nearer over a relay, by %.1f ms in the mean",
+                "%d of %d members would be faster to reach through a relay, by %.1f ms on average",
                 nearer,
                 members,
                 meanMicros / MILLI);

@@ -59,7 +59,7 @@ final class Reload implements Orders {
     }
 
     private Outcome refused(String why) {
-        String line = "the configuration was not reloaded, the former one stays valid: " + why;
+        String line = "the configuration was not reloaded, the previous one stays in effect: " + why;
         log.error(line);
         return new Outcome(false, List.of(line));
     }

@@ -8,7 +8,8 @@ import tools.jackson.databind.JsonNode;
 /** Prints the best paths to all members. */
 @Command(
         name = "routes",
-        description = "Prints the best path in the overlay from this node to each member, and the direct connection.",
+        description = "Prints the best overlay path from this node to each member, and the cost of the direct"
+ + " connection.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node routes", "  egoist node routes --format json"})

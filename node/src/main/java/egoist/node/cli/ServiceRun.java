@@ -172,7 +172,7 @@ final class ServiceRun {
         try {
             Duration drain = Duration.of(config.recipe().config().joining().drainMicros(), ChronoUnit.MICROS);
             if (!done.await(drain.plus(GOOD_BYE).toSeconds() + 2, TimeUnit.SECONDS)) {
-                LOG.warn("left without saying good-bye: it took too long");
+                LOG.warn("stopped without notifying the neighbours: leaving timed out");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

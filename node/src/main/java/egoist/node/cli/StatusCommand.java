@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 /** Prints the state of the node. */
 @Command(
         name = "status",
-        description = "Prints the state of the node. Exits with 3 while it is not ready.",
+        description = "Prints the state of the node. Exits with 3 if the node is not ready.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node status", "  egoist node status --wait 30 && echo ready"})
@@ -27,12 +27,13 @@ public final class StatusCommand extends Reading {
             names = "--wait",
             paramLabel = "SECONDS",
             defaultValue = "0",
-            description = "Seconds to wait until it answers and is ready.")
+            description = "Wait up to this many seconds for the node to respond and become ready.")
     private int waitSeconds;
 
     @Option(
             names = "--alive",
-            description = "Only check that it runs, with or without links: exits with 0 if so. For health checks.")
+            description = "Only check that the node is running, with or without links, and exit with 0 if so. For"
+ + " health checks.")
     private boolean alive;
 
     StatusCommand() {
@@ -105,7 +106,7 @@ public final class StatusCommand extends Reading {
         }
         String ends = status.path("certificateEnds").asString("");
         if (!ends.isEmpty() && Instant.parse(ends).isBefore(Instant.now().plus(SOON))) {
-            line(out, "expires", ends + ", its certificate: 'egoist node ca renew' makes another");
+            line(out, "expires", ends + " (certificate); renew it with 'egoist node ca renew'");
         }
         for (JsonNode refusal : status.path("refusals")) {
             line(

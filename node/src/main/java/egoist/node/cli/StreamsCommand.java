@@ -12,7 +12,8 @@ import tools.jackson.databind.JsonNode;
 /** Prints the application streams that a node carries. */
 @Command(
         name = "streams",
-        description = "The streams of applications that begin here, end here or pass through, and the ways they take.",
+        description = "Prints the application streams that start at, end at or pass through this node, and"
+ + " their routes.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node streams", "  egoist node streams --failed"})
@@ -21,7 +22,7 @@ public final class StreamsCommand extends Reading {
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
     private static final double STEP = 1024;
 
-    @Option(names = "--failed", description = "Those that failed lately, and why.")
+    @Option(names = "--failed", description = "Print recently failed streams and the reasons instead.")
     private boolean failed;
 
     StreamsCommand() {

@@ -17,8 +17,8 @@ final class TokenOption {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "The node's token: api.token in its data directory (default: $EGOIST_API_TOKEN_FILE, else"
-                    + " egoist-data/api.token).")
+            description = "File with the node's API token: api.token in its data directory (default:"
+ + " $EGOIST_API_TOKEN_FILE, else egoist-data/api.token).")
     private @Nullable Path tokenFile;
 
     /**

@@ -13,8 +13,8 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "why",
         description =
-                "Explains the path to A: prints the best path to A over each link of this node, since when the best of"
-                        + " them is in use, and what would make another one the best.",
+                "Explains the path to A. Prints the best path through each of this node's links, how long"
+ + " the current path has been in use, and what would change it.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node why n7", "  egoist node why n7 --format json"})
@@ -77,11 +77,11 @@ public final class WhyCommand extends Reading {
     private static void printStreams(JsonNode streams, PrintWriter out) {
         boolean relayed = streams.has("relay");
         String since = streams.has("since")
-                ? "; like this for " + since(streams.path("since").asString())
+                ? "; unchanged for " + since(streams.path("since").asString())
                 : "";
-        out.println("streams go " + (relayed ? "by " + Texts.label(streams.path("relay")) : "the direct way") + ": "
-                + Texts.micros(streams.path("rttMicros")) + " there and back, measured through it"
-                + (relayed ? "; the direct way takes " + Texts.micros(streams.path("directMicros")) : "") + since);
+        out.println("streams go " + (relayed ? "by " + Texts.label(streams.path("relay")) : "directly") + ": "
+                + Texts.micros(streams.path("rttMicros")) + " round trip, measured on this route"
+                + (relayed ? "; the direct route takes " + Texts.micros(streams.path("directMicros")) : "") + since);
         StringJoiner beside = new StringJoiner(", ");
         for (JsonNode relay : streams.path("beside")) {
             beside.add(Texts.label(relay) + " (" + Texts.micros(relay.path("rttMicros")) + ")");
@@ -90,9 +90,9 @@ public final class WhyCommand extends Reading {
             beside.add("direct");
         }
         if (beside.length() > 0) {
-            out.println("  ready beside it: " + beside);
+            out.println("  standby routes: " + beside);
         }
-        out.println("  it changes when another way is better by a tenth and 5 ms, or this one fails");
+        out.println("  it changes when another route is better by 10% and 5 ms, or this one fails");
     }
 
     private static String since(String instant) {

@@ -43,7 +43,7 @@ final class AcceptPause extends Handler {
         long now = System.nanoTime();
         long told = toldNanos.get();
         if (now - told >= TOLD_AGAIN_NANOS && toldNanos.compareAndSet(told, now)) {
-            LoggerFactory.getLogger(AcceptPause.class).warn("callers of the pages wait: {}", trouble.getMessage());
+            LoggerFactory.getLogger(AcceptPause.class).warn("the HTTP API cannot accept connections: {}", trouble.getMessage());
         }
         try {
             Thread.sleep(PAUSE_MILLIS);

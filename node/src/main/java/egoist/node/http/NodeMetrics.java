@@ -72,9 +72,9 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
         this.gain = histogram(
                 "egoist.route.gain",
                 "how much shorter the best path is than the direct connection, once a minute for each member");
-        this.decisions = histogram("egoist.rewire", "duration of the policy's decisions, with or without a change");
+        this.decisions = histogram("egoist.rewire", "duration of the policy's decisions, whether or not they changed the wiring");
         this.streamsOpened =
-                histogram("egoist.stream.open", "time in which streams of applications here reached their services");
+                histogram("egoist.stream.open", "time for streams from local applications to reach their services");
         facts(about);
         state();
         counts();
@@ -116,30 +116,30 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
         gauge("egoist.insecure", "whether all nodes are admitted", status -> status.insecure() ? 1 : 0);
         gauge(
                 "egoist.bootstrap",
-                "whether it is a bootstrap node, which has no links of its own",
+                "whether this is a bootstrap node, which has no links of its own",
                 status -> status.role().equals("bootstrap") ? 1 : 0);
-        gauge("egoist.degree", "k, greatest number of own links", NodeStatus::degree);
+        gauge("egoist.degree", "k, the maximum number of outgoing links", NodeStatus::degree);
         gauge("egoist.certificate.expiry.seconds", "remaining validity of this node's certificate", status -> {
             long ends = status.certificateExpiryMillis();
             return ends == 0 ? UNKNOWN : (ends - System.currentTimeMillis()) / 1000.0;
         });
         gauge(
                 "egoist.control.bytes.formula",
-                "expected control traffic of an idle node in bytes a second, in one direction",
+                "expected control traffic of an idle node in bytes per second, in one direction",
                 status ->
                         ControlTraffic.expectedBits(about.peer(), status.peer().members().length) / BITS);
     }
 
     private void state() {
-        gauge("egoist.ready", "whether it is a member with its links", status -> status.ready() ? 1 : 0);
+        gauge("egoist.ready", "whether the node is ready", status -> status.ready() ? 1 : 0);
         gauge(
                 "egoist.turn.age.seconds",
-                "time since the last round of the peer's thread",
+                "time since the last loop iteration of the peer's thread",
                 status -> status.tickedMillis() / 1000.0);
         for (Member.State state : Member.State.values()) {
             Gauge.builder("egoist.members", () -> count(state))
                     .tags("state", state.label())
-                    .description("known members, with this node")
+                    .description("known members, including this node")
                     .register(registry);
         }
         gauge(
@@ -155,7 +155,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
                 "egoist.lsdb.entries",
                 "origins in the link-state database",
                 status -> status.peer().announced());
-        gauge("egoist.flood.duplicates.ratio", "repeated copies among announcements received", status -> {
+        gauge("egoist.flood.duplicates.ratio", "share of received announcements that were duplicates", status -> {
             double first = status.peer().counts().announcementsForwarded();
             double repeated = status.peer().counts().duplicates();
             return first + repeated == 0 ? 0 : repeated / (first + repeated);
@@ -173,7 +173,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
                                 .filter(link -> link.out() == out)
                                 .count())
                 .tags("dir", dir)
-                .description("links of this node, and to this node")
+                .description("outgoing and incoming links")
                 .register(registry);
     }
 
@@ -198,7 +198,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
                         "egoist.self.conflicts",
                         view,
                         node -> node.traffic().rejected().getOrDefault("self-conflict", 0L))
-                .description("announcements with this node's signature that it did not make")
+                .description("announcements with this node's signature that this process did not create")
                 .register(registry);
         counter("egoist.joins", "requests to join", Tags.empty(), PeerStatus.Counts::joins);
     }
@@ -304,7 +304,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
     String scrape() {
         overlay.meetNeighbors();
         streams.meetReasons();
-        counters("egoist.rejected", "input refused", "reason", NodeMetrics::refusals, Tags.empty());
+        counters("egoist.rejected", "rejected input and internal failures, by reason", "reason", NodeMetrics::refusals, Tags.empty());
         counters("egoist.control.bytes", BYTES, "class", Traffic::bytesOut, Tags.of("dir", "out"));
         counters("egoist.control.bytes", BYTES, "class", Traffic::bytesIn, Tags.of("dir", "in"));
         counters("egoist.tls.handshakes", "TLS handshakes", "result", Traffic::handshakes, Tags.empty());

@@ -43,7 +43,7 @@ final class NodeNames {
                         .map(i -> vertices.get(i).id() + " " + vertices.get(i).name())
                         .toList());
         throw new RequestException(
-                400, "'" + shown(text) + "' is " + meant.size() + " nodes; give more digits of the id: " + candidates);
+                400, "'" + shown(text) + "' matches " + meant.size() + " nodes; give more digits of the id: " + candidates);
     }
 
     private static boolean is(Vertex vertex, String text) {

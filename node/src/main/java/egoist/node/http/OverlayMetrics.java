@@ -34,7 +34,8 @@ final class OverlayMetrics {
                 .register(registry);
         this.score = MultiGauge.builder("egoist.peer.score")
                 .description(
-                        "penalty points of a neighbour: 0 for none, it is shut out below -100; they fade over ten minutes")
+                        "score of a neighbour: 0 without penalties, banned below -100; penalties decay over ten"
+ + " minutes")
                 .register(registry);
         FunctionCounter.builder("egoist.path.changes", paths, PathHistory::changes)
                 .description("replaced, lost and recovered best paths to members, checked twice a second")
@@ -47,28 +48,28 @@ final class OverlayMetrics {
         gauge(
                 registry,
                 "egoist.clock.skew.seconds",
-                "median difference between the partners' clocks and this one",
+                "median difference between the connected nodes' clocks and this node's",
                 () -> medianSkewMillis() / 1e3);
         gauge(
                 registry,
                 "egoist.local.health",
-                "greatest recent delay of a wake-up in s; 0 is healthy",
+                "maximum recent lateness of a timer, in seconds; 0 is healthy",
                 () -> view.localHealth().lateMicros() / 1e6);
         gauge(
                 registry,
                 "egoist.patience",
-                "factor on timeouts because this node itself is late; 1 is healthy",
+                "factor applied to timeouts because this node is running late; 1 is healthy",
                 () -> view.localHealth().patience());
         gauge(
                 registry,
                 "egoist.links.doubted",
-                "links of others that count for more than their announced cost, because path probes were slower",
+                "other nodes' links that are costed higher than announced, because path probes were slower",
                 () -> view.status().peer().doubted());
         FunctionCounter.builder(
                         "egoist.stalled.seconds",
                         view,
                         node -> node.localHealth().stalledMicros() / 1e6)
-                .description("total time for which this process stood still")
+                .description("total time for which this process was stalled")
                 .register(registry);
     }
 

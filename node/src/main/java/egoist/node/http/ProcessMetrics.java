@@ -26,13 +26,13 @@ final class ProcessMetrics {
             return;
         }
         FunctionCounter.builder("process.cpu.seconds", system, one -> one.getProcessCpuTime() / NANOS)
-                .description("processor time used, by user and system")
+                .description("user and system CPU time")
                 .register(registry);
         gauge(registry, "process.open.fds", "open descriptors", system, one -> one.getOpenFileDescriptorCount());
         gauge(
                 registry,
                 "process.max.fds",
-                "greatest number of open descriptors",
+                "maximum number of open descriptors",
                 system,
                 one -> one.getMaxFileDescriptorCount());
         gauge(registry, "process.resident.memory.bytes", "resident memory", system, one -> kibibytes("VmRSS:"));
@@ -40,7 +40,7 @@ final class ProcessMetrics {
         gauge(
                 registry,
                 "system.cpu.usage.ratio",
-                "used share of all processors, by all processes",
+                "CPU utilisation of the whole machine",
                 system,
                 one -> one.getCpuLoad());
         gauge(registry, "system.load1", "load average of the last minute", system, one -> one.getSystemLoadAverage());

@@ -101,13 +101,13 @@ final class Router {
             if (!EventStreams.isWanted(exchange) || !refuse(exchange, "GET").isEmpty()) {
                 send(exchange, reply(exchange));
             } else if (!streams.open(exchange)) {
-                send(exchange, Reply.error(503, "too many readers of events; ask for them without a stream"));
+                send(exchange, Reply.error(503, "too many clients of the event stream; request the events as JSON instead"));
             }
         } catch (IOException e) {
-            LOG.debug("a reader of the pages went away", e);
+            LOG.debug("an API client disconnected", e);
             exchange.close();
         } catch (RuntimeException | Error e) {
-            LOG.error("no answer to {}", exchange.getRequestURI().getPath(), e);
+            LOG.error("failed to respond to {}", exchange.getRequestURI().getPath(), e);
             exchange.close();
         }
     }
@@ -127,8 +127,8 @@ final class Router {
         } catch (RequestException e) {
             return e.reply();
         } catch (RuntimeException e) {
-            LOG.error("no answer to {}", exchange.getRequestURI().getPath(), e);
-            return Reply.error(500, "the node failed to answer; its log says more");
+            LOG.error("failed to respond to {}", exchange.getRequestURI().getPath(), e);
+            return Reply.error(500, "internal error; see the node's log for details");
         }
     }
 
@@ -144,7 +144,7 @@ final class Router {
         boolean reading = method.equals("GET") && asked.equals("HEAD");
         if (!asked.equals(method) && !reading) {
             exchange.getResponseHeaders().set("Allow", method.equals("GET") ? "GET, HEAD" : method);
-            return List.of(Reply.error(405, "this is asked for with " + method));
+            return List.of(Reply.error(405, "this path requires the method " + method));
         }
         if (method.equals("POST") && !token.allows(exchange.getRequestHeaders().getFirst("Authorization"))) {
             exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
@@ -191,7 +191,7 @@ final class Router {
                             URLDecoder.decode(part.substring(Math.min(end + 1, part.length())), StandardCharsets.UTF_8);
                     query.put(part.substring(0, end), value);
                 } catch (IllegalArgumentException e) {
-                    throw new RequestException(400, "the query is not well encoded");
+                    throw new RequestException(400, "the query string is not correctly URL-encoded");
                 }
             }
         }
@@ -202,7 +202,7 @@ final class Router {
         long silentMillis = view.status().tickedMillis();
         List<String> missing = view.missingThreads();
         if (silentMillis >= HUNG_MILLIS) {
-            return Reply.text(503, "text/plain", "the thread of the peer hangs since " + silentMillis + " ms\n");
+            return Reply.text(503, "text/plain", "the peer's thread has been stuck for " + silentMillis + " ms\n");
         }
         return missing.isEmpty()
                 ? Reply.text(200, "text/plain", "ok\n")
@@ -261,7 +261,7 @@ final class Router {
     private Reply events(Map<String, String> query) {
         String since = query.getOrDefault("since", "0");
         if (!since.matches("[0-9]{1,18}")) {
-            throw new RequestException(400, "'since=' is the number of an event");
+            throw new RequestException(400, "'since=' must be an event number");
         }
         return Reply.json(Documents.events(feed.after(Long.parseLong(since), MOST_EVENTS)));
     }

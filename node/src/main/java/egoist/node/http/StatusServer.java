@@ -90,7 +90,7 @@ public final class StatusServer implements AutoCloseable {
         AcceptPause.set();
         InetSocketAddress address = listen.resolve();
         if (address.isUnresolved()) {
-            throw new IOException("api.listen " + listen + ": there is no host of that name");
+            throw new IOException("api.listen " + listen + ": unknown host");
         }
         HttpServer server;
         try {

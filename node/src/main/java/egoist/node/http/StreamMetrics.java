@@ -30,7 +30,7 @@ final class StreamMetrics {
                                     .filter(stream -> stream.role().equals(role))
                                     .count())
                     .tags("role", role)
-                    .description("open streams, by what this node is to them; of relayed ones circuits")
+                    .description("open streams by this node's role; for the role relay, circuits")
                     .register(registry);
             bytes(role, "out", Carried.Sums::sentBytes);
             bytes(role, "in", Carried.Sums::receivedBytes);
@@ -38,14 +38,14 @@ final class StreamMetrics {
         for (String way : List.of("direct", "relayed")) {
             counter(
                     "egoist.streams.opened",
-                    "streams from here, by way",
+                    "streams opened from this node, by kind of route",
                     Tags.of("way", way),
                     sums -> sums.opened().getOrDefault(way, 0L));
         }
         circuits("busy", Carried.Sums::busyCircuits);
         circuits("idle", Carried.Sums::idleCircuits);
         Gauge.builder("egoist.stream.gain.seconds", this::gain)
-                .description("mean round trip that ways in use save against the direct ones, all measured")
+                .description("mean round-trip time that the routes in use save over the direct routes, as measured")
                 .register(registry);
     }
 
@@ -60,7 +60,7 @@ final class StreamMetrics {
     private void circuits(String state, Function<Carried.Sums, Integer> count) {
         Gauge.builder("egoist.circuits", () -> count.apply(view.carried().sums()))
                 .tags("state", state)
-                .description("encrypted connections to exits that begin here")
+                .description("encrypted connections from this node to exit nodes")
                 .register(registry);
     }
 
@@ -85,7 +85,7 @@ final class StreamMetrics {
             if (reasons.add(reason)) {
                 counter(
                         "egoist.streams.failed",
-                        "streams that did not come about, or were cut",
+                        "streams that failed to open or were aborted",
                         Tags.of("reason", reason),
                         sums -> sums.failed().getOrDefault(reason, 0L));
             }

@@ -58,7 +58,7 @@ public final class CertificateFiles {
                     .check(found.identity().certificate());
         } catch (CertificateException e) {
             throw new IOException(
-                    "no node of overlay '" + overlay + "' would let this one in with the certificate in " + keyStore
+                    "no node of overlay '" + overlay + "' would admit this node with the certificate in " + keyStore
                             + ": " + e.getMessage(),
                     e);
         }
@@ -86,7 +86,7 @@ public final class CertificateFiles {
         if (!found.identity().id().equals(before.identity().id())) {
             read = held;
             throw new IOException(keyStore + " holds the key of another node, "
-                    + found.identity().id().brief() + ", which needs a restart; this node goes on as "
+                    + found.identity().id().brief() + ", which needs a restart; this node continues as "
                     + before.identity().id().brief() + " ('egoist node ca renew' keeps the key)");
         }
         boolean same = found.authorities().equals(before.authorities())
@@ -107,12 +107,12 @@ public final class CertificateFiles {
     static String difference(Credentials.Certified before, Credentials.Certified now) {
         String own = now.identity().certificate().equals(before.identity().certificate())
                 ? ""
-                : "certificate read again, good until "
+                : "certificate read again, valid until "
                         + now.identity().certificate().getNotAfter().toInstant();
         int count = now.authorities().size();
         String above = now.authorities().equals(before.authorities())
                 ? ""
-                : "certificates of authorities read again, " + count + (count == 1 ? " counts" : " count") + " now";
+                : "certificates of authorities read again, " + count + (count == 1 ? " is trusted" : " are trusted") + " now";
         return own + (own.isEmpty() || above.isEmpty() ? "" : "; ") + above;
     }
 

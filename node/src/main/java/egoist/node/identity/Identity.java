@@ -81,7 +81,7 @@ public final class Identity {
                     Certificates.selfSigned(keys, name, Certificates.overlay(certificate()), OWN_VALIDITY, now);
             return new Identity(name, privateKey, publicKey, List.of(fresh));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a key that signed once does not sign again", e);
+            throw new IllegalStateException("cannot renew the self-signed certificate", e);
         }
     }
 
@@ -223,7 +223,7 @@ public final class Identity {
     private static byte[] seed(PrivateKey key) {
         return ((EdECPrivateKey) key)
                 .getBytes()
-                .orElseThrow(() -> new IllegalArgumentException("a key that does not leave its token cannot be used"));
+                .orElseThrow(() -> new IllegalArgumentException("a private key that cannot be exported from its hardware token is not supported"));
     }
 
     private static PublicKey publicKeyOf(PrivateKey key) throws GeneralSecurityException {

@@ -221,7 +221,7 @@ final class AnnouncementGate {
         }
         Long until = quarantine.get(origin);
         if (until != null && until - context.clock().nanos() > 0) {
-            context.refuse(origin.toString(), "announcement-quarantined", "signed two announcements with one number");
+            context.refuse(origin.toString(), "announcement-quarantined", "signed two different announcements with the same sequence number");
             return null;
         }
         if (announcement.origin() == Directory.SELF) {
@@ -303,13 +303,13 @@ final class AnnouncementGate {
                             NodeEvent.Kind.WARNING,
                             context.directory().self().id().toString(),
                             "self-conflict",
-                            "heard an announcement signed by this node's key that this node never made"));
+                            "received an announcement signed with this node's key that this node did not create"));
         }
     }
 
     /** Counts a rejection and penalises the neighbour that sent it. */
     void refuse(Connection from, Fault fault) {
-        context.refuse(from.node().id().toString(), fault.reason(), "refused what this neighbour sent");
+        context.refuse(from.node().id().toString(), fault.reason(), "rejected a frame from this neighbour");
         if (context.penalties().penalise(from.node().id(), fault.points())) {
             from.close("penalty");
         }

@@ -76,7 +76,7 @@ final class Connection implements FrameLink {
         this.outbox = new Outbox(context.settings().limits().outboxBytes());
         int perSecond = context.settings().limits().verificationsPerSecond();
         this.verifications = new TokenBucket(perSecond, 2.0 * perSecond, context.clock()::nanos);
-        this.writing = context.deadlines().guard(() -> giveUp("write-timeout", "did not take a frame in time"));
+        this.writing = context.deadlines().guard(() -> giveUp("write-timeout", "timed out writing a frame to this node"));
         this.reading = context.deadlines().guard(this::late);
         long alive = MISSED * context.settings().peer().config().partnership().keepAliveMicros();
         Duration least = context.settings().limits().silence();
@@ -174,7 +174,7 @@ final class Connection implements FrameLink {
     @Override
     public void send(Outgoing outgoing) {
         if (!outbox.offer(outgoing.queuedAt(context.clock().nanos()))) {
-            giveUp("slow-reader", "reads too slowly for what waits for it");
+            giveUp("slow-reader", "reads too slowly, so its send queue overflowed");
         }
     }
 
@@ -279,7 +279,7 @@ final class Connection implements FrameLink {
     /** Handles a read timeout: an error within a frame, otherwise a graceful close of the idle connection. */
     private void late() {
         if (withinFrame) {
-            giveUp("frame-timeout", "began a frame and did not end it in time");
+            giveUp("frame-timeout", "did not finish sending a frame in time");
         } else {
             hangUp();
         }

@@ -33,7 +33,7 @@ final class ConnectionQuota {
     /** Thrown when the connection limit for an IP address is reached. */
     static final class NoPlace extends IOException {
         NoPlace(InetAddress address) {
-            super("as many connections with " + address.getHostAddress() + " as there may be");
+            super("the number of connections with " + address.getHostAddress() + " has reached limits.per-address");
         }
     }
 

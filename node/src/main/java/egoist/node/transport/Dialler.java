@@ -76,7 +76,7 @@ final class Dialler {
 
     private Connection callAll(Callee callee) throws IOException, InterruptedException {
         if (!context.settings().underlay().passes(context.directory().self().endpoint(), callee.endpoint())) {
-            throw new IOException("no way to " + callee.endpoint());
+            throw new IOException("no route to " + callee.endpoint());
         }
         List<InetSocketAddress> addresses = new ArrayList<>(callee.addresses(context.addresses()));
         if (addresses.isEmpty()) {
@@ -94,7 +94,7 @@ final class Dialler {
             }
         }
         context.addresses().fails(callee);
-        throw why == null ? new IOException("nobody answers") : why;
+        throw why == null ? new IOException("no response") : why;
     }
 
     private Connection callNext(Callee callee, List<InetSocketAddress> addresses) throws IOException {

@@ -89,7 +89,7 @@ final class FirstToAnswer {
                 boolean calling = !waiting.isEmpty() && begin(waiting.remove());
                 long left = endNanos - nanoClock.getAsLong();
                 if (left <= 0) {
-                    failed(new SocketTimeoutException("nobody answers"));
+                    failed(new SocketTimeoutException("no response"));
                     break;
                 }
                 if (first == null && (calling || waiting.isEmpty())) {
@@ -102,7 +102,7 @@ final class FirstToAnswer {
             SocketChannel good = first;
             if (good == null) {
                 addresses.clear();
-                throw why == null ? new IOException("there is no address to call") : why;
+                throw why == null ? new IOException("there is no address to dial") : why;
             }
             return good.socket();
         }

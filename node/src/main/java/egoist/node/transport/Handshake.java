@@ -89,7 +89,7 @@ final class Handshake {
         String text(String called) {
             String who = name.isEmpty() ? called : name;
             String why = switch (reason) {
-                case OVERLAY -> "it is of another overlay";
+                case OVERLAY -> "it belongs to another overlay";
                 case ADMISSION -> "another overlay key or authority (" + getMessage() + ")";
                 case DUPLICATE_ID -> "another node runs with this node's key";
                 default -> String.valueOf(getMessage());
@@ -196,7 +196,7 @@ final class Handshake {
                     Reject.Reason.VERSION, "speaks versions " + spoken + ", this node version " + VERSION, false);
         }
         if (!hello.getOverlay().equals(context.settings().overlay())) {
-            throw new Refused(Reject.Reason.OVERLAY, "is of another overlay", false);
+            throw new Refused(Reject.Reason.OVERLAY, "belongs to another overlay", false);
         }
         if (id.equals(context.directory().self().id())) {
             Reject.Reason reason =
@@ -208,7 +208,7 @@ final class Handshake {
             throw new Refused(Reject.Reason.ADMISSION, "is on the deny list", false);
         }
         if (context.penalties().isShutOut(id)) {
-            throw new Refused(Reject.Reason.PENALTY, "misbehaved of late", false);
+            throw new Refused(Reject.Reason.PENALTY, "is temporarily banned for invalid input", false);
         }
         long skewMillis = skewMillis(hello);
         if (skewMillis > context.settings().limits().clockSkew().toMillis()) {
@@ -219,7 +219,7 @@ final class Handshake {
             KnownNode node =
                     context.office().check(hello.getRecord(), context.clock().latestMicros());
             if (!node.id().equals(id)) {
-                throw new Refused(Reject.Reason.ADMISSION, "shows another node's record", false);
+                throw new Refused(Reject.Reason.ADMISSION, "presented another node's record", false);
             }
             return node;
         } catch (NodeRecords.BadRecord e) {

@@ -26,7 +26,7 @@ final class HandshakeFailures {
         }
         return switch (reason(e)) {
             case "tls-alert" ->
-                called + " refused this node's certificate: it is of another authority, has ended, or is denied";
+                called + " refused this node's certificate: it is from another authority, has expired, or is denied";
             case "duplicate-id" -> "this node refused " + called + ": another node runs with the same key";
             default -> "this node refused the certificate of " + called + ": " + cause(e);
         };

@@ -140,7 +140,7 @@ final class InboundFrames implements Connection.FrameReceiver {
         session.check.reset();
         Message message = session.codec.decode(body);
         if (message == null) {
-            refuse(from, "unknown-message", "sent a kind of message this version does not know");
+            refuse(from, "unknown-message", "sent a message type unknown to this version");
             return;
         }
         context.counters().received(message.kind().name().toLowerCase(Locale.ROOT), body.length + (long) Frames.HEADER);
@@ -159,7 +159,7 @@ final class InboundFrames implements Connection.FrameReceiver {
             delivery.message(sender, checked(from, session, sync));
         } else if (message instanceof Ping || message instanceof Pong) {
             // pings on a connection must use the link-layer frames
-            refuse(from, "ping-on-link", "pings by a frame of peers");
+            refuse(from, "ping-on-link", "sent a ping as a peer message instead of a link-layer frame");
         } else if (message instanceof JoinRequest join && join.newcomer()) {
             joinRequest(from, session, join);
         } else if (message instanceof SyncRequest sync) {
@@ -178,20 +178,20 @@ final class InboundFrames implements Connection.FrameReceiver {
             delivery.message(from.node().roster() ? Bootstrap.ID : from.local(), join);
             return;
         }
-        refuse(from, "join-rate", "asks to join while too many do");
-        later(from, session, "too many ask to join", waitMillis);
+        refuse(from, "join-rate", "join request deferred: the rate limit is reached");
+        later(from, session, "too many join requests", waitMillis);
     }
 
     /** Handles a request for announcements, limiting those whose reply needs more than one frame. */
     private void syncRequest(Connection from, Session session, SyncRequest sync) {
         boolean copy = sync.origins().length == 0 || sync.origins().length > Limits.SYNC_PART;
         if (copy && !session.copies.tryTake(1)) {
-            refuse(from, "sync-rate", "asks for the whole database too often");
+            refuse(from, "sync-rate", "requests the whole database too often");
         } else if (snapshots.mayAsk(from.local(), copy)) {
             delivery.message(from.node().roster() ? Bootstrap.ID : from.local(), sync);
         } else {
-            refuse(from, "snapshots-at-once", "asks for the whole database while too many do");
-            later(from, session, "too many fetch the database", Snapshots.RETRY_MILLIS);
+            refuse(from, "snapshots-at-once", "database request deferred: too many are in progress");
+            later(from, session, "too many database requests", Snapshots.RETRY_MILLIS);
         }
     }
 
@@ -203,11 +203,11 @@ final class InboundFrames implements Connection.FrameReceiver {
     private @Nullable Announcement checked(Connection from, Session session, Announcement announcement) {
         GlobalId origin = context.directory().global(announcement.origin());
         if (session.check.unknown().contains(origin)) {
-            refuse(from, "announcement-unknown-origin", "announces for a node nobody could introduce");
+            refuse(from, "announcement-unknown-origin", "sent an announcement of a node whose record is unknown");
             return null;
         }
         if (session.check.tooOften(origin)) {
-            refuse(from, "announcement-rate", "passes on a node that announces itself too often");
+            refuse(from, "announcement-rate", "forwarded an announcement of a node that exceeds its rate limit");
             return null;
         }
         return gate.judge(from, announcement);
@@ -226,7 +226,7 @@ final class InboundFrames implements Connection.FrameReceiver {
 
     private void hold(Connection from, Session session, byte[] body) {
         if (session.held.size() >= MAX_HELD || session.heldBytes + body.length > MAX_HELD_BYTES) {
-            refuse(from, "held-frames", "sends too much of nodes not known yet");
+            refuse(from, "held-frames", "sent too many frames about nodes whose records are unknown");
             return;
         }
         session.held.add(new Held(body, context.clock().nanos()));
@@ -272,7 +272,7 @@ final class InboundFrames implements Connection.FrameReceiver {
             case FAREWELL -> from.close(Connection.IDLE);
             case REJECT -> rejected(from, envelope.getReject());
             case HELLO, ADMISSION, BODY_NOT_SET ->
-                refuse(from, "unknown-message", "sent a frame out of place or not known to this version");
+                refuse(from, "unknown-message", "sent an unexpected or unknown link-layer frame");
         }
     }
 
@@ -289,9 +289,9 @@ final class InboundFrames implements Connection.FrameReceiver {
                             NodeEvent.Kind.WARNING,
                             from.node().id().toString(),
                             "duplicate-id",
-                            "it knows another node that runs with this node's key, and keeps to that one"));
+                            "it is connected to another node that runs with this node's key, and keeps that connection"));
         } else {
-            refuse(from, "unknown-message", "refused what it had accepted");
+            refuse(from, "unknown-message", "sent a refusal after the handshake");
         }
         from.close("refused");
     }
@@ -310,7 +310,7 @@ final class InboundFrames implements Connection.FrameReceiver {
                 continue;
             }
             if (!from.mayVerify()) {
-                refuse(from, "verification-rate", "sends more signatures than are checked for it");
+                refuse(from, "verification-rate", "exceeded its rate limit for signature checks");
                 return;
             }
             try {

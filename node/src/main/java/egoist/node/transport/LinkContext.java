@@ -81,7 +81,7 @@ record LinkContext(
                 directory.load(settings.dataDirectory().resolve(CACHE), office, clock.latestMicros());
             } catch (IOException e) {
                 counters.rejected(FILE);
-                reporter.rejected("", FILE, FileTrouble.text(e) + "; members are met anew, and it is written again");
+                reporter.rejected("", FILE, FileTrouble.text(e) + "; members will be rediscovered and the file rewritten");
             }
             return new LinkContext(
                     settings,

@@ -101,7 +101,7 @@ public final class LinkTransport implements AutoCloseable {
         InetAddress from = socket.getInetAddress();
         String refusal = admit(from);
         if (refusal != null) {
-            context.refuse(from.getHostAddress(), refusal, "was not let in");
+            context.refuse(from.getHostAddress(), refusal, "connection refused because a limit is reached");
             Sockets.close(socket);
         } else if (!context.threads().begin("link " + numbers.incrementAndGet(), () -> serve(socket))) {
             Sockets.close(socket);
@@ -181,7 +181,7 @@ public final class LinkTransport implements AutoCloseable {
             Handshake.Other other = handshake.perform(only);
             int local = context.directory().local(other.node().id());
             if (local < 0) {
-                throw new IOException("this node knows as many nodes as it can");
+                throw new IOException("this node has reached limits.members");
             }
             guard.met();
             Connection connection = new Connection(context, secured, client, other, local);
@@ -286,7 +286,7 @@ public final class LinkTransport implements AutoCloseable {
     private boolean startDial(Callee callee, boolean ofLink, FrameLinks.DialResult result) {
         if (!quota.take(ofLink)) {
             context.counters().rejected("connections-dialling");
-            String text = "this node has as many connections as it may";
+            String text = "this node has reached limits.connections";
             context.reporter()
                     .happened(new NodeEvent(
                             NodeEvent.Kind.CONNECT_FAILED, callee.endpoint().toString(), "connections-dialling", text));

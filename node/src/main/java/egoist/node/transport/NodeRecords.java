@@ -213,7 +213,7 @@ final class NodeRecords {
                 throw new BadRecord("a record with another node's certificate");
             }
         } catch (CertificateException e) {
-            throw new BadRecord("a record without a good certificate: " + e.getMessage());
+            throw new BadRecord("a record without a valid certificate: " + e.getMessage());
         }
     }
 

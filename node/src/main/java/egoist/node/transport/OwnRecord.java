@@ -94,7 +94,7 @@ final class OwnRecord {
                             own.id().toString(),
                             "duplicate-id",
                             "a node with this node's key was at " + shown.endpoint()
-                                    + " after this one started; the others are told that it is at " + own.endpoint()));
+                                    + " after this one started; this node now advertises " + own.endpoint()));
         }
         renew(shown.issuedMicros());
     }

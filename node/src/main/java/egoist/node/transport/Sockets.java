@@ -96,7 +96,7 @@ final class Sockets {
         for (int i = 0; i < head.length; i++) {
             int next = in.read();
             if (next < 0) {
-                throw new EOFException("closed before it said anything");
+                throw new EOFException("closed the connection without sending a handshake");
             }
             head[i] = (byte) next;
             boolean known = i >= FIXED.length || (FIXED[i] == ANY ? next <= MAX_MINOR : next == FIXED[i]);

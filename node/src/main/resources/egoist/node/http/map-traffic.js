@@ -61,7 +61,7 @@ window.Traffic = (() => {
   function forwardRow(forward, ways) {
     const member = forward.member.toLowerCase();
     const way = ways.find(one => one.to.name.toLowerCase() === member) || ways.find(one => one.to.id.startsWith(member));
-    const how = forward.direct ? "direct only" : way ? route(way) : "not used lately";
+    const how = forward.direct ? "direct only" : way ? route(way) : "not used recently";
     return [forward.listen, forward.member + ":" + forward.service, how];
   }
 

@@ -51,7 +51,7 @@ class AddressNotesTest {
                 "[\"n1.example:61223\",\"10.0.0.5:7001\"]",
                 run.json().path("announces").toString());
         CommandRun loopback = check("--listen", "127.0.0.1:7001", "--overlay.bootstrap", "198.51.100.7:61223");
-        assertTrue(loopback.out().contains("listens on loopback alone"), loopback.out());
+        assertTrue(loopback.out().contains("listens only on loopback"), loopback.out());
     }
 
     @Test
@@ -68,6 +68,6 @@ class AddressNotesTest {
         assertTrue(run.out().contains("only nodes on this machine can reach this one"), run.out());
         CommandRun good = CommandRun.of(
                 "doctor", "--security.insecure", "--data-dir", directory.toString(), "--listen", "127.0.0.1:0");
-        assertTrue(good.out().contains("others are told 127.0.0.1:"), good.out());
+        assertTrue(good.out().contains("advertised as 127.0.0.1:"), good.out());
     }
 }

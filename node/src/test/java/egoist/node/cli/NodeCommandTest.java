@@ -148,7 +148,7 @@ class NodeCommandTest {
         assertEquals(ExitCodes.USAGE, run("config", "check", "--set", "k=0"));
         assertTrue((out + "" + err).contains("E014"), out + "" + err);
         assertEquals(ExitCodes.USAGE, run("config", "show", "--set", "k=0"));
-        assertTrue(err.toString().contains("'egoist node explain E014' says more"), err.toString());
+        assertTrue(err.toString().contains("'egoist node explain E014' gives details"), err.toString());
         assertEquals(ExitCodes.USAGE, run("explain", "E999"));
     }
 
@@ -294,7 +294,7 @@ class NodeCommandTest {
         assertEquals(0, run("config", "show", "-c", config.toString()));
         assertTrue(out.toString().matches("(?s).*overlay.name +lab\n.*"), out.toString());
         assertEquals(2, run("start", "-c", config.toString(), "--overlay.name", "other", "--listen", "127.0.0.1:0"));
-        assertTrue(err.toString().contains("no node of overlay 'other' would let this one in"), err.toString());
+        assertTrue(err.toString().contains("no node of overlay 'other' would admit this node"), err.toString());
         assertEquals(2, run("ca", "issue", "--ca", ca, "--name", "a/b", "--out", made.toString()));
         assertEquals(1, run("ca", "issue", "--ca", made.toString(), "--name", "n2", "--out", made.toString()));
         assertTrue(err.toString().contains("no such file"), err.toString());
@@ -315,7 +315,7 @@ class NodeCommandTest {
                     "127.0.0.1:" + taken.getLocalPort());
             assertEquals(ExitCodes.ERROR, code);
             assertTrue(out.toString().contains("failed  TCP port"), out.toString());
-            assertTrue(out.toString().contains("is there"), out.toString());
+            assertTrue(out.toString().contains("is reachable"), out.toString());
         }
         assertEquals(
                 0, run("doctor", "--listen", "127.0.0.1:0", "--data-dir", directory.toString(), "--security.insecure"));

@@ -44,7 +44,7 @@ class RunningDoctorTest {
                     "--data-dir=" + folder,
                     "--security.insecure");
             assertEquals(ExitCodes.OK, run.code(), run.out() + run.err());
-            assertTrue(run.out().contains("is in use by n0, which runs"), run.out());
+            assertTrue(run.out().contains("is in use by n0, which is running"), run.out());
             return run.out();
         }
     }
@@ -52,12 +52,12 @@ class RunningDoctorTest {
     @Test
     void itSaysWhatRelayingWouldGain() throws IOException {
         String found = examined(40_000, 10_000, 10_000);
-        assertTrue(found.contains("1 of 2 members would be nearer over a relay, by 39.5 ms in the mean"), found);
+        assertTrue(found.contains("1 of 2 members would be faster to reach through a relay, by 39.5 ms on average"), found);
     }
 
     @Test
     void orThatItWouldGainNothing() throws IOException {
         String found = examined(22_000, 10_000, 10_000); // 3.5 ms would be too little
-        assertTrue(found.contains("nothing: the direct way is best to all 2 members"), found);
+        assertTrue(found.contains("nothing: the direct route is best to all 2 members"), found);
     }
 }

@@ -73,8 +73,8 @@ class StreamsCommandTest {
         List<String> why = told("why", "n2");
         assertTrue(
                 why.contains(
-                        "streams go by n4: 61.0 ms there and back, measured through it; the direct way takes 96.0 ms;"
-                                + " like this for 4 min"),
+                        "streams go by n4: 61.0 ms round trip, measured on this route; the direct route takes 96.0 ms;"
+                                + " unchanged for 4 min"),
                 why.toString());
     }
 

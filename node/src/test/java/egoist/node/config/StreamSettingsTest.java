@@ -139,8 +139,8 @@ class StreamSettingsTest {
                 "{links.exclude: a, links: {exclude: b}}|'links.exclude' is given twice",
                 "links.exclud: a|did you mean 'exclude'",
                 "expose: [{22: n1}]|each item of the list must be text, not a map",
-                "expose: 22|does not say to whom",
-                "expose: [22 to n1, n2]|'n2' does not say to whom"
+                "expose: 22|names no members",
+                "expose: [22 to n1, n2]|'n2' names no members"
             })
     void mistakesInListsAndDottedKeysAreExplained(String text, String expected) throws IOException {
         String message = InvalidConfigException.text(read(text).problems());
@@ -180,6 +180,6 @@ class StreamSettingsTest {
                 new NodeConfigReader(Map.of()).read(null, List.of(GivenSetting.flag("--expose", "expose", "5432")));
         assertFalse(read.ok());
         String told = InvalidConfigException.text(read.problems());
-        assertTrue(told.contains("expose") && told.contains("does not say to whom"), told);
+        assertTrue(told.contains("expose") && told.contains("names no members"), told);
     }
 }

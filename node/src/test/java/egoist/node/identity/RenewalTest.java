@@ -78,7 +78,7 @@ class RenewalTest {
         Identity renewed = authority.renew(Identity.load(store, "secret".toCharArray()), YEAR);
         renewed.store(store, "secret".toCharArray());
         assertTrue(node.reload().none(), "it may still be written");
-        assertTrue(node.reload().text().contains("certificate read again, good until"));
+        assertTrue(node.reload().text().contains("certificate read again, valid until"));
         assertEquals(first.id(), node.identity().id());
         assertEquals(renewed.certificate(), node.identity().certificate());
         assertNotSame(tls, node.tls("o"));
@@ -115,9 +115,9 @@ class RenewalTest {
 
         next.writeCertificate(trusted);
         IOException early = assertThrows(IOException.class, () -> both.reload(true));
-        assertTrue(early.getMessage().contains("would let this one in"), early.getMessage());
+        assertTrue(early.getMessage().contains("would admit this node"), early.getMessage());
         next.renew(node, YEAR).store(store, "secret".toCharArray());
-        assertTrue(both.reload(true).text().contains("1 counts now"));
+        assertTrue(both.reload(true).text().contains("1 is trusted now"));
         assertThrows(CertificateException.class, () -> both.trust("o").check(node.certificate()));
         IllegalArgumentException foreign = assertThrows(
                 IllegalArgumentException.class,

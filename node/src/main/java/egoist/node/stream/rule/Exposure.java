@@ -28,7 +28,7 @@ public record Exposure(int service, Endpoint at, Audience to, boolean proxyProto
     static Exposure parse(String text) {
         String[] halves = text.strip().split("\\s+to(\\s+|$)", 2);
         if (halves.length < 2 || halves[1].isBlank()) {
-            throw new IllegalArgumentException("'" + text.strip() + "' does not say to whom: " + WRITTEN);
+            throw new IllegalArgumentException("'" + text.strip() + "' names no members: " + WRITTEN);
         }
         String ports = Ports.withoutOption(halves[0], PROXY_PROTOCOL, text);
         int equals = ports.indexOf('=');

@@ -106,7 +106,8 @@ public record StreamRules(
         Endpoint at = Ports.endpoint(text.strip(), text, "write 127.0.0.1:1080");
         if (!isLoopback(at)) {
             throw new IllegalArgumentException("'" + text.strip()
-                    + "' is not this machine's loopback: whoever reaches that port would be this node to all members");
+                    + "' is not this machine's loopback: anyone who reaches that port would have this node's"
+ + " access to members' services");
         }
         return at;
     }

@@ -64,24 +64,24 @@ public final class SocksRequest {
         DataInputStream in = new DataInputStream(from);
         if (in.readUnsignedByte() != VERSION) {
             // for example an HTTP request from a web page, which gets no reply
-            throw new IOException("speaks no SOCKS 5");
+            throw new IOException("the client does not speak SOCKS 5");
         }
         byte[] methods = new byte[in.readUnsignedByte()];
         in.readFully(methods);
         boolean open = new String(methods, StandardCharsets.ISO_8859_1).indexOf(NO_SECRET) >= 0;
         to.write(new byte[] {VERSION, (byte) (open ? NO_SECRET : NO_METHOD)});
         if (!open) {
-            throw new Unfit("an application insists on a user name and a password; the proxy knows none");
+            throw new Unfit("an application offers only authenticated SOCKS methods, which the proxy does not support");
         }
         if (in.readUnsignedByte() != VERSION) {
-            throw new IOException("speaks no SOCKS 5");
+            throw new IOException("the client does not speak SOCKS 5");
         }
         int command = in.readUnsignedByte();
         in.readUnsignedByte();
         String host = host(in, to);
         int port = in.readUnsignedShort();
         if (command != CONNECT) {
-            refuse(to, Reply.COMMAND_UNKNOWN, "an application asks the proxy for more than a connection");
+            refuse(to, Reply.COMMAND_UNKNOWN, "an application sent a SOCKS command other than CONNECT");
         }
         return new Target(host, port);
     }
@@ -100,8 +100,8 @@ public final class SocksRequest {
         refuse(
                 to,
                 Reply.ADDRESS_UNKNOWN,
-                "an application asks for an address, and the proxy knows names of members alone:"
-                        + " let it leave names to the proxy (curl --socks5-hostname)");
+                "an application requested an IP address, but the proxy accepts only member names: let the"
+ + " proxy resolve names (curl --socks5-hostname)");
         return "";
     }
 

@@ -69,8 +69,8 @@ class StreamRulesTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "5432|does not say to whom",
-                "5432 to|does not say to whom",
+                "5432|names no members",
+                "5432 to|names no members",
                 "x to all|'x' is not a port",
                 "99999 to all|is not a port from 1 to 65535",
                 "80=nowhere to all|'nowhere' is not a port",
