@@ -51,7 +51,7 @@ final class Announcer implements Reporter {
     }
 
     /** Publishes an event for each difference between two consecutive snapshots. */
-    void changed(NodePicture before, NodePicture now) {
+    void changed(NodeSnapshot before, NodeSnapshot now) {
         if (before.peer().digest() != now.peer().digest()) {
             announced(before, now);
         }
@@ -82,7 +82,7 @@ final class Announcer implements Reporter {
         }
     }
 
-    private void announced(NodePicture before, NodePicture now) {
+    private void announced(NodeSnapshot before, NodeSnapshot now) {
         Map<String, Announced> known = new HashMap<>();
         before.database().forEach(one -> known.put(one.origin(), one));
         for (Announced one : now.database()) {

@@ -45,7 +45,7 @@ final class DataDirectory implements AutoCloseable {
         }
         try {
             if (channel.tryLock() != null) {
-                sign(channel);
+                writePid(channel);
                 return new DataDirectory(path, channel);
             }
         } catch (OverlappingFileLockException e) {
@@ -60,7 +60,7 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /** Writes this process's id into the lock file for error messages. Failures, such as a full disk, are ignored. */
-    private static void sign(FileChannel channel) {
+    private static void writePid(FileChannel channel) {
         byte[] text = (ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII);
         try {
             channel.truncate(0);

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 final class JournalFile implements AutoCloseable {
     /** The maximum total size of all pieces, in bytes. */
-    static final long GREATEST = 1L << 30;
+    static final long MAX_BYTES = 1L << 30;
 
     private static final int PIECES = 4;
 
@@ -32,12 +32,12 @@ final class JournalFile implements AutoCloseable {
     /**
      * Opens a journal.
      *
-     * @param greatest the maximum total size of all pieces, in bytes
+     * @param maxBytes the maximum total size of all pieces, in bytes
      * @param report receives the reason if journaling stops; must not block
      */
-    JournalFile(Path file, long greatest, Consumer<String> report) throws IOException {
+    JournalFile(Path file, long maxBytes, Consumer<String> report) throws IOException {
         this.file = file;
-        this.pieceBytes = greatest / PIECES;
+        this.pieceBytes = maxBytes / PIECES;
         this.report = report;
         try {
             this.writer = open(file);

@@ -10,22 +10,22 @@ import java.nio.file.Path;
  * its value is saved periodically for the next run.
  */
 final class Lifetime {
-    private static final long REMEMBER_MILLIS = 20_000;
+    private static final long SAVE_PERIOD_MILLIS = 20_000;
     private static final long DAY_MICROS = 86_400_000_000L;
 
-    private final LifeFile file;
+    private final IncarnationFile file;
     private final WallClock clock;
-    private final NodeThreads.Standing keeper;
+    private final NodeThreads.Standing saver;
 
     Lifetime(NodeSettings settings, Path data, NodeThreads threads, Announcer announcer) throws IOException {
-        this.file = new LifeFile(data);
+        this.file = new IncarnationFile(data);
         this.clock = new WallClock(() -> settings.underlay().wallMillis(settings.listen()), file.earliestMicros());
         if (file.isDamaged()) {
             String text = "the file 'life' of the data directory was damaged and is replaced";
             announcer.happened(NodeEvent.Kind.WARNING, "", "file", text);
         }
         file.lived(clock.micros());
-        this.keeper = threads.standing("life", "file", this::remember);
+        this.saver = threads.standing("life", "file", this::save);
         long ahead = clock.formerLifeAheadMicros();
         if (ahead > DAY_MICROS) {
             announcer.happened(
@@ -40,8 +40,8 @@ final class Lifetime {
     }
 
     /** Sleeps, then saves the clock. Runs on its own thread, so that a slow disk cannot block the peer. */
-    private void remember() throws IOException, InterruptedException {
-        Thread.sleep(REMEMBER_MILLIS);
+    private void save() throws IOException, InterruptedException {
+        Thread.sleep(SAVE_PERIOD_MILLIS);
         file.lived(clock.micros());
     }
 
@@ -50,12 +50,12 @@ final class Lifetime {
     }
 
     void begin() {
-        keeper.start();
+        saver.start();
     }
 
     /** Stops saving and waits for a write in progress, because the data directory is unlocked next. */
     void end() {
-        keeper.end();
-        keeper.join();
+        saver.end();
+        saver.join();
     }
 }

@@ -21,17 +21,17 @@ public final class LinkRules {
 
     private static final Pattern ADDED = Pattern.compile("([+-])(.+)");
     private static final Pattern FACTOR = Pattern.compile("x([0-9]{1,3}(\\.[0-9]{1,3})?)");
-    private static final int LEAST_THOUSANDTHS = 10;
-    private static final int MOST_THOUSANDTHS = 100_000;
+    private static final int MIN_THOUSANDTHS = 10;
+    private static final int MAX_THOUSANDTHS = 100_000;
     private static final int THOUSAND_DIGITS = 3;
-    private static final long MOST_ADDED = 10_000_000;
-    private static final String WRITTEN = "write the node, '=', and +20ms, -5ms or x1.5";
+    private static final long MAX_ADDED_MICROS = 10_000_000;
+    private static final String SYNTAX = "write the node, '=', and +20ms, -5ms or x1.5";
 
     private final List<Rule> rules;
 
-    private record Rule(String whom, LinkBias bias, String text) {
-        private boolean isAbout(String id, String name) {
-            return NameMatching.same(name, whom) || NameMatching.isPrefix(whom, id);
+    private record Rule(String target, LinkBias bias, String text) {
+        private boolean appliesTo(String id, String name) {
+            return NameMatching.same(name, target) || NameMatching.isPrefix(target, id);
         }
     }
 
@@ -48,13 +48,13 @@ public final class LinkRules {
      */
     public static LinkRules of(String exclude, String bias) {
         List<Rule> rules = new ArrayList<>();
-        for (String whom : excluded(exclude)) {
-            rules.add(new Rule(whom, LinkBias.EXCLUDED, "excluded"));
+        for (String target : excluded(exclude)) {
+            rules.add(new Rule(target, LinkBias.EXCLUDED, "excluded"));
         }
         for (String entry : parts(bias)) {
             int equals = entry.lastIndexOf('=');
             if (equals < 1) {
-                throw new IllegalArgumentException("'" + entry + "' has no bias: " + WRITTEN);
+                throw new IllegalArgumentException("'" + entry + "' has no bias: " + SYNTAX);
             }
             String text = entry.substring(equals + 1).strip();
             rules.add(new Rule(entry.substring(0, equals).strip(), bias(text), text));
@@ -93,17 +93,17 @@ public final class LinkRules {
             int thousandths = new BigDecimal(factor.group(1))
                     .movePointRight(THOUSAND_DIGITS)
                     .intValueExact();
-            if (thousandths < LEAST_THOUSANDTHS || thousandths > MOST_THOUSANDTHS) {
+            if (thousandths < MIN_THOUSANDTHS || thousandths > MAX_THOUSANDTHS) {
                 throw new IllegalArgumentException("'" + text + "': a factor is x0.01 to x100");
             }
             return new LinkBias(false, 0, thousandths);
         }
         Matcher added = ADDED.matcher(text);
         if (!added.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is not a bias: " + WRITTEN);
+            throw new IllegalArgumentException("'" + text + "' is not a bias: " + SYNTAX);
         }
         long micros = Durations.micros(added.group(2));
-        if (micros > MOST_ADDED) {
+        if (micros > MAX_ADDED_MICROS) {
             throw new IllegalArgumentException("'" + text + "': at most 10s");
         }
         return new LinkBias(false, (int) (added.group(1).equals("-") ? -micros : micros), 1000);
@@ -117,7 +117,7 @@ public final class LinkRules {
     /** Returns the bias of the first rule that matches a node, or {@link LinkBias#NONE}. */
     public LinkBias to(String id, String name) {
         for (Rule rule : rules) {
-            if (rule.isAbout(id, name)) {
+            if (rule.appliesTo(id, name)) {
                 return rule.bias;
             }
         }
@@ -130,7 +130,7 @@ public final class LinkRules {
      */
     public String text(String id, String name) {
         for (Rule rule : rules) {
-            if (rule.isAbout(id, name)) {
+            if (rule.appliesTo(id, name)) {
                 return rule.text;
             }
         }
@@ -141,9 +141,9 @@ public final class LinkRules {
     public List<String> aboutNobody(List<Member> members) {
         List<String> names = members.stream().map(Member::name).toList();
         return rules.stream()
-                .filter(rule -> members.stream().noneMatch(member -> rule.isAbout(member.id(), member.name())))
-                .map(rule -> "'" + rule.whom + "' (" + rule.text + ") is not a member"
-                        + Nearest.of(rule.whom, names)
+                .filter(rule -> members.stream().noneMatch(member -> rule.appliesTo(member.id(), member.name())))
+                .map(rule -> "'" + rule.target + "' (" + rule.text + ") is not a member"
+                        + Nearest.of(rule.target, names)
                                 .map(near -> "; did you mean '" + near + "'?")
                                 .orElse(""))
                 .toList();

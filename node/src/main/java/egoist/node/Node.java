@@ -40,18 +40,18 @@ import org.jspecify.annotations.Nullable;
 /** A running node: one peer, its links and its threads. Safe for use by many threads. */
 public final class Node implements NodeView, AutoCloseable {
     /** The minimum interval between snapshots while the node is not ready or its links have changed. */
-    private static final long PICTURE_MICROS = 250_000;
+    private static final long SNAPSHOT_MICROS = 250_000;
 
     /**
      * The interval between snapshots at other times. It is longer because snapshots dominate an idle node's CPU use.
      */
-    private static final long IDLE_PICTURE_MICROS = 1_000_000;
+    private static final long IDLE_SNAPSHOT_MICROS = 1_000_000;
 
     private static final long MICROS_PER_MILLI = 1000;
-    private static final Duration LEAVING = Duration.ofSeconds(3);
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(3);
     private static final long FLUSH_MILLIS = 200;
     /** The timeout for the first snapshot, long enough for the peer's thread to start on a busy machine. */
-    private static final long FIRST_PICTURE_SECONDS = 10;
+    private static final long FIRST_SNAPSHOT_SECONDS = 10;
 
     private final NodeSettings settings;
     private final PeerConfig config;
@@ -60,7 +60,7 @@ public final class Node implements NodeView, AutoCloseable {
     private final RuleWatch ruleWatch = new RuleWatch(announcer);
     private final DataDirectory data;
     private final NodeThreads threads;
-    private final Lifetime life;
+    private final Lifetime lifetime;
     private final WallClock clock;
     private final NodeTransport transport;
     private final RuleBook rules;
@@ -68,8 +68,8 @@ public final class Node implements NodeView, AutoCloseable {
     private final Streams streams;
     private final Survey survey;
     private final OwnMachine machine;
-    private final AtomicReference<@Nullable NodePicture> picture = new AtomicReference<>();
-    private long picturedMicros;
+    private final AtomicReference<@Nullable NodeSnapshot> snapshot = new AtomicReference<>();
+    private long snapshotMicros;
     private boolean ready;
     private final Readiness readiness = new Readiness();
     private volatile boolean leaving;
@@ -84,8 +84,8 @@ public final class Node implements NodeView, AutoCloseable {
         this.config = settings.peer().config();
         String name = settings.credentials().identity().name();
         this.threads = new NodeThreads(name, counters, announcer);
-        this.life = new Lifetime(settings, data.path(), threads, announcer);
-        this.clock = life.clock();
+        this.lifetime = new Lifetime(settings, data.path(), threads, announcer);
+        this.clock = lifetime.clock();
         ToDriver toDriver = new ToDriver(this::measured);
         this.transport = new NodeTransport(settings, counters, threads, clock, announcer, toDriver);
         this.rules = new RuleBook(transport);
@@ -197,7 +197,7 @@ public final class Node implements NodeView, AutoCloseable {
             }
             node.transport.start();
             node.driver.start();
-            node.life.begin();
+            node.lifetime.begin();
             node.announcer.happened(NodeEvent.Kind.STARTED, "", "", "listening on " + node.endpoint());
         } catch (OutOfMemoryError e) {
             node.close();
@@ -224,18 +224,18 @@ public final class Node implements NodeView, AutoCloseable {
 
     private void afterInput() {
         long now = clock.micros();
-        long age = now - picturedMicros;
-        if (age >= IDLE_PICTURE_MICROS || (age >= PICTURE_MICROS && (!ready || machine.hasOtherLinks()))) {
-            picturedMicros = now;
-            draw();
+        long age = now - snapshotMicros;
+        if (age >= IDLE_SNAPSHOT_MICROS || (age >= SNAPSHOT_MICROS && (!ready || machine.hasOtherLinks()))) {
+            snapshotMicros = now;
+            takeSnapshot();
             machine.flush();
         }
     }
 
-    private NodePicture draw() {
-        NodePicture now = machine.picture(readiness, clock.micros());
+    private NodeSnapshot takeSnapshot() {
+        NodeSnapshot now = machine.snapshot(readiness, clock.micros());
         ready = now.notReady().isEmpty();
-        NodePicture before = picture.getAndSet(now);
+        NodeSnapshot before = snapshot.getAndSet(now);
         if (before != null) {
             announcer.changed(before, now);
         }
@@ -250,7 +250,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     /** Returns whether a local id belongs to no member in the latest snapshot, and can therefore be reused. */
     private boolean unknown(int local) {
-        NodePicture now = picture.get();
+        NodeSnapshot now = snapshot.get();
         if (now == null) {
             return false;
         }
@@ -280,7 +280,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     /** Returns the name of the node with that global id, or an empty string if it is unknown. */
     public String name(String id) {
-        NodePicture now = picture.get();
+        NodeSnapshot now = snapshot.get();
         return now == null ? "" : now.name(id);
     }
 
@@ -294,10 +294,10 @@ public final class Node implements NodeView, AutoCloseable {
         return transport.endpoints();
     }
 
-    private NodePicture now() {
-        NodePicture last = picture.get();
+    private NodeSnapshot now() {
+        NodeSnapshot last = snapshot.get();
         try {
-            return last != null ? last : driver.ask(this::draw).get(FIRST_PICTURE_SECONDS, TimeUnit.SECONDS);
+            return last != null ? last : driver.ask(this::takeSnapshot).get(FIRST_SNAPSHOT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw new IllegalStateException("the peer's thread does not answer", e);
         } catch (InterruptedException e) {
@@ -308,7 +308,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public NodeStatus status() {
-        NodePicture now = now();
+        NodeSnapshot now = now();
         return new NodeStatus(
                 id().toString(),
                 settings.credentials().identity().name(),
@@ -357,7 +357,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public Measurements measurements() {
-        return survey.look(members());
+        return survey.poll(members());
     }
 
     @Override
@@ -410,7 +410,7 @@ public final class Node implements NodeView, AutoCloseable {
 
     @Override
     public void leave(boolean restarts) {
-        Thread thread = new Thread(() -> leave(LEAVING, restarts), "egoist leaving");
+        Thread thread = new Thread(() -> leave(LEAVE_TIMEOUT, restarts), "egoist leaving");
         thread.start();
     }
 
@@ -441,8 +441,7 @@ public final class Node implements NodeView, AutoCloseable {
             Thread.sleep(FLUSH_MILLIS);
             announcer.happened(NodeEvent.Kind.LEFT, "", "", "");
         } catch (ExecutionException | TimeoutException e) {
-            announcer.happened(
-                    NodeEvent.Kind.WARNING, "", "leave", "left before all neighbours were notified");
+            announcer.happened(NodeEvent.Kind.WARNING, "", "leave", "left before all neighbours were notified");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -456,7 +455,7 @@ public final class Node implements NodeView, AutoCloseable {
             return;
         }
         closed = true;
-        life.end();
+        lifetime.end();
         streams.close();
         driver.close();
         transport.close();

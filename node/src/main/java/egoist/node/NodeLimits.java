@@ -53,9 +53,9 @@ public record NodeLimits(
             Duration.ofSeconds(300));
 
     /** Returns a copy with different limits on members and join requests. */
-    public NodeLimits withMembers(int most, int joins) {
+    public NodeLimits withMembers(int maxMembers, int joins) {
         return new NodeLimits(
-                most,
+                maxMembers,
                 connections,
                 handshakes,
                 perAddress,
@@ -72,11 +72,11 @@ public record NodeLimits(
     }
 
     /** Returns a copy with different connection limits, for example to run many nodes on one address. */
-    public NodeLimits withConnections(int open, int shaking, int fromOneAddress) {
+    public NodeLimits withConnections(int open, int maxHandshakes, int fromOneAddress) {
         return new NodeLimits(
                 members,
                 open,
-                shaking,
+                maxHandshakes,
                 fromOneAddress,
                 outboxBytes,
                 handshakeTime,

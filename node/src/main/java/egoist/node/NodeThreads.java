@@ -70,11 +70,11 @@ public final class NodeThreads {
         private void repeat() {
             long pauseMillis = 0;
             while (!ended) {
-                Throwable trouble = failure();
-                if (trouble == null) {
+                Throwable error = failure();
+                if (error == null) {
                     pauseMillis = 0;
                 } else if (!ended) {
-                    tryToReport(trouble);
+                    tryToReport(error);
                     pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, Math.max(FIRST_PAUSE_MILLIS, 2 * pauseMillis));
                     pause(pauseMillis);
                 }
@@ -82,9 +82,9 @@ public final class NodeThreads {
         }
 
         /** Reports a failed round. Only counts it if reporting fails too, for example for lack of memory. */
-        private void tryToReport(Throwable trouble) {
+        private void tryToReport(Throwable error) {
             try {
-                report(failure, purpose, trouble);
+                report(failure, purpose, error);
             } catch (RuntimeException | Error e) {
                 counters.rejected(FAILED);
             }
@@ -159,11 +159,11 @@ public final class NodeThreads {
         }
     }
 
-    private void report(String reason, String purpose, Throwable trouble) {
+    private void report(String reason, String purpose, Throwable error) {
         counters.rejected(reason);
-        StackTraceElement[] trace = trouble.getStackTrace();
-        String where = trouble instanceof IOException || trace.length == 0 ? "" : " at " + trace[0];
-        String what = trouble instanceof IOException io ? FileTrouble.text(io) : trouble.toString();
+        StackTraceElement[] trace = error.getStackTrace();
+        String where = error instanceof IOException || trace.length == 0 ? "" : " at " + trace[0];
+        String what = error instanceof IOException io ? FileTrouble.text(io) : error.toString();
         reporter.happened(new NodeEvent(NodeEvent.Kind.WARNING, "", reason, purpose + ": " + what + where));
     }
 

@@ -48,7 +48,7 @@ final class OwnMachine {
                 ? null
                 : new JournalFile(
                         settings.journal(),
-                        JournalFile.GREATEST,
+                        JournalFile.MAX_BYTES,
                         why -> announcer.happened(NodeEvent.Kind.WARNING, "", "file", why));
     }
 
@@ -80,15 +80,15 @@ final class OwnMachine {
     }
 
     /** Takes a snapshot of the state machine. Must be called on the peer's thread. */
-    NodePicture picture(Readiness readiness, long nowMicros) {
-        Peer drawn = peer;
-        if (drawn != null) {
-            partners = drawn.floodTargets();
-            return NodePicture.of(
-                    drawn, transport, settings, id -> rules.bias(id).excluded(), readiness, nowMicros);
+    NodeSnapshot snapshot(Readiness readiness, long nowMicros) {
+        Peer current = peer;
+        if (current != null) {
+            partners = current.floodTargets();
+            return NodeSnapshot.of(
+                    current, transport, settings, id -> rules.bias(id).excluded(), readiness, nowMicros);
         }
         Bootstrap keeper = roster;
-        return NodePicture.ofRoster(keeper == null ? new int[0] : keeper.members(), transport, settings);
+        return NodeSnapshot.ofRoster(keeper == null ? new int[0] : keeper.members(), transport, settings);
     }
 
     void flush() {

@@ -61,11 +61,11 @@ final class PeerDistances implements Distances {
                 || !asked.remove(from, question)) {
             return false;
         }
-        Map<GlobalId, Long> told = new HashMap<>();
+        Map<GlobalId, Long> roundTrips = new HashMap<>();
         for (int i = 0; i < vector.targets().length; i++) {
-            told.put(transport.global(vector.targets()[i]), 2L * vector.costs()[i]);
+            roundTrips.put(transport.global(vector.targets()[i]), 2L * vector.costs()[i]);
         }
-        question.answer.told(told);
+        question.answer.told(roundTrips);
         return true;
     }
 }

@@ -19,7 +19,7 @@ final class Readiness {
      */
     private static final long REMEMBERED_MICROS = 60_000_000;
 
-    private boolean was;
+    private boolean wasReady;
     private long progressMicros;
     private int progress = -1;
     private long linkedMicros;
@@ -58,15 +58,15 @@ final class Readiness {
         if (links > 0 || (wanted == 0 && !cutOff)) {
             linkedMicros = nowMicros;
         }
-        if (missing.isEmpty() || (was ? staysReady(others, nowMicros) : isSettled(status, others, nowMicros))) {
-            was = true;
+        if (missing.isEmpty() || (wasReady ? staysReady(others, nowMicros) : isSettled(status, others, nowMicros))) {
+            wasReady = true;
             if (missing.isEmpty() && (others >= known || nowMicros - knownMicros > REMEMBERED_MICROS)) {
                 known = others;
                 knownMicros = nowMicros;
             }
             return "";
         }
-        return was && others > 0 ? "it has lost all its links" : missing;
+        return wasReady && others > 0 ? "it has lost all its links" : missing;
     }
 
     /**

@@ -21,8 +21,8 @@ import java.util.Queue;
  * survey, but at most once every few seconds, so that API clients cannot cause unlimited traffic.
  */
 final class Survey {
-    private static final int AT_ONCE = 16;
-    private static final long PATIENCE_NANOS = 3_000_000_000L;
+    private static final int MAX_PENDING = 16;
+    private static final long TIMEOUT_NANOS = 3_000_000_000L;
     private static final long FRESH_NANOS = 5_000_000_000L;
 
     private record Asked(int answersDue, long sinceNanos) {}
@@ -60,15 +60,15 @@ final class Survey {
      * Advances the survey, starting one if the last is stale. Returns the costs between live members once it is
      * complete, and until then the number of members still pending.
      */
-    synchronized Measurements look(List<Member> members) {
+    synchronized Measurements poll(List<Member> members) {
         List<Member> present = members.stream()
                 .filter(member -> member.state() == Member.State.ALIVE)
                 .toList();
         if (next.isEmpty() && asked.isEmpty() && System.nanoTime() - endedNanos >= FRESH_NANOS) {
             begin(present);
         }
-        asked.values().removeIf(question -> System.nanoTime() - question.sinceNanos > PATIENCE_NANOS);
-        while (asked.size() < AT_ONCE && !next.isEmpty()) {
+        asked.values().removeIf(question -> System.nanoTime() - question.sinceNanos > TIMEOUT_NANOS);
+        while (asked.size() < MAX_PENDING && !next.isEmpty()) {
             ask(next.remove());
         }
         int waiting = next.size() + asked.size();

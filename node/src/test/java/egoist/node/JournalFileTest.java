@@ -61,7 +61,7 @@ class JournalFileTest {
         Path full = Path.of("/dev/full");
         assumeTrue(Files.isWritable(full), "no device for full disks on this machine");
         List<String> reports = new ArrayList<>();
-        try (JournalFile journal = new JournalFile(full, JournalFile.GREATEST, reports::add)) {
+        try (JournalFile journal = new JournalFile(full, JournalFile.MAX_BYTES, reports::add)) {
             journal.line("1797606702990808 0.5 start");
             journal.flush();
             journal.line("1797606702990809 0.5 expire JOIN");

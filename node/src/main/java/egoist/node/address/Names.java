@@ -21,10 +21,10 @@ import java.util.function.LongSupplier;
 public final class Names implements AutoCloseable {
     private static final long FRESH_NANOS = 60_000_000_000L;
     /** The delay before the next lookup after a failed one, or after the cached addresses proved unreachable. */
-    private static final long SOON_NANOS = 5_000_000_000L;
+    private static final long RETRY_NANOS = 5_000_000_000L;
 
-    private static final int LOOKUPS_AT_ONCE = 4;
-    private static final int REMEMBERED = 4096;
+    private static final int MAX_LOOKUPS = 4;
+    private static final int MAX_ENTRIES = 4096;
 
     private final Resolver resolver;
     private final LongSupplier nanoClock;
@@ -39,7 +39,7 @@ public final class Names implements AutoCloseable {
     private static final class Entry {
         private List<InetAddress> addresses = List.of();
         private long dueNanos;
-        private boolean asking;
+        private boolean resolving;
     }
 
     public Names(Resolver resolver) {
@@ -50,7 +50,7 @@ public final class Names implements AutoCloseable {
         this.resolver = resolver;
         this.nanoClock = nanoClock;
         this.threads = new ThreadPoolExecutor(
-                LOOKUPS_AT_ONCE, LOOKUPS_AT_ONCE, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
+                MAX_LOOKUPS, MAX_LOOKUPS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
                     Thread thread = new Thread(work, "egoist names");
                     thread.setDaemon(true);
                     return thread;
@@ -71,8 +71,8 @@ public final class Names implements AutoCloseable {
                 entries.put(host, entry);
                 forgetEldest();
             }
-            if (!entry.asking && nanoClock.getAsLong() - entry.dueNanos >= 0) {
-                entry.asking = true;
+            if (!entry.resolving && nanoClock.getAsLong() - entry.dueNanos >= 0) {
+                entry.resolving = true;
                 ask(host, entry);
             }
             return entry.addresses;
@@ -88,7 +88,7 @@ public final class Names implements AutoCloseable {
         long end = nanoClock.getAsLong() + patience.toNanos();
         synchronized (entries) {
             Entry entry = entries.get(host);
-            while (entry != null && entry.asking) {
+            while (entry != null && entry.resolving) {
                 long left = end - nanoClock.getAsLong();
                 if (left <= 0) {
                     break;
@@ -103,7 +103,7 @@ public final class Names implements AutoCloseable {
     public void doubt(String host) {
         synchronized (entries) {
             Entry entry = entries.get(host);
-            long soon = nanoClock.getAsLong() + SOON_NANOS;
+            long soon = nanoClock.getAsLong() + RETRY_NANOS;
             if (entry != null && entry.dueNanos - soon > 0) {
                 entry.dueNanos = soon;
             }
@@ -120,7 +120,7 @@ public final class Names implements AutoCloseable {
 
     private void forgetEldest() {
         Iterator<Entry> eldest = entries.values().iterator();
-        if (entries.size() > REMEMBERED && !eldest.next().asking) {
+        if (entries.size() > MAX_ENTRIES && !eldest.next().resolving) {
             eldest.remove();
         }
     }
@@ -144,8 +144,8 @@ public final class Names implements AutoCloseable {
 
     private void answered(Entry entry, List<InetAddress> found) {
         synchronized (entries) {
-            entry.asking = false;
-            entry.dueNanos = nanoClock.getAsLong() + (found.isEmpty() ? SOON_NANOS : FRESH_NANOS);
+            entry.resolving = false;
+            entry.dueNanos = nanoClock.getAsLong() + (found.isEmpty() ? RETRY_NANOS : FRESH_NANOS);
             if (!found.isEmpty()) {
                 entry.addresses = found;
             }

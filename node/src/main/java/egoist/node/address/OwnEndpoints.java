@@ -23,8 +23,8 @@ public final class OwnEndpoints {
     /** The maximum number of advertised endpoints. */
     public static final int MOST = 4;
 
-    private static final int OBSERVERS = 64;
-    private static final List<String> EVERY = List.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
+    private static final int MAX_OBSERVERS = 64;
+    private static final List<String> WILDCARDS = List.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 
     private final Endpoint listen;
     private final List<Endpoint> configured;
@@ -54,7 +54,7 @@ public final class OwnEndpoints {
 
     /** Returns whether the host is a wildcard address, such as {@code 0.0.0.0}. */
     public static boolean isEvery(String host) {
-        return EVERY.contains(host);
+        return WILDCARDS.contains(host);
     }
 
     /**
@@ -84,7 +84,7 @@ public final class OwnEndpoints {
         }
         seen.put(observer, now);
         earlier.remove(observer);
-        if (seen.size() > OBSERVERS) {
+        if (seen.size() > MAX_OBSERVERS) {
             seen.remove(seen.keySet().iterator().next());
         }
     }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** Determines the addresses that a node would advertise, and warns about those that other nodes cannot use. */
 final class AddressNotes {
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(3);
 
     private AddressNotes() {}
 
@@ -28,7 +28,7 @@ final class AddressNotes {
         try (Names names = new Names(InetAddress::getAllByName)) {
             endpoints.forEach(endpoint -> names.known(endpoint.host())); // start all DNS lookups in parallel
             for (Endpoint endpoint : endpoints) {
-                addresses.addAll(names.await(endpoint.host(), PATIENCE));
+                addresses.addAll(names.await(endpoint.host(), LOOKUP_TIMEOUT));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -61,15 +61,15 @@ final class AddressNotes {
                 .filter(one -> Endpoint.isNumeric(one.host()) && !isLoopback(one.host()))
                 .toList();
         if (!everywhere && config.advertised().isEmpty() && !elsewhere.isEmpty()) {
-            notes.add(
-                    "the node listens only on loopback but joins through " + text(elsewhere)
-                            + ": nodes on other machines cannot reach it; omit 'listen', or specify an address that"
- + " they can reach");
+            notes.add("the node listens only on loopback but joins through " + text(elsewhere)
+                    + ": nodes on other machines cannot reach it; omit 'listen', or specify an address that"
+                    + " they can reach");
         }
         boolean inside = announced.stream().allMatch(one -> isPrivate(one.host()));
         boolean outside = elsewhere.stream().anyMatch(one -> !isPrivate(one.host()));
         if (everywhere && inside && outside) {
-            notes.add("all of " + text(announced) + " are private addresses, and the node joins through " + text(elsewhere)
+            notes.add("all of " + text(announced) + " are private addresses, and the node joins through "
+                    + text(elsewhere)
                     + ": nodes outside can reach this one only if its port "
                     + config.listen().port()
                     + " is forwarded; list both addresses in 'advertise', the public one first");

@@ -10,8 +10,8 @@ import picocli.CommandLine.Spec;
 /** Runs a bootstrap node. */
 @Command(
         name = "bootstrap",
-        description = "Runs a bootstrap node, which sends the member list to joining nodes and has no links of"
- + " its own.",
+        description =
+                "Runs a bootstrap node, which sends the member list to joining nodes and has no links of" + " its own.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {

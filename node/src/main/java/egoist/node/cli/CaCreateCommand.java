@@ -19,8 +19,8 @@ import picocli.CommandLine.Spec;
 /** Creates the certificate authority of an overlay. */
 @Command(
         name = "create",
-        description = "Creates an overlay's certificate authority. Keep ca.p12 secret, and copy ca.crt to every"
- + " node.",
+        description =
+                "Creates an overlay's certificate authority. Keep ca.p12 secret, and copy ca.crt to every" + " node.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -35,7 +35,11 @@ public final class CaCreateCommand implements Callable<Integer> {
     @Option(names = "--overlay", required = true, paramLabel = "NAME", description = "Name of the overlay.")
     private String overlay;
 
-    @Option(names = "--out", required = true, paramLabel = "DIRECTORY", description = "Directory for the authority's files.")
+    @Option(
+            names = "--out",
+            required = true,
+            paramLabel = "DIRECTORY",
+            description = "Directory for the authority's files.")
     private Path directory;
 
     @Option(

@@ -16,10 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** Lists all settings. */
 @Command(
         name = "keys",
-        description =
-                "Lists every setting, its default, and whether a running node reloads it on SIGHUP. A"
- + " setting's flag is --KEY. Its environment variable is EGOIST_ followed by the key in"
- + " upper case, with _ for dots and hyphens.",
+        description = "Lists every setting, its default, and whether a running node reloads it on SIGHUP. A"
+                + " setting's flag is --KEY. Its environment variable is EGOIST_ followed by the key in"
+                + " upper case, with _ for dots and hyphens.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {

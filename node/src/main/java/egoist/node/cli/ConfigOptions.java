@@ -41,10 +41,9 @@ final class ConfigOptions {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description =
-                    "Overrides one setting from the file or the environment; may be repeated. Each setting"
- + " also has a flag of its own, such as --listen or --protocol.ping: 'egoist node config"
- + " keys' lists them.")
+            description = "Overrides one setting from the file or the environment; may be repeated. Each setting"
+                    + " also has a flag of its own, such as --listen or --protocol.ping: 'egoist node config"
+                    + " keys' lists them.")
     private List<String> sets = new ArrayList<>();
 
     ConfigOptions(Map<String, String> environment) {

@@ -25,9 +25,8 @@ import tools.jackson.databind.JsonNode;
 /** Connects standard input and output to a member's service, like netcat. */
 @Command(
         name = "connect",
-        description =
-                "Connects standard input and output to a member's service through the running node's"
- + " SOCKS proxy (setting 'socks').",
+        description = "Connects standard input and output to a member's service through the running node's"
+                + " SOCKS proxy (setting 'socks').",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -59,7 +58,7 @@ public final class ConnectCommand implements Callable<Integer> {
             String member = new String(to.member().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
             socket.connect(InetSocketAddress.createUnresolved(member, to.service()));
             socket.setTcpNoDelay(true);
-            join(socket);
+            pipe(socket);
             return ExitCodes.OK;
         } catch (IOException e) {
             throw new UserError(ExitCodes.ERROR, to + ": " + text(e) + "; see the node's log for details");
@@ -85,27 +84,27 @@ public final class ConnectCommand implements Callable<Integer> {
 
     /** Translates the JDK's message for a SOCKS error reply into what the reply means in the overlay. */
     private static String text(IOException e) {
-        String said = String.valueOf(e.getMessage());
-        return switch (said) {
+        String message = String.valueOf(e.getMessage());
+        return switch (message) {
             case "SOCKS: Connection not allowed by ruleset" -> "it is not exposed to this node";
             case "SOCKS: Host unreachable" -> "that name matches no member, or more than one";
             case "SOCKS: Network unreachable" -> "there is no route to that member";
             case "SOCKS: Connection refused" -> "the service does not answer";
-            default -> said;
+            default -> message;
         };
     }
 
-    private static void join(Socket socket) throws IOException {
-        InputStream typed = new FileInputStream(FileDescriptor.in);
-        Thread sender = new Thread(() -> send(typed, socket), "sends");
+    private static void pipe(Socket socket) throws IOException {
+        InputStream input = new FileInputStream(FileDescriptor.in);
+        Thread sender = new Thread(() -> send(input, socket), "sends");
         sender.setDaemon(true);
         sender.start();
         copy(socket.getInputStream(), new FileOutputStream(FileDescriptor.out));
     }
 
-    private static void send(InputStream typed, Socket socket) {
+    private static void send(InputStream input, Socket socket) {
         try {
-            copy(typed, socket.getOutputStream());
+            copy(input, socket.getOutputStream());
             socket.shutdownOutput();
         } catch (IOException e) {
             // The reading thread reports the failure.

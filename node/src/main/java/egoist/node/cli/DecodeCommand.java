@@ -68,7 +68,7 @@ public final class DecodeCommand implements Callable<Integer> {
             byte[] body = body(frames, head, number, at);
             try {
                 Message message = codec.decode(body);
-                out.println(message == null ? ofTheLink(body) : text.of(message));
+                out.println(message == null ? describeLinkFrame(body) : text.of(message));
             } catch (MalformedMessageException e) {
                 throw new IOException("frame " + number + " at byte " + at + ": " + e.getMessage(), e);
             }
@@ -80,7 +80,7 @@ public final class DecodeCommand implements Callable<Integer> {
      * Describes a frame that holds no protocol message: returns its link-layer type, or its size if the type is
      * unknown to this version.
      */
-    private static String ofTheLink(byte[] body) {
+    private static String describeLinkFrame(byte[] body) {
         try {
             LinkEnvelope.BodyCase kind = LinkEnvelope.parseFrom(body).getBodyCase();
             if (kind != LinkEnvelope.BodyCase.BODY_NOT_SET) {
@@ -93,17 +93,17 @@ public final class DecodeCommand implements Callable<Integer> {
     }
 
     private static byte[] body(DataInputStream frames, byte[] head, long number, long at) throws IOException {
-        String place = "frame " + number + " at byte " + at;
+        String location = "frame " + number + " at byte " + at;
         if (head.length < Integer.BYTES) {
-            throw new IOException(place + " ends within its length");
+            throw new IOException(location + " ends within its length");
         }
         int length = java.nio.ByteBuffer.wrap(head).getInt();
         if (length < 1 || length > Limits.FRAME) {
-            throw new IOException(place + " says it has " + length + " bytes; a frame has 1 to " + Limits.FRAME);
+            throw new IOException(location + " says it has " + length + " bytes; a frame has 1 to " + Limits.FRAME);
         }
         byte[] body = frames.readNBytes(length);
         if (body.length < length) {
-            throw new IOException(place + " has " + body.length + " of its " + length + " bytes");
+            throw new IOException(location + " has " + body.length + " of its " + length + " bytes");
         }
         return body;
     }

@@ -41,16 +41,15 @@ import picocli.CommandLine.Spec;
 /** Runs a small trial overlay in one process. */
 @Command(
         name = "dev",
-        description =
-                "Runs a trial overlay in one process: a bootstrap node and several nodes on the loopback"
- + " interface, with emulated delays between them. Prints the address of the live map.",
+        description = "Runs a trial overlay in one process: a bootstrap node and several nodes on the loopback"
+                + " interface, with emulated delays between them. Prints the address of the live map.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node dev", "  egoist node dev --nodes 12 --k 3 --api-port 0"})
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class DevCommand implements Callable<Integer> {
-    private static final Duration GOOD_BYE = Duration.ofSeconds(2);
-    private static final Duration CLEANING = Duration.ofSeconds(30);
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(30);
     private static final String OVERLAY = "dev";
     private static final int ATTEMPTS = 5;
 
@@ -137,7 +136,7 @@ public final class DevCommand implements Callable<Integer> {
         } finally {
             for (Node node : running) {
                 if (!signalled) {
-                    node.leave(GOOD_BYE);
+                    node.leave(LEAVE_TIMEOUT);
                 }
             }
             end(data);
@@ -151,7 +150,7 @@ public final class DevCommand implements Callable<Integer> {
         signalled = true;
         ended.countDown();
         try {
-            done.await(CLEANING.toSeconds(), TimeUnit.SECONDS);
+            done.await(CLEANUP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -160,17 +159,17 @@ public final class DevCommand implements Callable<Integer> {
     private void serve(PeerRecipe recipe, Path data) throws Exception {
         Path token = data.resolve("api.token");
         PrintWriter out = spec.commandLine().getOut();
-        try (StatusServer pages = startPages(recipe, Token.keptIn(token));
+        try (StatusServer api = startApi(recipe, Token.keptIn(token));
                 DevStreams streams = new DevStreams(running.subList(1, running.size()), out)) {
             out.println("a bootstrap node and " + nodes + " nodes run on 127.0.0.1, k " + degree + ", epoch " + epoch);
-            out.println("  live map  http://127.0.0.1:" + pages.port() + "/");
+            out.println("  live map  http://127.0.0.1:" + api.port() + "/");
             out.println("  a page    " + streams.address()
                     + " is served by n2 and forwarded by n1: directly at first, then through n3 once that"
- + " proves faster");
-            out.println("  try       egoist node why n2 --api 127.0.0.1:" + pages.port());
-            out.println("            egoist node streams --api 127.0.0.1:" + pages.port());
+                    + " proves faster");
+            out.println("  try       egoist node why n2 --api 127.0.0.1:" + api.port());
+            out.println("            egoist node streams --api 127.0.0.1:" + api.port());
             out.println(
-                    "Ctrl-C ends it, or: egoist node leave --api 127.0.0.1:" + pages.port() + " --token-file " + token);
+                    "Ctrl-C ends it, or: egoist node leave --api 127.0.0.1:" + api.port() + " --token-file " + token);
             out.flush();
             if (seconds > 0) {
                 ended.await(seconds, TimeUnit.SECONDS);
@@ -181,14 +180,14 @@ public final class DevCommand implements Callable<Integer> {
     }
 
     private PeerRecipe recipe() {
-        PeerRecipe usual = PeerRecipe.bestResponse(degree);
+        PeerRecipe defaults = PeerRecipe.bestResponse(degree);
         try {
             PeerRecipe recipe = new PeerRecipe(
                             degree,
                             policy,
-                            usual.policyParameters(),
-                            usual.metric(),
-                            usual.protocol(),
+                            defaults.policyParameters(),
+                            defaults.metric(),
+                            defaults.protocol(),
                             JavaPolicies.find(policy))
                     .with("epoch", epoch)
                     .with("ping", "5s")
@@ -213,7 +212,7 @@ public final class DevCommand implements Callable<Integer> {
         }
     }
 
-    private StatusServer startPages(PeerRecipe recipe, Token token) throws IOException {
+    private StatusServer startApi(PeerRecipe recipe, Token token) throws IOException {
         About about = new About(Version.text(), List::of, recipe.config());
         LeavingView seen = new LeavingView(running.get(1), restarts -> ended.countDown());
         return StatusServer.start(new Endpoint("127.0.0.1", apiPort), seen, about, token);
@@ -228,19 +227,21 @@ public final class DevCommand implements Callable<Integer> {
     /** Closes the nodes and deletes their temporary data. */
     private void end(Path data) {
         running.forEach(Node::close);
-        IOException trouble = null;
+        IOException failure = null;
         for (int attempt = 0; attempt < ATTEMPTS && Files.exists(data); attempt++) {
             try {
                 delete(data);
-                trouble = null;
+                failure = null;
             } catch (IOException e) {
-                trouble = e; // a node may still be writing
+                failure = e; // a node may still be writing
             } catch (UncheckedIOException e) {
-                trouble = e.getCause();
+                failure = e.getCause();
             }
         }
-        if (trouble != null) {
-            spec.commandLine().getErr().println("egoist node: " + data + " could not be deleted: " + FileTrouble.text(trouble));
+        if (failure != null) {
+            spec.commandLine()
+                    .getErr()
+                    .println("egoist node: " + data + " could not be deleted: " + FileTrouble.text(failure));
         }
     }
 

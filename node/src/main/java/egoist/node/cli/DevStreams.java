@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class DevStreams implements AutoCloseable {
     private static final int SERVICE = 80;
-    private static final long AGAIN_SECONDS = 2;
-    private static final int PATIENCE_MILLIS = 5000;
+    private static final long PERIOD_SECONDS = 2;
+    private static final int TIMEOUT_MILLIS = 5000;
 
     private final HttpServer page;
     private final int port;
@@ -64,7 +64,7 @@ final class DevStreams implements AutoCloseable {
                 out.flush();
             }
         });
-        var unused = reader.scheduleWithFixedDelay(this::read, AGAIN_SECONDS, AGAIN_SECONDS, TimeUnit.SECONDS);
+        var unused = reader.scheduleWithFixedDelay(this::read, PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Returns the local URL of the forwarded page. */
@@ -76,7 +76,7 @@ final class DevStreams implements AutoCloseable {
         try {
             HttpURLConnection connection =
                     (HttpURLConnection) URI.create(address()).toURL().openConnection();
-            connection.setReadTimeout(PATIENCE_MILLIS);
+            connection.setReadTimeout(TIMEOUT_MILLIS);
             connection.setRequestProperty("Connection", "close"); // an open stream would keep its route
             try (InputStream in = connection.getInputStream()) {
                 in.readAllBytes();

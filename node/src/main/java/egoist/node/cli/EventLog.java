@@ -21,28 +21,28 @@ import org.slf4j.spi.LoggingEventBuilder;
  * always shows the current state.
  */
 final class EventLog implements NodeListener {
-    private static final int REMEMBERED = 4096;
+    private static final int MAX_SUBJECTS = 4096;
     private static final Pattern PORT = Pattern.compile(":[0-9]{1,5}$");
 
     private final Logger logger;
     private final long repeatMicros;
     private final LongSupplier nowMicros;
     private volatile UnaryOperator<String> names = id -> "";
-    private final Map<Subject, Told> told = new LinkedHashMap<>(64, 0.75f, true) {
+    private final Map<Subject, LastLogged> logged = new LinkedHashMap<>(64, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Subject, Told> eldest) {
-            return size() > REMEMBERED;
+        protected boolean removeEldestEntry(Map.Entry<Subject, LastLogged> eldest) {
+            return size() > MAX_SUBJECTS;
         }
     };
 
-    private NodeEvent.@Nullable Kind toldReadiness;
-    private @Nullable NodeEvent putOff;
+    private NodeEvent.@Nullable Kind loggedReadiness;
+    private @Nullable NodeEvent deferred;
 
     private record Subject(NodeEvent.Kind kind, String about, String reason) {}
 
-    private record Told(long atMicros, long suppressed) {}
+    private record LastLogged(long atMicros, long suppressed) {}
 
     /**
      * Creates an event log.
@@ -64,36 +64,36 @@ final class EventLog implements NodeListener {
     @Override
     public void happened(NodeEvent event) {
         switch (event.kind()) {
-            case READY, NOT_READY -> tellReadiness(event);
-            case STARTED, LEFT, CREDENTIALS -> tell(event, 0);
-            default -> tell(event, untold(event));
+            case READY, NOT_READY -> logReadiness(event);
+            case STARTED, LEFT, CREDENTIALS -> write(event, 0);
+            default -> write(event, suppressedCount(event));
         }
     }
 
     /** Logs the deferred readiness change, if its repeat period has passed. */
     synchronized void catchUp() {
-        NodeEvent event = putOff;
-        if (event != null && !tooSoon(told.get(subject(event)))) {
-            putOff = null;
-            toldReadiness = event.kind();
-            tell(event, untold(event));
+        NodeEvent event = deferred;
+        if (event != null && !tooSoon(logged.get(subject(event)))) {
+            deferred = null;
+            loggedReadiness = event.kind();
+            write(event, suppressedCount(event));
         }
     }
 
-    private synchronized void tellReadiness(NodeEvent event) {
-        if (putOff != null) {
-            leaveOut(subject(putOff));
-            putOff = null;
+    private synchronized void logReadiness(NodeEvent event) {
+        if (deferred != null) {
+            suppress(subject(deferred));
+            deferred = null;
         }
-        if (event.kind() == toldReadiness && tooSoon(told.get(subject(event)))) {
-            leaveOut(subject(event));
+        if (event.kind() == loggedReadiness && tooSoon(logged.get(subject(event)))) {
+            suppress(subject(event));
         } else {
-            putOff = event;
+            deferred = event;
             catchUp();
         }
     }
 
-    private void tell(NodeEvent event, long suppressed) {
+    private void write(NodeEvent event, long suppressed) {
         if (suppressed < 0) {
             return;
         }
@@ -127,23 +127,23 @@ final class EventLog implements NodeListener {
      * Returns the number of duplicates suppressed since this subject was last logged, or -1 if this event must be
      * suppressed too.
      */
-    private synchronized long untold(NodeEvent event) {
+    private synchronized long suppressedCount(NodeEvent event) {
         Subject subject = subject(event);
-        Told last = told.get(subject);
+        LastLogged last = logged.get(subject);
         if (tooSoon(last)) {
-            leaveOut(subject);
+            suppress(subject);
             return -1;
         }
-        told.put(subject, new Told(nowMicros.getAsLong(), 0));
+        logged.put(subject, new LastLogged(nowMicros.getAsLong(), 0));
         return last == null ? 0 : last.suppressed;
     }
 
-    private boolean tooSoon(@Nullable Told last) {
+    private boolean tooSoon(@Nullable LastLogged last) {
         return last != null && nowMicros.getAsLong() - last.atMicros < repeatMicros;
     }
 
-    private void leaveOut(Subject subject) {
-        told.computeIfPresent(subject, (same, last) -> new Told(last.atMicros, last.suppressed + 1));
+    private void suppress(Subject subject) {
+        logged.computeIfPresent(subject, (same, last) -> new LastLogged(last.atMicros, last.suppressed + 1));
     }
 
     private static Subject subject(NodeEvent event) {

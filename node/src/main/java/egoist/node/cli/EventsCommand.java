@@ -35,7 +35,7 @@ public final class EventsCommand implements Callable<Integer> {
     @Option(
             names = {"-f", "--follow"},
             description = "Keep printing new events until interrupted, or until the node has been unreachable for a"
- + " minute.")
+                    + " minute.")
     private boolean follow;
 
     @Override

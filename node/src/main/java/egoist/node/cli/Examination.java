@@ -120,9 +120,12 @@ final class Examination {
             found(Verdict.NOTE, "bootstrap", "none given: this node is the first one, or waits for others to connect");
         }
         for (Endpoint bootstrap : config.bootstraps()) {
-            String trouble = trouble(bootstrap);
-            boolean there = trouble.isEmpty();
-            found(there ? Verdict.OK : Verdict.NOTE, "bootstrap", bootstrap + (there ? " is reachable" : ": " + trouble));
+            String connectError = connectError(bootstrap);
+            boolean there = connectError.isEmpty();
+            found(
+                    there ? Verdict.OK : Verdict.NOTE,
+                    "bootstrap",
+                    bootstrap + (there ? " is reachable" : ": " + connectError));
         }
     }
 
@@ -130,7 +133,7 @@ final class Examination {
      * Tries to connect to each address of the host. Returns an empty string on the first success, otherwise the
      * errors.
      */
-    private static String trouble(Endpoint bootstrap) {
+    private static String connectError(Endpoint bootstrap) {
         StringJoiner why = new StringJoiner("; ");
         try {
             for (InetAddress address : InetAddress.getAllByName(bootstrap.host())) {
@@ -151,7 +154,7 @@ final class Examination {
     private void data() {
         Path directory = config.dataDirectory();
         if (Files.notExists(directory)) {
-            dataToBe(directory);
+            missingData(directory);
             return;
         }
         try {
@@ -163,7 +166,7 @@ final class Examination {
     }
 
     /** Checks that a missing data directory could be created, without creating it. */
-    private void dataToBe(Path directory) {
+    private void missingData(Path directory) {
         Path above = directory.toAbsolutePath().getParent();
         while (above != null && Files.notExists(above)) {
             above = above.getParent();
@@ -209,9 +212,9 @@ final class Examination {
 
     private void descriptors() {
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
-            long most = unix.getMaxFileDescriptorCount();
-            boolean few = most < FEW_DESCRIPTORS;
-            String text = most + " can be open" + (few ? "; raise the limit (ulimit -n) for large overlays" : "");
+            long limit = unix.getMaxFileDescriptorCount();
+            boolean few = limit < FEW_DESCRIPTORS;
+            String text = limit + " can be open" + (few ? "; raise the limit (ulimit -n) for large overlays" : "");
             found(few ? Verdict.NOTE : Verdict.OK, "files", text);
         }
     }

@@ -13,10 +13,10 @@ public final class HangUps {
 
     /** Installs the signal handler. After this call, SIGHUP no longer terminates the process. */
     public void listen() {
-        Signals.onHangUp(this::came);
+        Signals.onHangUp(this::received);
     }
 
-    private void came() {
+    private void received() {
         Runnable now;
         synchronized (this) {
             now = action;
@@ -28,15 +28,15 @@ public final class HangUps {
     }
 
     /** Sets the action to run on each SIGHUP. Runs it immediately if a signal has already arrived. */
-    void obey(Runnable order) {
+    void onHangUp(Runnable handler) {
         boolean late;
         synchronized (this) {
-            action = order;
+            action = handler;
             late = early;
             early = false;
         }
         if (late) {
-            order.run();
+            handler.run();
         }
     }
 }

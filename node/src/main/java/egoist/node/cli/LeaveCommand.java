@@ -14,8 +14,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Makes the node leave the overlay and stop. SIGTERM does the same.",
             "The node announces its departure, forwards traffic until others have found new paths"
- + " (protocol.drain), notifies its neighbours and stops. A second SIGTERM stops it"
- + " immediately."
+                    + " (protocol.drain), notifies its neighbours and stops. A second SIGTERM stops it"
+                    + " immediately."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",

@@ -17,7 +17,11 @@ import tools.jackson.databind.JsonNode;
         footer = {"  egoist node lsdb", "  egoist node lsdb n7 --format json"})
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class LsdbCommand extends Reading {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "ORIGIN", description = "Print only this node's announcement.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "ORIGIN",
+            description = "Print only this node's announcement.")
     private @Nullable String origin;
 
     LsdbCommand() {

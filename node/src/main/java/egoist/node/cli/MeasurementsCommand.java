@@ -40,7 +40,7 @@ public final class MeasurementsCommand implements Callable<Integer> {
             names = "--out",
             paramLabel = "FILE",
             description = "File for the matrix, such as mine.csv; the names are written to mine.nodes.csv. If"
- + " omitted, the matrix is printed.")
+                    + " omitted, the matrix is printed.")
     private @Nullable Path out;
 
     @Override

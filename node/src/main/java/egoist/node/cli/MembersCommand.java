@@ -19,15 +19,17 @@ import tools.jackson.databind.node.ObjectNode;
         footer = {"  egoist node members", "  egoist node members --state failed --format json"})
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class MembersCommand extends Reading {
-    @Option(names = "--state", paramLabel = "alive|failed|left|denied", description = "List only members in this state.")
+    @Option(
+            names = "--state",
+            paramLabel = "alive|failed|left|denied",
+            description = "List only members in this state.")
     private @Nullable State state;
 
     @Option(
             names = "--forget",
             paramLabel = "NAME",
-            description =
-                    "Unpin a name from the member that it referred to when first used for a stream. Requires"
- + " the API token.")
+            description = "Unpin a name from the member that it referred to when first used for a stream. Requires"
+                    + " the API token.")
     private @Nullable String forgotten;
 
     @Mixin

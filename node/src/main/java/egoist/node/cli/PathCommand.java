@@ -9,9 +9,8 @@ import tools.jackson.databind.JsonNode;
 /** Prints the best path in the overlay. */
 @Command(
         name = "path",
-        description =
-                "Prints the best overlay path from this node to A, or from A to B, and the cost of the"
- + " direct connection.",
+        description = "Prints the best overlay path from this node to A, or from A to B, and the cost of the"
+                + " direct connection.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node path n7", "  egoist node path n3 n7 --format json"})

@@ -23,8 +23,8 @@ final class PlaneDelays implements Underlay {
 
     @Override
     public long delayMicros(Endpoint from, Endpoint to) {
-        int a = place(from);
-        int b = place(to);
+        int a = position(from);
+        int b = position(to);
         double straight = Math.hypot(x(a) - x(b), y(a) - y(b));
         boolean detour = (a + b) % 5 < 2;
         return Math.round(1_000 + straight * (detour ? DETOUR : 1));
@@ -42,25 +42,25 @@ final class PlaneDelays implements Underlay {
 
     /** Assigns a position to a node that has none yet. */
     void meet(Endpoint endpoint) {
-        place(endpoint);
+        position(endpoint);
     }
 
-    private int place(Endpoint endpoint) {
+    private int position(Endpoint endpoint) {
         Integer known = order.get(endpoint);
         if (known != null) {
             return known;
         }
         synchronized (order) {
-            int met = order.size();
-            return order.computeIfAbsent(endpoint, fresh -> met < FIRST.length ? FIRST[met] : met);
+            int count = order.size();
+            return order.computeIfAbsent(endpoint, fresh -> count < FIRST.length ? FIRST[count] : count);
         }
     }
 
-    private static double x(int place) {
-        return RADIUS_MICROS * Math.sqrt((place + 0.5) / 8) * Math.cos(place * GOLDEN);
+    private static double x(int position) {
+        return RADIUS_MICROS * Math.sqrt((position + 0.5) / 8) * Math.cos(position * GOLDEN);
     }
 
-    private static double y(int place) {
-        return RADIUS_MICROS * Math.sqrt((place + 0.5) / 8) * Math.sin(place * GOLDEN);
+    private static double y(int position) {
+        return RADIUS_MICROS * Math.sqrt((position + 0.5) / 8) * Math.sin(position * GOLDEN);
     }
 }

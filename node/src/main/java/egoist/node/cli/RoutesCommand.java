@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "routes",
         description = "Prints the best overlay path from this node to each member, and the cost of the direct"
- + " connection.",
+                + " connection.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node routes", "  egoist node routes --format json"})
@@ -38,10 +38,10 @@ public final class RoutesCommand extends Reading {
     }
 
     /** Describes the route of recent streams to a member; returns an empty string if there were none. */
-    private static String streams(JsonNode way) {
-        if (way.has("relay")) {
-            return "by " + Texts.label(way.path("relay"));
+    private static String streams(JsonNode streamRoute) {
+        if (streamRoute.has("relay")) {
+            return "by " + Texts.label(streamRoute.path("relay"));
         }
-        return way.isMissingNode() ? "" : "direct";
+        return streamRoute.isMissingNode() ? "" : "direct";
     }
 }

@@ -9,8 +9,8 @@ import tools.jackson.databind.JsonNode;
 /** Prints the round-trip time between two nodes. */
 @Command(
         name = "rtt",
-        description = "Prints the round-trip time from this node to A, or between A and B, and how it was"
- + " determined.",
+        description =
+                "Prints the round-trip time from this node to A, or between A and B, and how it was" + " determined.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node rtt n7", "  egoist node rtt n3 n7 --format json"})

@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Queries the running node that a configuration describes, through its HTTP API. */
 final class RunningNode {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final ApiClient client;
     private final String id;
@@ -21,11 +21,11 @@ final class RunningNode {
 
     /** Returns the running node, or null if it is not running or its API is disabled. */
     static @Nullable RunningNode of(NodeConfig config) {
-        Endpoint pages = config.api().listen();
-        if (pages == null || pages.port() == 0) {
+        Endpoint api = config.api().listen();
+        if (api == null || api.port() == 0) {
             return null;
         }
-        ApiClient client = new ApiClient(pages, PATIENCE);
+        ApiClient client = new ApiClient(api, TIMEOUT);
         try {
             JsonNode status = client.get("/v1/status");
             boolean same = status.path("name").asString("").equals(config.name())

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 final class ServiceRun {
     private static final Logger LOG = LoggerFactory.getLogger("egoist.node");
     /** The timeout for leaving the overlay, not counting the time to drain traffic. */
-    private static final Duration GOOD_BYE = Duration.ofSeconds(3);
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(3);
 
     private static final int RULE_CHECK_SECONDS = 3;
     private static final int JOIN_SECONDS = 15;
@@ -46,7 +46,7 @@ final class ServiceRun {
     private final HangUps hangUps;
     private final NodeSettings.Role role;
     private final PrintWriter out;
-    private final CountDownLatch told = new CountDownLatch(1);
+    private final CountDownLatch leaveRequested = new CountDownLatch(1);
     private final CountDownLatch done = new CountDownLatch(1);
     private final AtomicInteger signals = new AtomicInteger();
     private volatile boolean restarts;
@@ -107,17 +107,17 @@ final class ServiceRun {
             throw new UserError(ExitCodes.ERROR, String.join("; ", problems));
         }
         Reload reload = new Reload(reader, config, node, LOG);
-        hangUps.obey(reload::reload);
-        StatusServer pages;
+        hangUps.onHangUp(reload::reload);
+        StatusServer api;
         try {
-            pages = pages(node, reload);
+            api = startApi(node, reload);
         } catch (IOException e) {
             node.close();
             throw new UserError(ExitCodes.ERROR, String.valueOf(e.getMessage()));
         }
-        greet(node, pages);
+        printSummary(node, api);
         StartNotice.send(LOG);
-        for (long second = 1; !told.await(1, TimeUnit.SECONDS); second++) {
+        for (long second = 1; !leaveRequested.await(1, TimeUnit.SECONDS); second++) {
             log.catchUp();
             accessLog.flush();
             // A node that is still joining does not know the members yet.
@@ -126,19 +126,19 @@ final class ServiceRun {
                 node.checkRules();
             }
         }
-        node.leave(GOOD_BYE, restarts);
-        if (pages != null) {
-            pages.close();
+        node.leave(LEAVE_TIMEOUT, restarts);
+        if (api != null) {
+            api.close();
         }
     }
 
-    private @Nullable StatusServer pages(Node node, Reload reload) throws IOException {
+    private @Nullable StatusServer startApi(Node node, Reload reload) throws IOException {
         if (config.api().listen() == null) {
             return null;
         }
         About about = new About(
                 Version.text(), reload::settings, reload, config.recipe().config());
-        NodeView leaving = new LeavingView(node, this::asked);
+        NodeView leaving = new LeavingView(node, this::requestLeave);
         return StatusServer.start(
                 config.api().listen(),
                 leaving,
@@ -147,11 +147,11 @@ final class ServiceRun {
                 config.api().names());
     }
 
-    private void asked(boolean restart) {
+    private void requestLeave(boolean restart) {
         if (restart) {
             restarts = true;
         }
-        told.countDown();
+        leaveRequested.countDown();
     }
 
     /**
@@ -168,10 +168,10 @@ final class ServiceRun {
 
     /** The shutdown hook: asks the node to leave and waits for it, because the JVM exits when this method returns. */
     private void leaveOnSignal() {
-        told.countDown();
+        leaveRequested.countDown();
         try {
             Duration drain = Duration.of(config.recipe().config().joining().drainMicros(), ChronoUnit.MICROS);
-            if (!done.await(drain.plus(GOOD_BYE).toSeconds() + 2, TimeUnit.SECONDS)) {
+            if (!done.await(drain.plus(LEAVE_TIMEOUT).toSeconds() + 2, TimeUnit.SECONDS)) {
                 LOG.warn("stopped without notifying the neighbours: leaving timed out");
             }
         } catch (InterruptedException e) {
@@ -179,7 +179,7 @@ final class ServiceRun {
         }
     }
 
-    private void greet(Node node, @Nullable StatusServer pages) {
+    private void printSummary(Node node, @Nullable StatusServer api) {
         out.println("Egoist " + role.label() + " " + Version.text());
         line("name", config.name() + ", id " + node.id());
         line("overlay", config.overlay());
@@ -195,8 +195,8 @@ final class ServiceRun {
                 config.recipe().policy() + " on " + config.recipe().metric() + ", k "
                         + config.recipe().degree());
         line("data", config.dataDirectory().toString());
-        if (pages != null && config.api().listen() != null) {
-            line("map", "http://" + new Endpoint(config.api().listen().host(), pages.port()) + "/");
+        if (api != null && config.api().listen() != null) {
+            line("map", "http://" + new Endpoint(config.api().listen().host(), api.port()) + "/");
         }
         AddressNotes.of(config, node.endpoints()).forEach(note -> line("WARNING", note));
         SecurityNotes.of(config).forEach(note -> line("WARNING", note));

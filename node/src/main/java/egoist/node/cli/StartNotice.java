@@ -10,7 +10,7 @@ import org.slf4j.Logger;
  */
 final class StartNotice {
     private static final String SOCKET = "NOTIFY_SOCKET";
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
 
     private StartNotice() {}
 
@@ -22,7 +22,7 @@ final class StartNotice {
         try {
             Process notify =
                     new ProcessBuilder("systemd-notify", "--ready").inheritIO().start();
-            if (!notify.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || notify.exitValue() != 0) {
+            if (!notify.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || notify.exitValue() != 0) {
                 log.warn("systemd-notify failed: systemd may consider the start failed and stop this node");
             }
         } catch (IOException e) {

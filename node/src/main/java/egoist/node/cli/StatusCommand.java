@@ -33,7 +33,7 @@ public final class StatusCommand extends Reading {
     @Option(
             names = "--alive",
             description = "Only check that the node is running, with or without links, and exit with 0 if so. For"
- + " health checks.")
+                    + " health checks.")
     private boolean alive;
 
     StatusCommand() {

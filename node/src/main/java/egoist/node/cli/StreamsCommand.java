@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "streams",
         description = "Prints the application streams that start at, end at or pass through this node, and"
- + " their routes.",
+                + " their routes.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node streams", "  egoist node streams --failed"})

@@ -18,7 +18,7 @@ final class TokenOption {
             names = "--token-file",
             paramLabel = "FILE",
             description = "File with the node's API token: api.token in its data directory (default:"
- + " $EGOIST_API_TOKEN_FILE, else egoist-data/api.token).")
+                    + " $EGOIST_API_TOKEN_FILE, else egoist-data/api.token).")
     private @Nullable Path tokenFile;
 
     /**

@@ -12,9 +12,8 @@ import tools.jackson.databind.JsonNode;
 /** Explains the path to a member. */
 @Command(
         name = "why",
-        description =
-                "Explains the path to A. Prints the best path through each of this node's links, how long"
- + " the current path has been in use, and what would change it.",
+        description = "Explains the path to A. Prints the best path through each of this node's links, how long"
+                + " the current path has been in use, and what would change it.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node why n7", "  egoist node why n7 --format json"})
@@ -48,8 +47,8 @@ public final class WhyCommand extends Reading {
     }
 
     private static void printPaths(JsonNode document, String name, String unit, PrintWriter out) {
-        JsonNode ways = document.path("ways");
-        if (ways.isEmpty()) {
+        JsonNode paths = document.path("ways");
+        if (paths.isEmpty()) {
             out.println(
                     "no path leads to " + name + (document.path("alive").asBoolean() ? "" : ", which does not answer"));
             return;
@@ -58,19 +57,19 @@ public final class WhyCommand extends Reading {
         if (document.has("since")) {
             since = ", unchanged for " + since(document.path("since").asString());
         }
-        out.println("to " + name + ": " + way(ways.get(0), unit) + since);
-        for (int i = 1; i < ways.size(); i++) {
-            out.println("  instead of: " + way(ways.get(i), unit));
+        out.println("to " + name + ": " + describe(paths.get(0), unit) + since);
+        for (int i = 1; i < paths.size(); i++) {
+            out.println("  instead of: " + describe(paths.get(i), unit));
         }
-        if (document.has("directCost") && !isLinked(ways)) {
+        if (document.has("directCost") && !isLinked(paths)) {
             out.println("  the direct connection is not a link of the overlay; it would cost "
                     + Texts.cost(document.path("directCost"), unit));
         }
         out.println(
-                ways.size() == 1
+                paths.size() == 1
                         ? "it changes when that path ends: there is no path over another link of this node"
                         : "it changes when the first path costs more than the second, which costs "
-                                + Texts.cost(ways.get(1).path("cost"), unit));
+                                + Texts.cost(paths.get(1).path("cost"), unit));
     }
 
     /** Prints the route that recent streams to the member take, and the standby routes. */
@@ -101,19 +100,19 @@ public final class WhyCommand extends Reading {
     }
 
     /** Returns whether one of the paths is the direct connection, which then needs no separate line. */
-    private static boolean isLinked(JsonNode ways) {
-        for (JsonNode way : ways) {
-            if (way.path("hops").size() == 1) {
+    private static boolean isLinked(JsonNode paths) {
+        for (JsonNode path : paths) {
+            if (path.path("hops").size() == 1) {
                 return true;
             }
         }
         return false;
     }
 
-    private static String way(JsonNode way, String unit) {
-        StringBuilder text = new StringBuilder(Texts.cost(way.path("cost"), unit));
+    private static String describe(JsonNode path, String unit) {
+        StringBuilder text = new StringBuilder(Texts.cost(path.path("cost"), unit));
         String before = " by ";
-        for (JsonNode hop : way.path("hops")) {
+        for (JsonNode hop : path.path("hops")) {
             text.append(before)
                     .append(Texts.label(hop))
                     .append(" (")

@@ -38,10 +38,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     private static final int MAX_MESSAGES = 16_384;
-    private static final long LONGEST_WAIT_MICROS = 250_000;
+    private static final long MAX_WAIT_MICROS = 250_000;
     private static final long STALL_MICROS = 1_000_000;
     private static final long LOAD_MICROS = 1_000_000;
-    private static final long AGAIN_MICROS = 1_000_000;
+    private static final long RETRY_MICROS = 1_000_000;
     private static final long NEVER = Long.MAX_VALUE;
     private static final OperatingSystemMXBean MACHINE = ManagementFactory.getOperatingSystemMXBean();
 
@@ -70,10 +70,10 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     /**
      * An entry of the inbox.
      *
-     * @param cameMicros the arrival time by the wall clock; an input that arrived before a timer was due is handled
+     * @param arrivalMicros the arrival time by the wall clock; an input that arrived before a timer was due is handled
      *     before that timer
      */
-    private record Input(Runnable action, long cameMicros) {}
+    private record Input(Runnable action, long arrivalMicros) {}
 
     /**
      * Creates a driver with its own thread group.
@@ -130,7 +130,7 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         this.nowMicros = clock.micros();
         this.turnMicros = nowMicros;
         this.machine = machines.apply(this);
-        this.thread = threads.standing("peer", this::goRound);
+        this.thread = threads.standing("peer", this::runOnce);
         this.solver = threads.standing("decisions", this::solve);
     }
 
@@ -218,13 +218,13 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         return clock.micros() - stalledMicros.get();
     }
 
-    private void goRound() throws InterruptedException {
+    private void runOnce() throws InterruptedException {
         long beganMicros = clock.micros();
-        long wait = Math.max(0, Math.min(LONGEST_WAIT_MICROS, nextDue() - peerMicros()));
+        long wait = Math.max(0, Math.min(MAX_WAIT_MICROS, nextDue() - peerMicros()));
         Input input = inbox.poll(wait, TimeUnit.MICROSECONDS);
-        long stoodStill = clock.micros() - beganMicros - wait;
-        if (stoodStill > STALL_MICROS) {
-            stalledMicros.addAndGet(stoodStill);
+        long stall = clock.micros() - beganMicros - wait;
+        if (stall > STALL_MICROS) {
+            stalledMicros.addAndGet(stall);
             counters.rejected("stall");
         }
         turnMicros = clock.micros();
@@ -263,7 +263,7 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         try {
             machine.expire(timer);
         } catch (RuntimeException e) {
-            dueMicros[timer.ordinal()] = Math.min(dueMicros[timer.ordinal()], nowMicros + AGAIN_MICROS);
+            dueMicros[timer.ordinal()] = Math.min(dueMicros[timer.ordinal()], nowMicros + RETRY_MICROS);
             throw e;
         }
     }
@@ -274,7 +274,7 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
      */
     private long handledMicros() {
         Input next = inbox.peek();
-        return next == null ? NEVER : next.cameMicros - stalledMicros.get();
+        return next == null ? NEVER : next.arrivalMicros - stalledMicros.get();
     }
 
     private long nextDue() {

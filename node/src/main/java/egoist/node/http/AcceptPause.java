@@ -19,9 +19,9 @@ final class AcceptPause extends Handler {
     private static final Logger SERVER = Logger.getLogger("com.sun.net.httpserver");
 
     private static final long PAUSE_MILLIS = 100;
-    private static final long TOLD_AGAIN_NANOS = 60_000_000_000L;
+    private static final long LOG_PERIOD_NANOS = 60_000_000_000L;
 
-    private final AtomicLong toldNanos = new AtomicLong(System.nanoTime() - TOLD_AGAIN_NANOS);
+    private final AtomicLong loggedNanos = new AtomicLong(System.nanoTime() - LOG_PERIOD_NANOS);
 
     private AcceptPause() {}
 
@@ -35,15 +35,16 @@ final class AcceptPause extends Handler {
 
     @Override
     public void publish(LogRecord line) {
-        if (!(line.getThrown() instanceof IOException trouble)
-                || Arrays.stream(trouble.getStackTrace())
+        if (!(line.getThrown() instanceof IOException error)
+                || Arrays.stream(error.getStackTrace())
                         .noneMatch(frame -> frame.getMethodName().equals("accept"))) {
             return;
         }
         long now = System.nanoTime();
-        long told = toldNanos.get();
-        if (now - told >= TOLD_AGAIN_NANOS && toldNanos.compareAndSet(told, now)) {
-            LoggerFactory.getLogger(AcceptPause.class).warn("the HTTP API cannot accept connections: {}", trouble.getMessage());
+        long logged = loggedNanos.get();
+        if (now - logged >= LOG_PERIOD_NANOS && loggedNanos.compareAndSet(logged, now)) {
+            LoggerFactory.getLogger(AcceptPause.class)
+                    .warn("the HTTP API cannot accept connections: {}", error.getMessage());
         }
         try {
             Thread.sleep(PAUSE_MILLIS);

@@ -59,7 +59,7 @@ final class Documents {
         return JsonNodeFactory.instance.objectNode().put("version", VERSION);
     }
 
-    OverlayPicture picture() {
+    OverlayPicture snapshot() {
         return overlay.now();
     }
 
@@ -147,7 +147,7 @@ final class Documents {
      * connections.
      */
     private void cost(ObjectNode cost) {
-        PathCosts costs = PathCosts.of(picture(), view.status().metric());
+        PathCosts costs = PathCosts.of(snapshot(), view.status().metric());
         cost.put("reachable", costs.reachable()).put("unreachable", costs.unreachable());
         costs.mean().ifPresent(mean -> cost.put("meanPath", mean));
         costs.meanDirect().ifPresent(mean -> cost.put("meanDirect", mean));
@@ -188,12 +188,12 @@ final class Documents {
     }
 
     ObjectNode neighbors() {
-        OverlayPicture picture = picture();
+        OverlayPicture snapshot = snapshot();
         ObjectNode document = document().put("unit", unit());
         ArrayNode neighbors = document.putArray("neighbors");
         for (Link link : view.links()) {
             ObjectNode neighbor =
-                    name(neighbors.addObject(), picture, link.peer()).put("direction", link.out() ? "out" : "in");
+                    name(neighbors.addObject(), snapshot, link.peer()).put("direction", link.out() ? "out" : "in");
             if (link.out()) {
                 neighbor.put("donated", link.donated());
             }
@@ -213,30 +213,30 @@ final class Documents {
         }
     }
 
-    private static ObjectNode name(ObjectNode node, OverlayPicture picture, String id) {
-        return name(node, picture, picture.position(id), id);
+    private static ObjectNode name(ObjectNode node, OverlayPicture snapshot, String id) {
+        return name(node, snapshot, snapshot.position(id), id);
     }
 
-    private static ObjectNode name(ObjectNode node, OverlayPicture picture, int position, String id) {
+    private static ObjectNode name(ObjectNode node, OverlayPicture snapshot, int position, String id) {
         node.put("id", id);
         return node.put(
-                "name", position < 0 ? "" : picture.vertices().get(position).name());
+                "name", position < 0 ? "" : snapshot.vertices().get(position).name());
     }
 
-    private static ObjectNode reached(ObjectNode node, OverlayPicture picture, int position) {
-        return name(node, picture, position, id(picture, position))
-                .put("address", picture.vertices().get(position).address());
+    private static ObjectNode reached(ObjectNode node, OverlayPicture snapshot, int position) {
+        return name(node, snapshot, position, id(snapshot, position))
+                .put("address", snapshot.vertices().get(position).address());
     }
 
-    ObjectNode lsdb(OverlayPicture picture, int only) {
+    ObjectNode lsdb(OverlayPicture snapshot, int only) {
         ObjectNode document = document().put("unit", unit());
         ArrayNode origins = document.putArray("origins");
         for (Announced announced : view.database()) {
-            int position = picture.position(announced.origin());
+            int position = snapshot.position(announced.origin());
             if (only >= 0 && position != only) {
                 continue;
             }
-            ObjectNode origin = name(origins.addObject(), picture, position, announced.origin())
+            ObjectNode origin = name(origins.addObject(), snapshot, position, announced.origin())
                     .put("epoch", announced.epoch())
                     .put("epochText", Long.toString(announced.epoch()))
                     .put("sequence", announced.sequence());
@@ -246,7 +246,7 @@ final class Documents {
             ArrayNode links = origin.putArray("links");
             announced
                     .links()
-                    .forEach(link -> name(links.addObject(), picture, link.peer())
+                    .forEach(link -> name(links.addObject(), snapshot, link.peer())
                             .put("cost", link.cost())
                             .put("counted", link.counted()));
         }
@@ -254,17 +254,17 @@ final class Documents {
     }
 
     ObjectNode graph() {
-        OverlayPicture picture = picture();
+        OverlayPicture snapshot = snapshot();
         ObjectNode document =
                 document().put("unit", unit()).put("metric", view.status().metric());
         document.put("overlay", view.status().overlay());
         ArrayNode nodes = document.putArray("nodes");
         ArrayNode links = document.putArray("links");
-        for (int i = 0; i < picture.vertices().size(); i++) {
-            Vertex vertex = picture.vertices().get(i);
+        for (int i = 0; i < snapshot.vertices().size(); i++) {
+            Vertex vertex = snapshot.vertices().get(i);
             ObjectNode node = nodes.addObject()
                     .put("id", vertex.id())
-                    .put("name", picture.label(i))
+                    .put("name", snapshot.label(i))
                     .put("address", vertex.address())
                     .put("self", vertex.self())
                     .put("alive", vertex.alive());
@@ -274,10 +274,10 @@ final class Documents {
             if (vertex.draining()) {
                 node.put("draining", true);
             }
-            for (Arc arc : picture.links(i)) {
+            for (Arc arc : snapshot.links(i)) {
                 ObjectNode link = links.addObject()
                         .put("from", vertex.id())
-                        .put("to", picture.vertices().get(arc.to()).id())
+                        .put("to", snapshot.vertices().get(arc.to()).id())
                         .put("donated", arc.donated());
                 if (arc.cost() >= 0) {
                     link.put("cost", arc.cost());
@@ -287,45 +287,45 @@ final class Documents {
         return document;
     }
 
-    ObjectNode path(OverlayPicture picture, int from, int to) {
+    ObjectNode path(OverlayPicture snapshot, int from, int to) {
         ObjectNode document = document().put("unit", unit());
-        name(document.putObject("from"), picture, from, id(picture, from));
-        return path(document, picture, from, to);
+        name(document.putObject("from"), snapshot, from, id(snapshot, from));
+        return path(document, snapshot, from, to);
     }
 
     /** Returns the document with the best paths from this node to all live members. */
-    ObjectNode routes(OverlayPicture picture) {
+    ObjectNode routes(OverlayPicture snapshot) {
         ObjectNode document = document().put("unit", unit());
-        reached(document.putObject("from"), picture, 0);
+        reached(document.putObject("from"), snapshot, 0);
         ArrayNode routes = document.putArray("routes");
-        for (int to = 1; to < picture.vertices().size(); to++) {
-            if (picture.vertices().get(to).alive()) {
-                since(path(routes.addObject(), picture, 0, to), picture, to);
+        for (int to = 1; to < snapshot.vertices().size(); to++) {
+            if (snapshot.vertices().get(to).alive()) {
+                since(path(routes.addObject(), snapshot, 0, to), snapshot, to);
             }
         }
         return document;
     }
 
-    private void since(ObjectNode document, OverlayPicture picture, int to) {
-        history.sinceMillis(id(picture, to))
+    private void since(ObjectNode document, OverlayPicture snapshot, int to) {
+        history.sinceMillis(id(snapshot, to))
                 .ifPresent(since ->
                         document.put("since", Instant.ofEpochMilli(since).toString()));
     }
 
-    private ObjectNode path(ObjectNode document, OverlayPicture picture, int from, int to) {
-        Path path = picture.paths(from)[to];
-        boolean found = !picture.unreachable(path.cost());
-        reached(document.putObject("to"), picture, to);
+    private ObjectNode path(ObjectNode document, OverlayPicture snapshot, int from, int to) {
+        Path path = snapshot.paths(from)[to];
+        boolean found = !snapshot.unreachable(path.cost());
+        reached(document.putObject("to"), snapshot, to);
         document.put("reachable", found);
         if (found && from != to) {
             document.put("cost", path.cost());
         }
         ArrayNode hops = document.putArray("hops");
         for (Arc arc : path.hops()) {
-            ObjectNode hop = reached(hops.addObject(), picture, arc.to()).put("cost", arc.cost());
-            rule(hop, id(picture, arc.to()), hop.path("name").asString(""));
+            ObjectNode hop = reached(hops.addObject(), snapshot, arc.to()).put("cost", arc.cost());
+            rule(hop, id(snapshot, arc.to()), hop.path("name").asString(""));
         }
-        PathCosts.direct(picture, from, to, view.status().metric())
+        PathCosts.direct(snapshot, from, to, view.status().metric())
                 .ifPresent(direct -> document.put("directCost", direct));
         return document;
     }
@@ -334,37 +334,37 @@ final class Documents {
      * Returns the document that explains the path to a member: the best path through each outgoing link, and the cost
      * of the direct connection.
      */
-    ObjectNode why(OverlayPicture picture, int to) {
+    ObjectNode why(OverlayPicture snapshot, int to) {
         ObjectNode document = document().put("unit", unit());
-        name(document.putObject("to"), picture, to, id(picture, to));
-        document.put("alive", picture.vertices().get(to).alive());
-        since(document, picture, to);
+        name(document.putObject("to"), snapshot, to, id(snapshot, to));
+        document.put("alive", snapshot.vertices().get(to).alive());
+        since(document, snapshot, to);
         ArrayNode ways = document.putArray("ways");
-        for (Path path : Ways.to(picture, to)) {
+        for (Path path : Ways.to(snapshot, to)) {
             ObjectNode way = ways.addObject().put("cost", path.cost());
             ArrayNode hops = way.putArray("hops");
             for (Arc arc : path.hops()) {
-                name(hops.addObject(), picture, arc.to(), id(picture, arc.to()))
+                name(hops.addObject(), snapshot, arc.to(), id(snapshot, arc.to()))
                         .put("cost", arc.cost())
-                        .put("by", picture.vertices().get(arc.from()).self() ? "measured" : "announced");
+                        .put("by", snapshot.vertices().get(arc.from()).self() ? "measured" : "announced");
             }
         }
-        PathCosts.direct(picture, 0, to, view.status().metric())
+        PathCosts.direct(snapshot, 0, to, view.status().metric())
                 .ifPresent(direct -> document.put("directCost", direct));
         return document;
     }
 
-    ObjectNode rtt(OverlayPicture picture, int from, int to) {
+    ObjectNode rtt(OverlayPicture snapshot, int from, int to) {
         ObjectNode document = document();
-        name(document.putObject("from"), picture, from, id(picture, from));
-        name(document.putObject("to"), picture, to, id(picture, to));
-        RoundTrip.between(picture, from, to, view.status().metric())
+        name(document.putObject("from"), snapshot, from, id(snapshot, from));
+        name(document.putObject("to"), snapshot, to, id(snapshot, to));
+        RoundTrip.between(snapshot, from, to, view.status().metric())
                 .ifPresent(trip -> document.put("rttMicros", trip.micros()).put("how", trip.how()));
         return document;
     }
 
-    private static String id(OverlayPicture picture, int position) {
-        return picture.vertices().get(position).id();
+    private static String id(OverlayPicture snapshot, int position) {
+        return snapshot.vertices().get(position).id();
     }
 
     static ObjectNode events(List<Feed.Entry> entries) {

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class EventStreams implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventStreams.class);
-    private static final int READERS = 16;
+    private static final int MAX_READERS = 16;
     /** The number of past events that a new client receives. */
     private static final int HISTORY = 500;
 
@@ -30,11 +30,11 @@ final class EventStreams implements AutoCloseable {
     /** The HTTP header that identifies this run of the node. Event numbers restart with each run. */
     private static final String RUN = "Egoist-Run";
 
-    private static final long BEAT_MILLIS = 10_000;
+    private static final long KEEP_ALIVE_MILLIS = 10_000;
 
     private final String run = UUID.randomUUID().toString();
     private final Feed feed;
-    private final Semaphore room = new Semaphore(READERS);
+    private final Semaphore permits = new Semaphore(MAX_READERS);
     private final Set<Thread> readers = ConcurrentHashMap.newKeySet();
 
     EventStreams(Feed feed) {
@@ -53,7 +53,7 @@ final class EventStreams implements AutoCloseable {
      * Starts serving events on a new thread. Returns false if there are too many clients or no thread can be created.
      */
     boolean open(HttpExchange exchange) {
-        if (!room.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             return false;
         }
         Thread reader = new Thread(() -> serve(exchange), "pages-events");
@@ -64,7 +64,7 @@ final class EventStreams implements AutoCloseable {
             return true;
         } catch (OutOfMemoryError e) { // the system cannot create another thread
             readers.remove(reader);
-            room.release();
+            permits.release();
             return false;
         }
     }
@@ -89,7 +89,7 @@ final class EventStreams implements AutoCloseable {
                             "id: " + entry.sequence() + "\nevent: happened\ndata: " + Documents.event(entry) + "\n\n");
                     seen = entry.sequence();
                 }
-                if (!feed.await(seen, BEAT_MILLIS) && !feed.isClosed()) {
+                if (!feed.await(seen, KEEP_ALIVE_MILLIS) && !feed.isClosed()) {
                     write(out, ": still here\n\n");
                 }
             }
@@ -99,7 +99,7 @@ final class EventStreams implements AutoCloseable {
             Thread.currentThread().interrupt();
         } finally {
             readers.remove(Thread.currentThread());
-            room.release();
+            permits.release();
         }
     }
 
@@ -125,7 +125,7 @@ final class EventStreams implements AutoCloseable {
     public void close() {
         feed.close();
         try {
-            if (room.tryAcquire(READERS, CLOSING_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (permits.tryAcquire(MAX_READERS, CLOSING_MILLIS, TimeUnit.MILLISECONDS)) {
                 return;
             }
         } catch (InterruptedException e) {

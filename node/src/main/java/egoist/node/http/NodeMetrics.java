@@ -45,15 +45,15 @@ import java.util.function.ToLongFunction;
 final class NodeMetrics implements NodeListener, AutoCloseable {
     private static final double UNKNOWN = Double.NaN;
     private static final double BITS = 8;
-    private static final List<String> OWN_TROUBLES =
+    private static final List<String> INTERNAL_FAILURES =
             List.of("accept-failed", "file", "no-thread", "peer-failed", "thread-failed");
     private static final String REWIRES = "decisions, by whether they changed the wiring";
     private static final String BYTES = "bytes of control messages, counted above TCP and UDP";
 
     private final NodeView view;
-    private final LastPicture picture;
+    private final LastPicture snapshot;
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final JvmGcMetrics garbage = new JvmGcMetrics();
+    private final JvmGcMetrics gcMetrics = new JvmGcMetrics();
     private final Timer roundTrips;
     private final Timer gain;
     private final Timer decisions;
@@ -61,10 +61,10 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
     private final OverlayMetrics overlay;
     private final StreamMetrics streams;
     /** The counters registered so far. Each is registered when its label value first appears. */
-    private final Set<Meter.Id> met = ConcurrentHashMap.newKeySet();
+    private final Set<Meter.Id> registered = ConcurrentHashMap.newKeySet();
 
-    NodeMetrics(NodeView view, LastPicture picture, About about, PathHistory paths) {
-        this.picture = picture;
+    NodeMetrics(NodeView view, LastPicture snapshot, About about, PathHistory paths) {
+        this.snapshot = snapshot;
         this.view = view;
         this.overlay = new OverlayMetrics(view, paths, registry);
         this.streams = new StreamMetrics(view, registry);
@@ -72,7 +72,8 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
         this.gain = histogram(
                 "egoist.route.gain",
                 "how much shorter the best path is than the direct connection, once a minute for each member");
-        this.decisions = histogram("egoist.rewire", "duration of the policy's decisions, whether or not they changed the wiring");
+        this.decisions = histogram(
+                "egoist.rewire", "duration of the policy's decisions, whether or not they changed the wiring");
         this.streamsOpened =
                 histogram("egoist.stream.open", "time for streams from local applications to reach their services");
         facts(about);
@@ -86,7 +87,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
         new UptimeMetrics().bindTo(registry);
         new FileDescriptorMetrics().bindTo(registry);
         ProcessMetrics.bindTo(registry);
-        garbage.bindTo(registry);
+        gcMetrics.bindTo(registry);
         view.listen(this);
     }
 
@@ -240,7 +241,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
     }
 
     private PathCosts pathCosts() {
-        return PathCosts.of(picture.now(), view.status().metric());
+        return PathCosts.of(snapshot.now(), view.status().metric());
     }
 
     private void gauge(String name, String description, ToDoubleFunction<NodeStatus> value) {
@@ -284,7 +285,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
         if (!view.status().metric().equals("delay")) {
             return;
         }
-        OverlayPicture now = picture.now();
+        OverlayPicture now = snapshot.now();
         OverlayPicture.Path[] paths = now.vertices().isEmpty() ? new OverlayPicture.Path[0] : now.paths(0);
         for (int to = 1; to < paths.length; to++) {
             OptionalLong direct = PathCosts.direct(now, 0, to, "delay");
@@ -302,9 +303,14 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
 
     /** Returns all metrics in the Prometheus text format. */
     String scrape() {
-        overlay.meetNeighbors();
-        streams.meetReasons();
-        counters("egoist.rejected", "rejected input and internal failures, by reason", "reason", NodeMetrics::refusals, Tags.empty());
+        overlay.registerNeighbors();
+        streams.registerReasons();
+        counters(
+                "egoist.rejected",
+                "rejected input and internal failures, by reason",
+                "reason",
+                NodeMetrics::refusals,
+                Tags.empty());
         counters("egoist.control.bytes", BYTES, "class", Traffic::bytesOut, Tags.of("dir", "out"));
         counters("egoist.control.bytes", BYTES, "class", Traffic::bytesIn, Tags.of("dir", "in"));
         counters("egoist.tls.handshakes", "TLS handshakes", "result", Traffic::handshakes, Tags.empty());
@@ -317,7 +323,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
      */
     private static Map<String, Long> refusals(Traffic traffic) {
         Map<String, Long> refusals = new TreeMap<>(traffic.rejected());
-        OWN_TROUBLES.forEach(reason -> refusals.putIfAbsent(reason, 0L));
+        INTERNAL_FAILURES.forEach(reason -> refusals.putIfAbsent(reason, 0L));
         return refusals;
     }
 
@@ -326,7 +332,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
             String name, String description, String label, Function<Traffic, Map<String, Long>> counts, Tags tags) {
         for (String key : counts.apply(view.traffic()).keySet()) {
             Tags all = tags.and(Tag.of(label, key));
-            if (met.add(new Meter.Id(name, all, null, description, Meter.Type.COUNTER))) {
+            if (registered.add(new Meter.Id(name, all, null, description, Meter.Type.COUNTER))) {
                 FunctionCounter.builder(
                                 name, view, node -> counts.apply(node.traffic()).getOrDefault(key, 0L))
                         .tags(all)
@@ -338,7 +344,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
 
     @Override
     public void close() {
-        garbage.close();
+        gcMetrics.close();
         registry.close();
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Finds a node by name, address, {@code self}, or the first digits of its id. */
 final class NodeNames {
-    private static final int MOST_TOLD = 8;
+    private static final int MAX_CANDIDATES = 8;
 
     private NodeNames() {}
 
@@ -18,32 +18,34 @@ final class NodeNames {
      *
      * @throws RequestException if no node or more than one matches
      */
-    static int find(OverlayPicture picture, String text) {
-        List<Vertex> vertices = picture.vertices();
-        List<Integer> meant = new ArrayList<>();
+    static int find(OverlayPicture snapshot, String text) {
+        List<Vertex> vertices = snapshot.vertices();
+        List<Integer> matches = new ArrayList<>();
         for (int i = 0; i < vertices.size(); i++) {
             if (is(vertices.get(i), text)) {
-                meant.add(i);
+                matches.add(i);
             }
         }
         // An exact name takes precedence over other spellings and over ids that start with it.
-        if (meant.stream().anyMatch(i -> vertices.get(i).name().equals(text))) {
-            meant.removeIf(i -> !vertices.get(i).name().equals(text));
+        if (matches.stream().anyMatch(i -> vertices.get(i).name().equals(text))) {
+            matches.removeIf(i -> !vertices.get(i).name().equals(text));
         }
-        if (meant.size() == 1) {
-            return meant.get(0);
+        if (matches.size() == 1) {
+            return matches.get(0);
         }
-        if (meant.isEmpty()) {
+        if (matches.isEmpty()) {
             throw new RequestException(404, "no node '" + shown(text) + "'" + nearest(vertices, text));
         }
         String candidates = String.join(
                 ", ",
-                meant.stream()
-                        .limit(MOST_TOLD)
+                matches.stream()
+                        .limit(MAX_CANDIDATES)
                         .map(i -> vertices.get(i).id() + " " + vertices.get(i).name())
                         .toList());
         throw new RequestException(
-                400, "'" + shown(text) + "' matches " + meant.size() + " nodes; give more digits of the id: " + candidates);
+                400,
+                "'" + shown(text) + "' matches " + matches.size() + " nodes; give more digits of the id: "
+                        + candidates);
     }
 
     private static boolean is(Vertex vertex, String text) {

@@ -33,9 +33,8 @@ final class OverlayMetrics {
                 .description("frames waiting to be written to a neighbour")
                 .register(registry);
         this.score = MultiGauge.builder("egoist.peer.score")
-                .description(
-                        "score of a neighbour: 0 without penalties, banned below -100; penalties decay over ten"
- + " minutes")
+                .description("score of a neighbour: 0 without penalties, banned below -100; penalties decay over ten"
+                        + " minutes")
                 .register(registry);
         FunctionCounter.builder("egoist.path.changes", paths, PathHistory::changes)
                 .description("replaced, lost and recovered best paths to members, checked twice a second")
@@ -95,7 +94,7 @@ final class OverlayMetrics {
     }
 
     /** Replaces the per-neighbour series with those of the current neighbours. Called before each scrape. */
-    void meetNeighbors() {
+    void registerNeighbors() {
         Set<String> neighbors = view.links().stream().map(Link::peer).collect(Collectors.toSet());
         List<LinkHealth> links = view.linkHealth().stream()
                 .filter(link -> neighbors.contains(link.peer()))

@@ -28,12 +28,12 @@ import tools.jackson.databind.node.ObjectNode;
 final class Router {
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
     private static final long HUNG_MILLIS = 5_000;
-    private static final int MOST_EVENTS = 1000;
-    private static final int MOST_PARAMETERS = 8;
+    private static final int MAX_EVENTS = 1000;
+    private static final int MAX_PARAMETERS = 8;
     private static final String PROMETHEUS = "text/plain; version=0.0.4";
 
     /** The state-changing paths, which require POST and the token. */
-    private static final Set<String> ORDERS = Set.of("/v1/leave", "/v1/reload", "/v1/loglevel", "/v1/forget");
+    private static final Set<String> POST_PATHS = Set.of("/v1/leave", "/v1/reload", "/v1/loglevel", "/v1/forget");
 
     private final NodeView view;
     private final Feed feed;
@@ -82,7 +82,7 @@ final class Router {
         pages.put("/v1/path", this::path);
         pages.put("/v1/routes", query -> routes());
         pages.put("/v1/why", this::why);
-        pages.put("/v1/streams", query -> Reply.json(streamed.streams(documents.picture())));
+        pages.put("/v1/streams", query -> Reply.json(streamed.streams(documents.snapshot())));
         pages.put("/v1/lsdb", this::lsdb);
         pages.put("/v1/measurements", query -> Reply.json(MeasurementsPage.of(view)));
         pages.put("/v1/graph", query -> Reply.json(documents.graph()));
@@ -101,7 +101,9 @@ final class Router {
             if (!EventStreams.isWanted(exchange) || !refuse(exchange, "GET").isEmpty()) {
                 send(exchange, reply(exchange));
             } else if (!streams.open(exchange)) {
-                send(exchange, Reply.error(503, "too many clients of the event stream; request the events as JSON instead"));
+                send(
+                        exchange,
+                        Reply.error(503, "too many clients of the event stream; request the events as JSON instead"));
             }
         } catch (IOException e) {
             LOG.debug("an API client disconnected", e);
@@ -122,7 +124,7 @@ final class Router {
                         .orElse("");
                 return Reply.error(404, "no such page" + near + "; there are: " + String.join(" ", pages.keySet()));
             }
-            List<Reply> refusal = refuse(exchange, ORDERS.contains(path) ? "POST" : "GET");
+            List<Reply> refusal = refuse(exchange, POST_PATHS.contains(path) ? "POST" : "GET");
             return refusal.isEmpty() ? page.answer(query(exchange.getRequestURI())) : refusal.get(0);
         } catch (RequestException e) {
             return e.reply();
@@ -178,9 +180,9 @@ final class Router {
         if (uri.getRawQuery() == null) {
             return query;
         }
-        String[] parts = uri.getRawQuery().split("&", MOST_PARAMETERS + 1);
-        if (parts.length > MOST_PARAMETERS) {
-            throw new RequestException(400, "more than " + MOST_PARAMETERS + " parameters");
+        String[] parts = uri.getRawQuery().split("&", MAX_PARAMETERS + 1);
+        if (parts.length > MAX_PARAMETERS) {
+            throw new RequestException(400, "more than " + MAX_PARAMETERS + " parameters");
         }
         for (String part : parts) {
             int equals = part.indexOf('=');
@@ -216,46 +218,46 @@ final class Router {
     }
 
     private Reply rtt(Map<String, String> query) {
-        OverlayPicture picture = documents.picture();
-        int from = end(picture, query, "from", "self");
-        return Reply.json(documents.rtt(picture, from, end(picture, query, "to", null)));
+        OverlayPicture snapshot = documents.snapshot();
+        int from = end(snapshot, query, "from", "self");
+        return Reply.json(documents.rtt(snapshot, from, end(snapshot, query, "to", null)));
     }
 
     private Reply path(Map<String, String> query) {
-        OverlayPicture picture = documents.picture();
-        int from = end(picture, query, "from", "self");
-        return Reply.json(documents.path(picture, from, end(picture, query, "to", null)));
+        OverlayPicture snapshot = documents.snapshot();
+        int from = end(snapshot, query, "from", "self");
+        return Reply.json(documents.path(snapshot, from, end(snapshot, query, "to", null)));
     }
 
     private Reply routes() {
-        OverlayPicture picture = documents.picture();
-        return Reply.json(streamed.addWays(documents.routes(picture), picture));
+        OverlayPicture snapshot = documents.snapshot();
+        return Reply.json(streamed.addWays(documents.routes(snapshot), snapshot));
     }
 
     private Reply why(Map<String, String> query) {
-        OverlayPicture picture = documents.picture();
-        int to = end(picture, query, "to", null);
-        if (picture.vertices().get(to).self()) {
+        OverlayPicture snapshot = documents.snapshot();
+        int to = end(snapshot, query, "to", null);
+        if (snapshot.vertices().get(to).self()) {
             throw new RequestException(
                     400, "'" + query.get("to") + "' is this node itself: there is no path to explain");
         }
-        ObjectNode document = documents.why(picture, to);
-        streamed.addWay(document, picture, picture.vertices().get(to).id());
+        ObjectNode document = documents.why(snapshot, to);
+        streamed.addWay(document, snapshot, snapshot.vertices().get(to).id());
         return Reply.json(document);
     }
 
-    private static int end(OverlayPicture picture, Map<String, String> query, String key, @Nullable String otherwise) {
+    private static int end(OverlayPicture snapshot, Map<String, String> query, String key, @Nullable String otherwise) {
         String text = query.getOrDefault(key, otherwise);
         if (text == null) {
             throw new RequestException(400, "'" + key + "=' is needed: a node's name, address or id");
         }
-        return NodeNames.find(picture, text);
+        return NodeNames.find(snapshot, text);
     }
 
     private Reply lsdb(Map<String, String> query) {
-        OverlayPicture picture = documents.picture();
+        OverlayPicture snapshot = documents.snapshot();
         String origin = query.get("origin");
-        return Reply.json(documents.lsdb(picture, origin == null ? -1 : NodeNames.find(picture, origin)));
+        return Reply.json(documents.lsdb(snapshot, origin == null ? -1 : NodeNames.find(snapshot, origin)));
     }
 
     private Reply events(Map<String, String> query) {
@@ -263,7 +265,7 @@ final class Router {
         if (!since.matches("[0-9]{1,18}")) {
             throw new RequestException(400, "'since=' must be an event number");
         }
-        return Reply.json(Documents.events(feed.after(Long.parseLong(since), MOST_EVENTS)));
+        return Reply.json(Documents.events(feed.after(Long.parseLong(since), MAX_EVENTS)));
     }
 
     private Reply leave(Map<String, String> query) {

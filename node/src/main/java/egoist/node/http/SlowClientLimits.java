@@ -18,18 +18,18 @@ final class SlowClientLimits {
     private SlowClientLimits() {}
 
     static void set() {
-        give("sun.net.httpserver.maxReqTime", REQUEST_SECONDS);
-        give("sun.net.httpserver.maxRspTime", RESPONSE_SECONDS);
-        give("jdk.httpserver.maxConnections", CONNECTIONS);
-        give("sun.net.httpserver.maxIdleConnections", IDLE);
-        give("sun.net.httpserver.maxReqHeaders", 64);
-        give("sun.net.httpserver.maxReqHeaderSize", 16_384);
+        setIfAbsent("sun.net.httpserver.maxReqTime", REQUEST_SECONDS);
+        setIfAbsent("sun.net.httpserver.maxRspTime", RESPONSE_SECONDS);
+        setIfAbsent("jdk.httpserver.maxConnections", CONNECTIONS);
+        setIfAbsent("sun.net.httpserver.maxIdleConnections", IDLE);
+        setIfAbsent("sun.net.httpserver.maxReqHeaders", 64);
+        setIfAbsent("sun.net.httpserver.maxReqHeaderSize", 16_384);
         if (System.getProperty("sun.net.httpserver.nodelay") == null) {
             System.setProperty("sun.net.httpserver.nodelay", "true");
         }
     }
 
-    private static void give(String property, int value) {
+    private static void setIfAbsent(String property, int value) {
         if (System.getProperty(property) == null) {
             System.setProperty(property, Integer.toString(value));
         }

@@ -31,29 +31,29 @@ public final class StatusServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StatusServer.class);
     private static final int THREADS = 4;
     private static final int FINISH_SECONDS = 5;
-    private static final int WAITING = 64;
-    private static final int FEED = 2000;
-    private static final long LOOK_MILLIS = 1000;
+    private static final int BACKLOG = 64;
+    private static final int FEED_CAPACITY = 2000;
+    private static final long POLL_MILLIS = 1000;
 
     private final HttpServer server;
     private final ThreadPoolExecutor workers;
     private final ScheduledExecutorService watcher;
-    private final ScheduledFuture<?> looking;
-    private final ScheduledFuture<?> noting;
+    private final ScheduledFuture<?> polling;
+    private final ScheduledFuture<?> gainRecording;
     private final EventStreams streams;
     private final NodeMetrics metrics;
     private final LastPicture overlay;
     private final PathHistory paths = new PathHistory();
 
     private StatusServer(HttpServer server, NodeView view, About about, Token token, HostNames hosts) {
-        Feed feed = new Feed(FEED);
+        Feed feed = new Feed(FEED_CAPACITY);
         this.overlay = new LastPicture(view);
         OverlayWatch watch = new OverlayWatch(view, feed);
         this.server = server;
         this.metrics = new NodeMetrics(view, overlay, about, paths);
         this.streams = new EventStreams(feed);
         this.workers = new ThreadPoolExecutor(
-                THREADS, THREADS, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(WAITING), threads("pages-"));
+                THREADS, THREADS, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(BACKLOG), threads("pages-"));
         this.watcher = Executors.newSingleThreadScheduledExecutor(threads("pages-watch-"));
         // Start all workers now, because the JDK's server does not recover if creating a thread fails later.
         workers.prestartAllCoreThreads();
@@ -68,8 +68,8 @@ public final class StatusServer implements AutoCloseable {
                 hosts);
         server.setExecutor(workers);
         server.createContext("/", router::handle);
-        this.looking = watcher.scheduleWithFixedDelay(() -> look(watch), 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-        this.noting = watcher.scheduleWithFixedDelay(this::noteGains, 1, 1, TimeUnit.MINUTES);
+        this.polling = watcher.scheduleWithFixedDelay(() -> look(watch), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        this.gainRecording = watcher.scheduleWithFixedDelay(this::noteGains, 1, 1, TimeUnit.MINUTES);
     }
 
     /**
@@ -94,20 +94,20 @@ public final class StatusServer implements AutoCloseable {
         }
         HttpServer server;
         try {
-            server = HttpServer.create(address, WAITING);
+            server = HttpServer.create(address, BACKLOG);
         } catch (IOException e) {
             throw new IOException("api.listen " + listen + ": " + e.getMessage(), e);
         }
-        StatusServer pages;
+        StatusServer status;
         try {
-            pages = new StatusServer(server, view, about, token, new HostNames(names));
+            status = new StatusServer(server, view, about, token, new HostNames(names));
         } catch (RuntimeException e) {
             server.start(); // only a started server releases its port when stopped
             server.stop(0);
             throw e;
         }
         server.start();
-        return pages;
+        return status;
     }
 
     /** Returns the port that the server is bound to. */
@@ -146,8 +146,8 @@ public final class StatusServer implements AutoCloseable {
 
     @Override
     public void close() {
-        looking.cancel(false);
-        noting.cancel(false);
+        polling.cancel(false);
+        gainRecording.cancel(false);
         watcher.shutdownNow();
         streams.close();
         finishRequests();

@@ -21,28 +21,28 @@ final class StreamDocuments {
     }
 
     /** Returns the document with the open streams, their routes, recent failures and the stream rules. */
-    ObjectNode streams(OverlayPicture picture) {
+    ObjectNode streams(OverlayPicture snapshot) {
         Carried carried = view.carried();
         ObjectNode document = Documents.document();
         ArrayNode streams = document.putArray("streams");
         for (Carried.Stream one : carried.streams()) {
             ObjectNode stream = streams.addObject().put("number", one.number()).put("role", one.role());
-            stream.put("from", one.from()).put("fromName", name(picture, one.from()));
-            named(stream.putObject("to"), picture, one.to());
+            stream.put("from", one.from()).put("fromName", name(snapshot, one.from()));
+            named(stream.putObject("to"), snapshot, one.to());
             if (one.service() > 0) {
                 stream.put("service", one.service());
             }
-            relay(stream, picture, one.relay());
+            relay(stream, snapshot, one.relay());
             stream.put("since", Instant.ofEpochMilli(one.sinceMillis()).toString())
                     .put("sentBytes", one.sentBytes())
                     .put("receivedBytes", one.receivedBytes());
             carried.ways().stream()
-                    .filter(way -> way.to().equals(one.to()))
+                    .filter(streamRoute -> streamRoute.to().equals(one.to()))
                     .findFirst()
-                    .ifPresent(way -> roundTrips(stream, way, one.relay()));
+                    .ifPresent(streamRoute -> roundTrips(stream, streamRoute, one.relay()));
         }
         ArrayNode ways = document.putArray("ways");
-        carried.ways().forEach(way -> way(ways.addObject(), picture, way));
+        carried.ways().forEach(streamRoute -> describeRoute(ways.addObject(), snapshot, streamRoute));
         ArrayNode failures = document.putArray("failures");
         for (Carried.Failure one : carried.failures()) {
             failures.addObject()
@@ -82,12 +82,14 @@ final class StreamDocuments {
         }
     }
 
-    private static void roundTrips(ObjectNode stream, Carried.Way way, String relay) {
+    private static void roundTrips(ObjectNode stream, Carried.Way streamRoute, String relay) {
         long micros = relay.isEmpty()
-                ? way.directMicros()
-                : relay.equals(way.relay()) ? way.rttMicros() : way.beside().getOrDefault(relay, -1L);
+                ? streamRoute.directMicros()
+                : relay.equals(streamRoute.relay())
+                        ? streamRoute.rttMicros()
+                        : streamRoute.beside().getOrDefault(relay, -1L);
         micros(stream, "rttMicros", micros);
-        micros(stream, "directMicros", way.directMicros());
+        micros(stream, "directMicros", streamRoute.directMicros());
     }
 
     private static void micros(ObjectNode node, String field, long micros) {
@@ -96,57 +98,58 @@ final class StreamDocuments {
         }
     }
 
-    private static String name(OverlayPicture picture, String id) {
-        int position = picture.position(id);
-        return position < 0 ? "" : picture.vertices().get(position).name();
+    private static String name(OverlayPicture snapshot, String id) {
+        int position = snapshot.position(id);
+        return position < 0 ? "" : snapshot.vertices().get(position).name();
     }
 
-    private static ObjectNode named(ObjectNode node, OverlayPicture picture, String id) {
-        int position = picture.position(id);
-        node.put("id", id).put("name", name(picture, id));
+    private static ObjectNode named(ObjectNode node, OverlayPicture snapshot, String id) {
+        int position = snapshot.position(id);
+        node.put("id", id).put("name", name(snapshot, id));
         return position < 0
                 ? node
-                : node.put("address", picture.vertices().get(position).address());
+                : node.put("address", snapshot.vertices().get(position).address());
     }
 
-    private static void relay(ObjectNode node, OverlayPicture picture, String relay) {
+    private static void relay(ObjectNode node, OverlayPicture snapshot, String relay) {
         if (!relay.isEmpty()) {
-            named(node.putObject("relay"), picture, relay);
+            named(node.putObject("relay"), snapshot, relay);
         }
     }
 
-    private static void way(ObjectNode node, OverlayPicture picture, Carried.Way way) {
-        named(node.putObject("to"), picture, way.to());
-        relay(node, picture, way.relay());
-        micros(node, "rttMicros", way.rttMicros());
-        micros(node, "directMicros", way.directMicros());
-        if (way.sinceMillis() >= 0) {
-            node.put("since", Instant.ofEpochMilli(way.sinceMillis()).toString());
+    private static void describeRoute(ObjectNode node, OverlayPicture snapshot, Carried.Way streamRoute) {
+        named(node.putObject("to"), snapshot, streamRoute.to());
+        relay(node, snapshot, streamRoute.relay());
+        micros(node, "rttMicros", streamRoute.rttMicros());
+        micros(node, "directMicros", streamRoute.directMicros());
+        if (streamRoute.sinceMillis() >= 0) {
+            node.put("since", Instant.ofEpochMilli(streamRoute.sinceMillis()).toString());
         }
         ArrayNode beside = node.putArray("beside");
-        way.beside()
+        streamRoute
+                .beside()
                 .forEach((relay, micros) ->
-                        named(beside.addObject(), picture, relay).put("rttMicros", micros));
+                        named(beside.addObject(), snapshot, relay).put("rttMicros", micros));
     }
 
     /** Adds the route that streams to a member take, if there were any recently. */
-    void addWay(ObjectNode document, OverlayPicture picture, String to) {
-        addWay(document, picture, to, view.carried());
+    void addWay(ObjectNode document, OverlayPicture snapshot, String to) {
+        addWay(document, snapshot, to, view.carried());
     }
 
     /** Adds the stream route to each entry of a {@code /v1/routes} document whose member had streams recently. */
-    ObjectNode addWays(ObjectNode document, OverlayPicture picture) {
+    ObjectNode addWays(ObjectNode document, OverlayPicture snapshot) {
         Carried carried = view.carried();
         for (JsonNode route : document.path("routes")) {
-            addWay((ObjectNode) route, picture, route.path("to").path("id").asString(), carried);
+            addWay((ObjectNode) route, snapshot, route.path("to").path("id").asString(), carried);
         }
         return document;
     }
 
-    private static void addWay(ObjectNode document, OverlayPicture picture, String to, Carried carried) {
+    private static void addWay(ObjectNode document, OverlayPicture snapshot, String to, Carried carried) {
         carried.ways().stream()
-                .filter(way -> way.to().equals(to))
+                .filter(streamRoute -> streamRoute.to().equals(to))
                 .findFirst()
-                .ifPresent(way -> way(document.putObject("streams"), picture, way));
+                .ifPresent(streamRoute -> describeRoute(document.putObject("streams"), snapshot, streamRoute));
     }
 }

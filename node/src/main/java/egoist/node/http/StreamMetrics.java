@@ -80,7 +80,7 @@ final class StreamMetrics {
     }
 
     /** Registers a counter for each failure reason that has none yet. */
-    void meetReasons() {
+    void registerReasons() {
         for (String reason : view.carried().sums().failed().keySet()) {
             if (reasons.add(reason)) {
                 counter(

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * after another.
  */
 public final class CertificateFiles {
-    private static final long LIMIT_BYTES = 4096;
+    private static final long MAX_PASSWORD_FILE_BYTES = 4096;
 
     private final String overlay;
     private final Path keyStore;
@@ -76,9 +76,9 @@ public final class CertificateFiles {
     synchronized Credentials.@Nullable Certified changed(Credentials.Certified before, DenyList denied, boolean atOnce)
             throws IOException {
         List<Stamp> now = stamps();
-        boolean quiet = now.equals(seen);
+        boolean stable = now.equals(seen);
         seen = now;
-        if (now.equals(read) || !(quiet || atOnce)) {
+        if (now.equals(read) || !(stable || atOnce)) {
             return null;
         }
         List<Stamp> held = read;
@@ -112,7 +112,8 @@ public final class CertificateFiles {
         int count = now.authorities().size();
         String above = now.authorities().equals(before.authorities())
                 ? ""
-                : "certificates of authorities read again, " + count + (count == 1 ? " is trusted" : " are trusted") + " now";
+                : "certificates of authorities read again, " + count + (count == 1 ? " is trusted" : " are trusted")
+                        + " now";
         return own + (own.isEmpty() || above.isEmpty() ? "" : "; ") + above;
     }
 
@@ -131,8 +132,9 @@ public final class CertificateFiles {
      * @throws IOException if the file cannot be read, is empty or is not a password file; the message names it
      */
     public static char[] password(Path file) throws IOException {
-        if (Files.size(file) > LIMIT_BYTES) {
-            throw new IOException(file + " is not a password file: it is larger than " + LIMIT_BYTES + " bytes");
+        if (Files.size(file) > MAX_PASSWORD_FILE_BYTES) {
+            throw new IOException(
+                    file + " is not a password file: it is larger than " + MAX_PASSWORD_FILE_BYTES + " bytes");
         }
         Optional<String> line =
                 Files.readString(file, StandardCharsets.UTF_8).lines().findFirst();

@@ -147,10 +147,10 @@ public final class Credentials {
         /** Describes the changes in one line. */
         public String text() {
             String held = keys == 0 ? "" : "overlay keys read again, " + keys + (keys == 1 ? " is" : " are") + " valid";
-            String shut = denied < 0
+            String deniedText = denied < 0
                     ? ""
                     : "deny list read again, " + denied + (denied == 1 ? " node is" : " nodes are") + " on it";
-            return Stream.of(held, shut, certificates)
+            return Stream.of(held, deniedText, certificates)
                     .filter(part -> !part.isEmpty())
                     .collect(Collectors.joining("; "));
         }

@@ -1,9 +1,8 @@
 package egoist.node.identity;
 
+import egoist.program.Sha256;
 import egoist.protocol.message.IdMap;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -32,12 +31,7 @@ public record GlobalId(long high, long low) implements Comparable<GlobalId> {
 
     /** Derives a node's id from its public key, given as the 32 raw bytes of RFC 8032. */
     public static GlobalId ofKey(byte[] publicKey) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(publicKey);
-            return of(Arrays.copyOf(hash, IdMap.GLOBAL_BYTES));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return of(Arrays.copyOf(Sha256.digest().digest(publicKey), IdMap.GLOBAL_BYTES));
     }
 
     /**

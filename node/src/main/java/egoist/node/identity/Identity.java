@@ -223,7 +223,8 @@ public final class Identity {
     private static byte[] seed(PrivateKey key) {
         return ((EdECPrivateKey) key)
                 .getBytes()
-                .orElseThrow(() -> new IllegalArgumentException("a private key that cannot be exported from its hardware token is not supported"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "a private key that cannot be exported from its hardware token is not supported"));
     }
 
     private static PublicKey publicKeyOf(PrivateKey key) throws GeneralSecurityException {

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class AddressBook implements AutoCloseable {
     /** The maximum number of addresses tried for one node. */
-    private static final int MOST = 8;
+    private static final int MAX_ADDRESSES = 8;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(3);
 
     private final Names names;
     private final Map<GlobalId, Good> good = new ConcurrentHashMap<>();
@@ -60,7 +60,7 @@ final class AddressBook implements AutoCloseable {
         for (Endpoint endpoint : node.endpoints()) {
             names.known(endpoint.host()).forEach(address -> all.add(new InetSocketAddress(address, endpoint.port())));
         }
-        return all.stream().limit(MOST).toList();
+        return all.stream().limit(MAX_ADDRESSES).toList();
     }
 
     /** Returns the addresses to dial, the working one first. Waits briefly for DNS lookups. */
@@ -73,7 +73,7 @@ final class AddressBook implements AutoCloseable {
         for (Endpoint endpoint : node.endpoints()) {
             all.addAll(toCall(endpoint));
         }
-        return all.stream().limit(MOST).toList();
+        return all.stream().limit(MAX_ADDRESSES).toList();
     }
 
     /**
@@ -82,7 +82,7 @@ final class AddressBook implements AutoCloseable {
      */
     List<InetSocketAddress> toCall(Endpoint endpoint) throws InterruptedException {
         List<InetAddress> known = names.known(endpoint.host());
-        return (known.isEmpty() ? names.await(endpoint.host(), PATIENCE) : known)
+        return (known.isEmpty() ? names.await(endpoint.host(), LOOKUP_TIMEOUT) : known)
                 .stream()
                         .map(address -> new InetSocketAddress(address, endpoint.port()))
                         .toList();

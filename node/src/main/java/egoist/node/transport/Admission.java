@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 final class Admission {
     private static final double NANOS = 1e9;
     private static final double NANOS_IN_MILLI = 1e6;
-    private static final long LONGEST_NANOS = 300_000_000_000L;
+    private static final long MAX_WAIT_NANOS = 300_000_000_000L;
     private static final int MAX_WAITING = 4096;
 
     private final LongSupplier nanoClock;
@@ -43,9 +43,9 @@ final class Admission {
      */
     synchronized int waitMillis(int node) {
         long now = nanoClock.getAsLong();
-        Long told = due.get(node);
-        if (told != null && told - now > 0) {
-            return millis(told - now);
+        Long retryAt = due.get(node);
+        if (retryAt != null && retryAt - now > 0) {
+            return millis(retryAt - now);
         }
         if (tokens.tryTake(1)) {
             remember(node, now + spacingNanos, now);
@@ -53,7 +53,7 @@ final class Admission {
         }
         long earliest = promisedNanos - now > 0 ? promisedNanos : now;
         promisedNanos = earliest + spacingNanos;
-        long wait = Math.min(LONGEST_NANOS, promisedNanos - now);
+        long wait = Math.min(MAX_WAIT_NANOS, promisedNanos - now);
         promisedNanos = now + wait;
         remember(node, now + wait, now);
         return millis(wait);

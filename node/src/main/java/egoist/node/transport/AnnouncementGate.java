@@ -32,7 +32,7 @@ final class AnnouncementGate {
      * The number of random low bits in an announcement's epoch. The higher bits are the origin's start time in
      * microseconds.
      */
-    private static final int EPOCH_LOT_BITS = 10;
+    private static final int EPOCH_RANDOM_BITS = 10;
 
     private static final long DAY_MICROS = 86_400_000_000L;
     private static final int MAX_OWN = 64;
@@ -214,14 +214,17 @@ final class AnnouncementGate {
         if (known != null && !announcement.isNewerThan(known)) {
             return announcement; // stale: the peer only counts it
         }
-        String wrong = wrong(announcement);
-        if (wrong != null) {
-            refuse(from, new Fault(wrong, 20));
+        String violation = violation(announcement);
+        if (violation != null) {
+            refuse(from, new Fault(violation, 20));
             return null;
         }
         Long until = quarantine.get(origin);
         if (until != null && until - context.clock().nanos() > 0) {
-            context.refuse(origin.toString(), "announcement-quarantined", "signed two different announcements with the same sequence number");
+            context.refuse(
+                    origin.toString(),
+                    "announcement-quarantined",
+                    "signed two different announcements with the same sequence number");
             return null;
         }
         if (announcement.origin() == Directory.SELF) {
@@ -268,9 +271,9 @@ final class AnnouncementGate {
     }
 
     /** Returns the counter key of the first invalid field in the announcement, or null if it is valid. */
-    private @Nullable String wrong(Announcement announcement) {
+    private @Nullable String violation(Announcement announcement) {
         if (announcement.epoch() <= 0
-                || announcement.epoch() >>> EPOCH_LOT_BITS > context.clock().latestMicros() + DAY_MICROS) {
+                || announcement.epoch() >>> EPOCH_RANDOM_BITS > context.clock().latestMicros() + DAY_MICROS) {
             return "announcement-epoch";
         }
         if (announcement.sequence() < 0 || announcement.sequence() >= Limits.SEQUENCES) {
@@ -296,7 +299,7 @@ final class AnnouncementGate {
     }
 
     private void selfConflict(Announcement announcement) {
-        if (announcement.epoch() >>> EPOCH_LOT_BITS >= context.clock().startMicros()) {
+        if (announcement.epoch() >>> EPOCH_RANDOM_BITS >= context.clock().startMicros()) {
             context.counters().rejected("self-conflict");
             context.reporter()
                     .happened(new NodeEvent(

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class ArrivalRate {
     private static final double MICROS = 1e6;
-    private static final int LEAST_BURST = 10;
+    private static final int MIN_BURST = 10;
 
     private final WallClock clock;
     private final double perSecond;
@@ -25,7 +25,7 @@ final class ArrivalRate {
         long interval = config.when() == PeerConfig.Announce.PERIODIC ? config.periodMicros() : config.intervalMicros();
         this.unlimited = interval == 0;
         this.perSecond = Math.max(1, unlimited ? 1 : 2 * MICROS / interval);
-        this.burst = Math.max(LEAST_BURST, 2 * config.burst());
+        this.burst = Math.max(MIN_BURST, 2 * config.burst());
     }
 
     /** Returns whether the origin is within its rate limit. If not, the caller skips the signature check. */

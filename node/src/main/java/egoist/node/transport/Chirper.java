@@ -17,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Chirper {
     private static final int PACKETS = 24;
-    private static final int MOST_BYTES = 1000;
+    private static final int MAX_BYTES = 1000;
     private static final long SHARE = 50;
     /**
      * The gap before the second packet, which is 1 Mbit/s with full packets. Each later gap shrinks by the factor
@@ -71,7 +71,7 @@ final class Chirper {
         long now = context.clock().nanos();
         Long last = lastNanos.put(local, now);
         Integer kbps = reportedKbps.get(local);
-        int bytes = last == null || kbps == null ? MOST_BYTES : packetBytes(kbps, now - last);
+        int bytes = last == null || kbps == null ? MAX_BYTES : packetBytes(kbps, now - last);
         context.threads().begin("chirp", () -> sendTrain(to, chirp, bytes));
     }
 
@@ -81,7 +81,7 @@ final class Chirper {
      */
     static int packetBytes(int kbps, long sinceNanos) {
         double bits = kbps / (double) SHARE * (sinceNanos / NANOS_PER_MILLI);
-        return (int) Math.max(ProbeRecord.BYTES, Math.min(MOST_BYTES, bits / BITS / PACKETS));
+        return (int) Math.max(ProbeRecord.BYTES, Math.min(MAX_BYTES, bits / BITS / PACKETS));
     }
 
     /** Records the available bandwidth that a node reported. A value of 0 means no estimate and is ignored. */
@@ -128,7 +128,7 @@ final class Chirper {
     /** Records a packet of another node's train. */
     void arrived(int from, ProbeRecord packet, long atNanos, int bytes) {
         int index = (int) (packet.nonce() & INDEX_MASK);
-        if (bytes > MOST_BYTES || index >= PACKETS) {
+        if (bytes > MAX_BYTES || index >= PACKETS) {
             context.counters().rejected("chirp-malformed");
             return;
         }

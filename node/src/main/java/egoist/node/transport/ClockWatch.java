@@ -20,7 +20,7 @@ final class ClockWatch {
 
     /** Describes the clock jump since the last reported one, or returns null if there is none. */
     @Nullable
-    String look() {
+    String poll() {
         long set = clock.setMillis();
         long moved = set - setMillis;
         if (Math.abs(moved) <= JUMP_MILLIS) {

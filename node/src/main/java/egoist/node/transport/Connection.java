@@ -27,7 +27,7 @@ final class Connection implements FrameLink {
     static final String IDLE = "idle";
 
     /** The number of keep-alive intervals without input after which a connection counts as idle. */
-    private static final int MISSED = 3;
+    private static final int MAX_MISSED = 3;
 
     private final LinkContext context;
     private final Sockets.Secured socket;
@@ -76,12 +76,14 @@ final class Connection implements FrameLink {
         this.outbox = new Outbox(context.settings().limits().outboxBytes());
         int perSecond = context.settings().limits().verificationsPerSecond();
         this.verifications = new TokenBucket(perSecond, 2.0 * perSecond, context.clock()::nanos);
-        this.writing = context.deadlines().guard(() -> giveUp("write-timeout", "timed out writing a frame to this node"));
+        this.writing =
+                context.deadlines().guard(() -> giveUp("write-timeout", "timed out writing a frame to this node"));
         this.reading = context.deadlines().guard(this::late);
-        long alive = MISSED * context.settings().peer().config().partnership().keepAliveMicros();
-        Duration least = context.settings().limits().silence();
-        Duration most = Duration.of(alive, ChronoUnit.MICROS);
-        this.silence = most.compareTo(least) > 0 ? most : least;
+        long alive =
+                MAX_MISSED * context.settings().peer().config().partnership().keepAliveMicros();
+        Duration configured = context.settings().limits().silence();
+        Duration byKeepAlives = Duration.of(alive, ChronoUnit.MICROS);
+        this.silence = byKeepAlives.compareTo(configured) > 0 ? byKeepAlives : configured;
     }
 
     /** Receives the frames of a connection. */

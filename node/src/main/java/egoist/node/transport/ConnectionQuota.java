@@ -12,10 +12,10 @@ import java.util.Map;
  * own probes can cut it off from the overlay.
  */
 final class ConnectionQuota {
-    private static final int KEPT_SHARE = 8;
+    private static final int RESERVED_DIVISOR = 8;
 
     private final int all;
-    private final int kept;
+    private final int reserved;
     private final int perAddress;
 
     @GuardedBy("this")
@@ -26,13 +26,13 @@ final class ConnectionQuota {
 
     ConnectionQuota(int all, int perAddress) {
         this.all = all;
-        this.kept = Math.max(1, all / KEPT_SHARE);
+        this.reserved = Math.max(1, all / RESERVED_DIVISOR);
         this.perAddress = perAddress;
     }
 
     /** Thrown when the connection limit for an IP address is reached. */
-    static final class NoPlace extends IOException {
-        NoPlace(InetAddress address) {
+    static final class AddressLimitException extends IOException {
+        AddressLimitException(InetAddress address) {
             super("the number of connections with " + address.getHostAddress() + " has reached limits.per-address");
         }
     }
@@ -43,7 +43,7 @@ final class ConnectionQuota {
      * @param ofLink whether this node dials the connection for an overlay link, and may use the reserved share
      */
     synchronized boolean take(boolean ofLink) {
-        if (taken >= (ofLink ? all : all - kept)) {
+        if (taken >= (ofLink ? all : all - reserved)) {
             return false;
         }
         taken++;
@@ -51,7 +51,7 @@ final class ConnectionQuota {
     }
 
     /** Releases a reservation made by {@link #take}. */
-    synchronized void giveBack() {
+    synchronized void release() {
         taken--;
     }
 
@@ -65,7 +65,7 @@ final class ConnectionQuota {
     }
 
     /** Releases a reservation made by {@link #takeAt}. */
-    synchronized void giveBackAt(InetAddress address) {
+    synchronized void releaseAt(InetAddress address) {
         byAddress.computeIfPresent(address, (at, count) -> count == 1 ? null : count - 1);
     }
 

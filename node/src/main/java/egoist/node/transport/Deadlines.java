@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
  * ends both. Time during which this process is stalled does not count towards a deadline.
  */
 final class Deadlines implements AutoCloseable {
-    private static final long LOOK_MILLIS = 250;
+    private static final long CHECK_MILLIS = 250;
     /** The lateness of a watchdog check above which this process counts as stalled. */
     private static final long SLACK_NANOS = 100_000_000L;
     /** How long after a stall missing replies are attributed to this process rather than to other nodes. */
@@ -23,12 +23,12 @@ final class Deadlines implements AutoCloseable {
     private final Set<Guard> guards = ConcurrentHashMap.newKeySet();
     private final NodeThreads.Standing thread;
     private volatile long lateNanos;
-    private long lookedNanos;
+    private long checkedNanos;
 
     Deadlines(NodeThreads threads, LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
         this.lateNanos = nanoClock.getAsLong() - DOUBT_NANOS;
-        this.lookedNanos = nanoClock.getAsLong();
+        this.checkedNanos = nanoClock.getAsLong();
         this.thread = threads.standing("watchdog", this::watch);
         thread.start();
     }
@@ -49,7 +49,7 @@ final class Deadlines implements AutoCloseable {
             armed = true;
         }
 
-        private synchronized void putOff(long nanos) {
+        private synchronized void extend(long nanos) {
             if (nanos > 0) {
                 deadlineNanos += nanos;
             }
@@ -87,18 +87,18 @@ final class Deadlines implements AutoCloseable {
 
     private void watch() throws InterruptedException {
         long now = nanoClock.getAsLong();
-        long late = now - lookedNanos - TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS);
-        long stood = late > SLACK_NANOS ? late : 0;
-        lateNanos = stood > 0 ? now : lateNanos;
-        lookedNanos = now;
+        long late = now - checkedNanos - TimeUnit.MILLISECONDS.toNanos(CHECK_MILLIS);
+        long stalled = late > SLACK_NANOS ? late : 0;
+        lateNanos = stalled > 0 ? now : lateNanos;
+        checkedNanos = now;
         for (Guard guard : guards) {
-            guard.putOff(stood);
+            guard.extend(stalled);
             if (guard.armed && guard.deadlineNanos - now < 0) {
                 guard.end();
                 guard.late.run();
             }
         }
-        Thread.sleep(LOOK_MILLIS);
+        Thread.sleep(CHECK_MILLIS);
     }
 
     @Override

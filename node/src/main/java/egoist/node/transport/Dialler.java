@@ -20,12 +20,12 @@ final class Dialler {
     private final LinkContext context;
     private final ConnectionQuota quota;
     private final InetAddress from;
-    private final Shaking shaking;
-    private final Semaphore turns;
+    private final Handshaker handshaker;
+    private final Semaphore handshakePermits;
     private final Refusals refusals;
 
     /** Turns a connected socket into an authenticated connection. */
-    interface Shaking {
+    interface Handshaker {
         /**
          * Performs the handshake, and closes the socket if it fails.
          *
@@ -39,13 +39,13 @@ final class Dialler {
      *
      * @param from the local address to dial from; the system chooses one if this is the wildcard address
      */
-    Dialler(LinkContext context, ConnectionQuota quota, InetAddress from, Shaking shaking) {
+    Dialler(LinkContext context, ConnectionQuota quota, InetAddress from, Handshaker handshaker) {
         this.context = context;
         this.quota = quota;
         this.from = from;
         this.refusals = new Refusals(context.clock()::nanos);
-        this.shaking = shaking;
-        this.turns = context.settings().underlay().handshakeTurns();
+        this.handshaker = handshaker;
+        this.handshakePermits = context.settings().underlay().handshakeTurns();
     }
 
     /**
@@ -98,28 +98,28 @@ final class Dialler {
     }
 
     private Connection callNext(Callee callee, List<InetSocketAddress> addresses) throws IOException {
-        turns.acquireUninterruptibly();
+        handshakePermits.acquireUninterruptibly();
         try {
             Socket socket = new FirstToAnswer(from, context.settings().limits().handshakeTime(), context.clock()::nanos)
                     .call(addresses);
             InetSocketAddress at = (InetSocketAddress) socket.getRemoteSocketAddress();
             if (!quota.takeAt(at.getAddress())) {
                 Sockets.close(socket);
-                throw new ConnectionQuota.NoPlace(at.getAddress());
+                throw new ConnectionQuota.AddressLimitException(at.getAddress());
             }
             try {
                 // At the last address, any node is accepted: it may have replaced the expected one.
                 KnownNode node = callee.node();
                 Connection connection =
-                        shaking.shake(socket, callee, node == null || addresses.isEmpty() ? null : node.id());
+                        handshaker.shake(socket, callee, node == null || addresses.isEmpty() ? null : node.id());
                 context.addresses().called(connection.node(), at);
                 return connection;
             } catch (IOException | RuntimeException e) {
-                quota.giveBackAt(at.getAddress());
+                quota.releaseAt(at.getAddress());
                 throw e;
             }
         } finally {
-            turns.release();
+            handshakePermits.release();
         }
     }
 
@@ -148,7 +148,7 @@ final class Dialler {
     }
 
     /** Ends the back-off for all nodes that refused. */
-    void beginAgain() {
+    void resetBackoff() {
         refusals.forget();
     }
 }

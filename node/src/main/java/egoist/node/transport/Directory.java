@@ -81,13 +81,13 @@ final class Directory implements IdMap {
     }
 
     /** Sets the listener that discards all state of a local id when it is reassigned. */
-    synchronized void onReuse(Reuse told) {
-        reuse = told;
+    synchronized void onReuse(Reuse listener) {
+        reuse = listener;
     }
 
     /** Sets the listener for records that replace older ones. */
-    synchronized void onRenewal(Consumer<KnownNode> told) {
-        renewed = told;
+    synchronized void onRenewal(Consumer<KnownNode> listener) {
+        renewed = listener;
     }
 
     synchronized KnownNode self() {
@@ -180,7 +180,7 @@ final class Directory implements IdMap {
      */
     boolean accept(KnownNode node) {
         KnownNode known;
-        Consumer<KnownNode> told;
+        Consumer<KnownNode> listener;
         synchronized (this) {
             known = records.get(node.id());
             if (known != null && known.issuedMicros() >= node.issuedMicros()) {
@@ -191,10 +191,10 @@ final class Directory implements IdMap {
             }
             records.put(node.id(), node);
             changed = true;
-            told = renewed;
+            listener = renewed;
         }
         if (known != null) {
-            told.accept(node);
+            listener.accept(node);
         }
         return true;
     }
@@ -240,7 +240,7 @@ final class Directory implements IdMap {
      *
      * @throws IOException if the file is damaged or cannot be read
      */
-    int load(Path file, NodeRecords office, long nowMicros) throws IOException {
+    int load(Path file, NodeRecords verifier, long nowMicros) throws IOException {
         if (!Files.exists(file)) {
             return 0;
         }
@@ -250,7 +250,7 @@ final class Directory implements IdMap {
         int taken = 0;
         try (InputStream in = Files.newInputStream(file)) {
             for (SignedRecord record : Records.parseFrom(in).getRecordsList()) {
-                taken += take(record, office, nowMicros) ? 1 : 0;
+                taken += take(record, verifier, nowMicros) ? 1 : 0;
             }
         } catch (com.google.protobuf.InvalidProtocolBufferException e) {
             throw new IOException(file + " is damaged", e);
@@ -258,9 +258,9 @@ final class Directory implements IdMap {
         return taken;
     }
 
-    private boolean take(SignedRecord record, NodeRecords office, long nowMicros) {
+    private boolean take(SignedRecord record, NodeRecords verifier, long nowMicros) {
         try {
-            return accept(office.check(record, nowMicros));
+            return accept(verifier.check(record, nowMicros));
         } catch (NodeRecords.BadRecord e) {
             return false; // the record is expired, denied, or from another overlay
         }

@@ -31,5 +31,5 @@ interface FrameLinks {
     boolean dial(Callee callee, boolean ofLink, DialResult result);
 
     /** Ends the back-off for nodes that refused, because the credentials or the network have changed. */
-    void beginAgain();
+    void resetBackoff();
 }

@@ -207,7 +207,7 @@ final class Handshake {
         if (context.settings().credentials().denyList().denies(id)) {
             throw new Refused(Reject.Reason.ADMISSION, "is on the deny list", false);
         }
-        if (context.penalties().isShutOut(id)) {
+        if (context.penalties().isBanned(id)) {
             throw new Refused(Reject.Reason.PENALTY, "is temporarily banned for invalid input", false);
         }
         long skewMillis = skewMillis(hello);
@@ -217,7 +217,7 @@ final class Handshake {
         }
         try {
             KnownNode node =
-                    context.office().check(hello.getRecord(), context.clock().latestMicros());
+                    context.verifier().check(hello.getRecord(), context.clock().latestMicros());
             if (!node.id().equals(id)) {
                 throw new Refused(Reject.Reason.ADMISSION, "presented another node's record", false);
             }
@@ -234,12 +234,12 @@ final class Handshake {
     private long skewMillis(Hello hello) {
         WallClock clock = context.clock();
         clock.compare(hello.getWallMillis());
-        long least = Long.MAX_VALUE;
+        long minimum = Long.MAX_VALUE;
         for (long theirs : new long[] {hello.getWallMillis(), hello.getClockMillis(), hello.getSteadyMillis()}) {
             long steady = Math.abs(theirs - clock.steadyMillis());
-            least = Math.min(least, Math.min(steady, Math.abs(theirs - clock.wallMillis())));
+            minimum = Math.min(minimum, Math.min(steady, Math.abs(theirs - clock.wallMillis())));
         }
-        return least;
+        return minimum;
     }
 
     private Admission proofs(Hello hello) throws IOException {

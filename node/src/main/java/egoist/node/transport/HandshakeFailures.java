@@ -47,13 +47,13 @@ final class HandshakeFailures {
         if (e instanceof Frames.BadFrame) {
             return "malformed-hello";
         }
-        if (e instanceof SecondLife) {
+        if (e instanceof DuplicateNodeException) {
             return "duplicate-id";
         }
         if (e instanceof Handshake.AnotherNode) {
             return "another-node";
         }
-        if (e instanceof ConnectionQuota.NoPlace) {
+        if (e instanceof ConnectionQuota.AddressLimitException) {
             return "connections-per-address";
         }
         if (e instanceof Sockets.NotTls) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * is blocked.
  */
 final class HeldBackOutput extends OutputStream {
-    private static final int MOST_BYTES = 4 << 20;
+    private static final int MAX_BYTES = 4 << 20;
     private static final long CUT_MILLIS = 20;
 
     private final OutputStream out;
@@ -62,7 +62,7 @@ final class HeldBackOutput extends OutputStream {
     @Override
     public synchronized void write(byte[] data, int offset, int length) throws IOException {
         try {
-            while (bytes > MOST_BYTES && failed == null && !closed) {
+            while (bytes > MAX_BYTES && failed == null && !closed) {
                 wait();
             }
         } catch (InterruptedException e) {

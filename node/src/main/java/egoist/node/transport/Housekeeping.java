@@ -36,8 +36,8 @@ final class Housekeeping {
             Path cache = context.settings().dataDirectory().resolve(LinkContext.CACHE);
             attempt(() -> context.directory().save(cache));
         }
-        attempt(() -> secrets.look(false));
-        surroundings.look();
+        attempt(() -> secrets.poll(false));
+        surroundings.poll();
         outbound.retry();
     }
 

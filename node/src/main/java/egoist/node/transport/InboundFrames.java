@@ -42,7 +42,7 @@ final class InboundFrames implements Connection.FrameReceiver {
     private static final int MAX_HELD = 64;
     private static final int MAX_HELD_BYTES = 256 * 1024;
     private static final double COPIES_PER_SECOND = 1;
-    private static final double COPIES_AT_ONCE = 5;
+    private static final double COPIES_BURST = 5;
     private static final long HELD_NANOS = 3_000_000_000L;
 
     private final LinkContext context;
@@ -82,7 +82,7 @@ final class InboundFrames implements Connection.FrameReceiver {
         private final TokenBucket copies;
 
         private Session(AnnouncementGate.Check check, MessageCodec codec, WallClock clock) {
-            this.copies = new TokenBucket(COPIES_PER_SECOND, COPIES_AT_ONCE, clock::nanos);
+            this.copies = new TokenBucket(COPIES_PER_SECOND, COPIES_BURST, clock::nanos);
             this.check = check;
             this.codec = codec;
         }
@@ -98,8 +98,8 @@ final class InboundFrames implements Connection.FrameReceiver {
         this.joins = new Admission(context.settings().limits().joinsPerSecond(), context.clock()::nanos);
     }
 
-    void hooks(Hooks told) {
-        hooks = told;
+    void hooks(Hooks callbacks) {
+        hooks = callbacks;
     }
 
     /** Discards the state of a connection that has ended. */
@@ -285,11 +285,12 @@ final class InboundFrames implements Connection.FrameReceiver {
             context.counters().rejected("refused-duplicate-id");
             hooks.runsTwice(from);
             context.reporter()
-                    .happened(new NodeEvent(
-                            NodeEvent.Kind.WARNING,
-                            from.node().id().toString(),
-                            "duplicate-id",
-                            "it is connected to another node that runs with this node's key, and keeps that connection"));
+                    .happened(
+                            new NodeEvent(
+                                    NodeEvent.Kind.WARNING,
+                                    from.node().id().toString(),
+                                    "duplicate-id",
+                                    "it is connected to another node that runs with this node's key, and keeps that connection"));
         } else {
             refuse(from, "unknown-message", "sent a refusal after the handshake");
         }
@@ -314,7 +315,8 @@ final class InboundFrames implements Connection.FrameReceiver {
                 return;
             }
             try {
-                KnownNode node = context.office().check(signed, context.clock().latestMicros());
+                KnownNode node =
+                        context.verifier().check(signed, context.clock().latestMicros());
                 if (context.directory().accept(node)) {
                     hooks.learned(node);
                 } else if (node.id().equals(context.directory().self().id())) {

@@ -83,7 +83,7 @@ public final class Legs {
      */
     public void take(int carries, @Nullable Taker by) {
         taker = by;
-        if (context.office().carries(carries)) {
+        if (context.verifier().carries(carries)) {
             own.renew();
         }
     }

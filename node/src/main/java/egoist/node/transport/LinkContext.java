@@ -21,7 +21,7 @@ import javax.net.ssl.SSLContext;
  *
  * @param settings the node's settings
  * @param directory the known nodes
- * @param office creates and verifies node records
+ * @param verifier creates and verifies node records
  * @param addresses the working addresses of other nodes
  * @param own this node's advertised endpoints
  * @param counters the transport's counters
@@ -36,7 +36,7 @@ import javax.net.ssl.SSLContext;
 record LinkContext(
         NodeSettings settings,
         Directory directory,
-        NodeRecords office,
+        NodeRecords verifier,
         AddressBook addresses,
         OwnEndpoints own,
         NodeCounters counters,
@@ -69,24 +69,25 @@ record LinkContext(
             throws IOException {
         try {
             settings.credentials().tls(settings.overlay()); // fail at startup if the credentials are invalid
-            NodeRecords office = new NodeRecords(settings.credentials(), settings.overlay());
+            NodeRecords verifier = new NodeRecords(settings.credentials(), settings.overlay());
             Endpoint listen = new Endpoint(settings.listen().host(), server.getLocalPort());
             Names names = new Names(settings.underlay()::lookUp);
             OwnEndpoints own = new OwnEndpoints(listen, settings.advertised(), LocalNetwork.KERNEL);
             List<Endpoint> reached = own.now(joined(settings, names));
             boolean roster = settings.role() == NodeSettings.Role.BOOTSTRAP;
-            KnownNode self = office.own(keys.publicKey(), reached, roster, clock.startMicros());
+            KnownNode self = verifier.own(keys.publicKey(), reached, roster, clock.startMicros());
             Directory directory = new Directory(self, settings.limits().members());
             try {
-                directory.load(settings.dataDirectory().resolve(CACHE), office, clock.latestMicros());
+                directory.load(settings.dataDirectory().resolve(CACHE), verifier, clock.latestMicros());
             } catch (IOException e) {
                 counters.rejected(FILE);
-                reporter.rejected("", FILE, FileTrouble.text(e) + "; members will be rediscovered and the file rewritten");
+                reporter.rejected(
+                        "", FILE, FileTrouble.text(e) + "; members will be rediscovered and the file rewritten");
             }
             return new LinkContext(
                     settings,
                     directory,
-                    office,
+                    verifier,
                     new AddressBook(names),
                     own,
                     counters,

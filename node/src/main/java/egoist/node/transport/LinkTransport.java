@@ -87,9 +87,9 @@ public final class LinkTransport implements AutoCloseable {
         legs = taking;
     }
 
-    private boolean isLeg(IOException trouble) {
+    private boolean isLeg(IOException error) {
         Legs taking = legs;
-        return taking != null && taking.isLeg(trouble);
+        return taking != null && taking.isLeg(error);
     }
 
     void start() {
@@ -119,7 +119,7 @@ public final class LinkTransport implements AutoCloseable {
             return "connections";
         }
         if (!quota.takeAt(from)) {
-            quota.giveBack();
+            quota.release();
             return "connections-per-address";
         }
         handshakes.incrementAndGet();
@@ -156,9 +156,9 @@ public final class LinkTransport implements AutoCloseable {
 
     private void vacated(@Nullable InetAddress address) {
         if (address != null) {
-            quota.giveBackAt(address);
+            quota.releaseAt(address);
         }
-        quota.giveBack();
+        quota.release();
         if (!closed) {
             watcher.room();
         }
@@ -185,18 +185,18 @@ public final class LinkTransport implements AutoCloseable {
             }
             guard.met();
             Connection connection = new Connection(context, secured, client, other, local);
-            if (!open.isOnlyLife(connection)) {
+            if (!open.isOnlyInstance(connection)) {
                 handshake.runsTwice();
                 connection.close("duplicate-id");
-                throw new SecondLife(other.node());
+                throw new DuplicateNodeException(other.node());
             }
-            acquaint(connection);
+            storeRecord(connection);
             dialler.met(connection.node());
             context.counters().handshake("ok");
             warnOfSkew(connection);
             return connection;
         } catch (IOException | RuntimeException e) {
-            if (!(e instanceof IOException trouble && isLeg(trouble))) {
+            if (!(e instanceof IOException error && isLeg(error))) {
                 Sockets.close(socket);
             }
             throw e instanceof IOException io ? io : new IOException(e.getMessage(), e);
@@ -206,7 +206,7 @@ public final class LinkTransport implements AutoCloseable {
     }
 
     /** Stores the record from the handshake. If this node knows a newer record of the other end, sends it there. */
-    private void acquaint(Connection connection) {
+    private void storeRecord(Connection connection) {
         KnownNode shown = connection.node();
         KnownNode known = context.directory().record(shown.id());
         if (!context.directory().accept(shown) && known != null && known.issuedMicros() > shown.issuedMicros()) {
@@ -230,12 +230,12 @@ public final class LinkTransport implements AutoCloseable {
         }
         String reason = HandshakeFailures.reason(e);
         context.counters().handshake(reason);
-        if (e instanceof SecondLife twice) {
+        if (e instanceof DuplicateNodeException twice) {
             String text = "two nodes run with the same key; the second, at " + remote + ", was refused";
             context.reporter().happened(new NodeEvent(NodeEvent.Kind.WARNING, twice.id(), reason, text));
             return;
         }
-        boolean refused = e instanceof Handshake.Refused said && said.byOther();
+        boolean refused = e instanceof Handshake.Refused refusal && refusal.byOther();
         String text = (refused ? "it refuses this node: " : "") + e.getMessage();
         if (client) {
             context.reporter().happened(new NodeEvent(NodeEvent.Kind.CONNECT_FAILED, remote, reason, text));
@@ -293,7 +293,7 @@ public final class LinkTransport implements AutoCloseable {
             return false;
         }
         if (!context.threads().begin("dial " + numbers.incrementAndGet(), () -> dialNow(callee, result))) {
-            quota.giveBack();
+            quota.release();
             return false;
         }
         return true;
@@ -318,8 +318,8 @@ public final class LinkTransport implements AutoCloseable {
             }
 
             @Override
-            public void beginAgain() {
-                dialler.beginAgain();
+            public void resetBackoff() {
+                dialler.resetBackoff();
             }
         };
     }
@@ -384,8 +384,8 @@ public final class LinkTransport implements AutoCloseable {
     }
 
     /** Waits until all queued frames are written, or the timeout passes. */
-    void drain(Duration patience) {
-        long end = context.clock().nanos() + patience.toNanos();
+    void drain(Duration timeout) {
+        long end = context.clock().nanos() + timeout.toNanos();
         while (context.clock().nanos() - end < 0 && !open.all().stream().allMatch(Connection::drained)) {
             try {
                 Thread.sleep(10);

@@ -276,7 +276,7 @@ public class NodeTransport implements AutoCloseable {
      * @throws IOException if a file cannot be used; the message names it
      */
     public String readSecrets() throws IOException {
-        return secrets.look(true);
+        return secrets.poll(true);
     }
 
     /** Sets the test for which local ids may be reassigned. The id of a connected node never is. */

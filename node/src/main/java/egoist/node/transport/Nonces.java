@@ -9,12 +9,12 @@ import java.security.SecureRandom;
  * lock of the system's random generator.
  */
 final class Nonces {
-    private static final int AT_ONCE = 256;
+    private static final int BATCH = 256;
 
     private final SecureRandom random = new SecureRandom();
 
     @GuardedBy("this")
-    private final ByteBuffer drawn = ByteBuffer.allocate(AT_ONCE * Long.BYTES).limit(0);
+    private final ByteBuffer drawn = ByteBuffer.allocate(BATCH * Long.BYTES).limit(0);
 
     synchronized long next() {
         if (!drawn.hasRemaining()) {

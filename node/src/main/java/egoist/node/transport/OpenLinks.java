@@ -45,7 +45,7 @@ final class OpenLinks {
      * Returns whether no other running instance with the same key is connected. Pings an existing connection from
      * another instance, and closes it if there is no reply.
      */
-    boolean isOnlyLife(Connection fresh) {
+    boolean isOnlyInstance(Connection fresh) {
         Connection old = preferred.get(fresh.local());
         if (old == null || !old.isOpen() || old.bootNonce() == fresh.bootNonce()) {
             return true;

@@ -24,7 +24,7 @@ final class Outbound {
 
     private static final long WAIT_NANOS = 3_000_000_000L;
     private static final long FIRST_PAUSE_NANOS = 500_000_000L;
-    private static final long LONGEST_PAUSE_NANOS = 30_000_000_000L;
+    private static final long MAX_PAUSE_NANOS = 30_000_000_000L;
 
     private final Directory directory;
     private final FrameLinks links;
@@ -100,8 +100,8 @@ final class Outbound {
     }
 
     /** Ends all back-offs, including those after refusals. */
-    synchronized void beginAgain() {
-        links.beginAgain();
+    synchronized void resetBackoff() {
+        links.resetBackoff();
         backoffs.clear();
     }
 
@@ -223,7 +223,7 @@ final class Outbound {
             return;
         }
         Backoff before = backoffs.get(to);
-        long pause = before == null ? FIRST_PAUSE_NANOS : Math.min(2 * before.pauseNanos, LONGEST_PAUSE_NANOS);
+        long pause = before == null ? FIRST_PAUSE_NANOS : Math.min(2 * before.pauseNanos, MAX_PAUSE_NANOS);
         long jittered = pause / 2 + (long) (random.nextDouble() * pause / 2);
         backoffs.put(to, new Backoff(pause, clock.nanos() + jittered));
         askForRecord(to); // the node may have another address

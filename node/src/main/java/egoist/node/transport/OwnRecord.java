@@ -18,7 +18,7 @@ final class OwnRecord {
      */
     private static final long FIRST_PAUSE_NANOS = 5_000_000_000L;
 
-    private static final long LONGEST_PAUSE_NANOS = 300_000_000_000L;
+    private static final long MAX_PAUSE_NANOS = 300_000_000_000L;
 
     private final LinkContext context;
     private final byte[] probeKey;
@@ -28,7 +28,7 @@ final class OwnRecord {
     private List<Endpoint> reached;
 
     @GuardedBy("this")
-    private long outdoneNanos;
+    private long supersededNanos;
 
     @GuardedBy("this")
     private long pauseNanos = FIRST_PAUSE_NANOS;
@@ -37,7 +37,7 @@ final class OwnRecord {
         this.context = context;
         this.probeKey = probeKey;
         this.renewed = renewed;
-        this.outdoneNanos = context.clock().nanos() - LONGEST_PAUSE_NANOS;
+        this.supersededNanos = context.clock().nanos() - MAX_PAUSE_NANOS;
         this.reached = context.directory().self().endpoints();
     }
 
@@ -69,7 +69,7 @@ final class OwnRecord {
         reached = endpoints;
         boolean roster = context.settings().role() == NodeSettings.Role.BOOTSTRAP;
         long issued = Math.max(context.clock().micros(), laterThanMicros + 1);
-        KnownNode fresh = context.office().own(probeKey, endpoints, roster, issued);
+        KnownNode fresh = context.verifier().own(probeKey, endpoints, roster, issued);
         context.directory().renew(fresh);
         renewed.send(fresh);
     }
@@ -81,12 +81,12 @@ final class OwnRecord {
     synchronized void heard(KnownNode shown) {
         KnownNode own = context.directory().self();
         long now = context.clock().nanos();
-        if (shown.issuedMicros() <= own.issuedMicros() || now - outdoneNanos < pauseNanos) {
+        if (shown.issuedMicros() <= own.issuedMicros() || now - supersededNanos < pauseNanos) {
             return;
         }
-        boolean again = now - outdoneNanos < 4 * pauseNanos;
-        pauseNanos = again ? Math.min(LONGEST_PAUSE_NANOS, 2 * pauseNanos) : FIRST_PAUSE_NANOS;
-        outdoneNanos = now;
+        boolean again = now - supersededNanos < 4 * pauseNanos;
+        pauseNanos = again ? Math.min(MAX_PAUSE_NANOS, 2 * pauseNanos) : FIRST_PAUSE_NANOS;
+        supersededNanos = now;
         if (!shown.endpoint().equals(own.endpoint())) {
             context.reporter()
                     .happened(new NodeEvent(

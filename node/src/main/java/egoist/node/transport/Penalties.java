@@ -9,18 +9,18 @@ import java.util.function.LongSupplier;
  * reconnect. A node with too many is temporarily banned.
  */
 final class Penalties {
-    /** A node with more points than this is banned for {@link #SHUT_OUT_NANOS}. */
+    /** A node with more points than this is banned for {@link #BAN_NANOS}. */
     private static final double LIMIT = 100;
 
     private static final double FADE_NANOS = 600e9;
-    private static final long SHUT_OUT_NANOS = 300_000_000_000L;
+    private static final long BAN_NANOS = 300_000_000_000L;
     private static final int MAX_NODES = 8192;
 
     private final ConcurrentHashMap<GlobalId, Score> penalties = new ConcurrentHashMap<>();
 
     private final LongSupplier nanoClock;
 
-    private record Score(double lost, long atNanos, long shutUntilNanos) {}
+    private record Score(double lost, long atNanos, long bannedUntilNanos) {}
 
     Penalties(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
@@ -35,9 +35,9 @@ final class Penalties {
         Score score = penalties.merge(id, new Score(points, now, now), (old, added) -> {
             double left = Math.max(0, old.lost * (1 - (now - old.atNanos) / FADE_NANOS));
             double lost = left + added.lost;
-            return new Score(lost, now, lost > LIMIT ? now + SHUT_OUT_NANOS : old.shutUntilNanos);
+            return new Score(lost, now, lost > LIMIT ? now + BAN_NANOS : old.bannedUntilNanos);
         });
-        return score.shutUntilNanos - now > 0;
+        return score.bannedUntilNanos - now > 0;
     }
 
     /** Returns a node's current penalty points, or 0 if it has none. */
@@ -46,8 +46,8 @@ final class Penalties {
         return score == null ? 0 : Math.max(0, score.lost * (1 - (nanoClock.getAsLong() - score.atNanos) / FADE_NANOS));
     }
 
-    boolean isShutOut(GlobalId id) {
+    boolean isBanned(GlobalId id) {
         Score score = penalties.get(id);
-        return score != null && score.shutUntilNanos - nanoClock.getAsLong() > 0;
+        return score != null && score.bannedUntilNanos - nanoClock.getAsLong() > 0;
     }
 }

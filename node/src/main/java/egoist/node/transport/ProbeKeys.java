@@ -1,8 +1,7 @@
 package egoist.node.transport;
 
 import egoist.node.identity.GlobalId;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
+import egoist.program.Sha256;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Map;
@@ -44,13 +43,11 @@ final class ProbeKeys {
             agreement.init(secret);
             byte[] agreed = new byte[agreement.getAgreementSize()];
             agreement.calculateAgreement(new X25519PublicKeyParameters(node.probeKey(), 0), agreed, 0);
-            byte[] key = MessageDigest.getInstance("SHA-256").digest(agreed);
+            byte[] key = Sha256.digest().digest(agreed);
             shared.put(node.id(), new Shared(node.probeKey(), key));
             return key;
         } catch (IllegalStateException e) {
             return null; // the public key is a point of small order
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package egoist.node.transport;
 
 import egoist.node.identity.GlobalId;
+import egoist.program.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -62,12 +63,8 @@ record ProbeRecord(byte type, GlobalId from, long nonce, long t1, long t2) {
      * Returns a 4-byte hash of the overlay's name, so that foreign datagrams can be dropped before any cryptography.
      */
     static int tag(String overlay) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(overlay.getBytes(StandardCharsets.UTF_8));
-            return ByteBuffer.wrap(hash).getInt();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        byte[] hash = Sha256.digest().digest(overlay.getBytes(StandardCharsets.UTF_8));
+        return ByteBuffer.wrap(hash).getInt();
     }
 
     static long pack(int loadThousandths, long heldMicros) {

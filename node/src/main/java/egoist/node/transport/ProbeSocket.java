@@ -258,7 +258,7 @@ final class ProbeSocket implements AutoCloseable {
                 context.counters().received("introduction", length);
                 return null;
             }
-            KnownNode node = context.office().check(signed, context.clock().latestMicros());
+            KnownNode node = context.verifier().check(signed, context.clock().latestMicros());
             context.counters().received("introduction", length);
             if (context.directory().accept(node)) {
                 receiver.introduced(node);

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  */
 final class Refusals {
     private static final long FIRST_NANOS = 1_000_000_000L;
-    private static final long LONGEST_NANOS = 300_000_000_000L;
+    private static final long MAX_NANOS = 300_000_000_000L;
     /**
      * How long a connection must last before the back-off is reset. A duplicate key is detected only after the
      * handshake, and such refusals must keep increasing the pause.
@@ -52,7 +52,7 @@ final class Refusals {
         long now = nanoClock.getAsLong();
         pauses.compute(endpoint, (at, before) -> {
             boolean first = before == null || (before.accepted && now - before.untilNanos > PROVEN_NANOS);
-            long nanos = first ? FIRST_NANOS : Math.min(LONGEST_NANOS, 2 * before.nanos);
+            long nanos = first ? FIRST_NANOS : Math.min(MAX_NANOS, 2 * before.nanos);
             return new Pause(nanos, now + nanos, false, reason, text);
         });
     }
@@ -74,7 +74,7 @@ final class Refusals {
     List<Refusal> all() {
         long now = nanoClock.getAsLong();
         return pauses.entrySet().stream()
-                .filter(entry -> !entry.getValue().accepted && now - entry.getValue().untilNanos < LONGEST_NANOS)
+                .filter(entry -> !entry.getValue().accepted && now - entry.getValue().untilNanos < MAX_NANOS)
                 .map(entry -> {
                     Pause pause = entry.getValue();
                     long seconds = Math.max(0, (pause.untilNanos - now) / FIRST_NANOS);

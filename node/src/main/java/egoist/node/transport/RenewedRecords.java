@@ -13,13 +13,13 @@ final class RenewedRecords {
      */
     private static final double PER_SECOND = 5;
 
-    private static final double AT_ONCE = 256;
+    private static final double BURST = 256;
 
     private final LinkTransport links;
     private final TokenBucket limit;
 
     RenewedRecords(LinkTransport links, WallClock clock) {
-        this.limit = new TokenBucket(PER_SECOND, AT_ONCE, clock::nanos);
+        this.limit = new TokenBucket(PER_SECOND, BURST, clock::nanos);
         this.links = links;
     }
 

@@ -33,29 +33,29 @@ final class SecretFiles {
      * @return a description of the changes, or an empty string
      * @throws IOException if a file cannot be used; the message names it, and the previous secrets stay in effect
      */
-    synchronized String look(boolean atOnce) throws IOException {
+    synchronized String poll(boolean atOnce) throws IOException {
         Credentials credentials = context.settings().credentials();
         Credentials.Changes changes = credentials.reload(atOnce);
         if (changes.none()) {
             return "";
         }
         context.reporter().happened(new NodeEvent(NodeEvent.Kind.CREDENTIALS, "", "", changes.text()));
-        outbound.beginAgain();
+        outbound.resetBackoff();
         if (changes.keys() > 0 || !changes.certificates().isEmpty()) {
             own.renew();
         }
         if (changes.denied() >= 0) {
             DenyList denied = credentials.denyList();
-            shutOut(node -> denied.denies(node.id()), "denied");
+            evict(node -> denied.denies(node.id()), "denied");
         }
         if (!changes.certificates().isEmpty()) {
-            shutOut(node -> !context.office().isCertified(node.signed()), "certificate");
+            evict(node -> !context.verifier().isCertified(node.signed()), "certificate");
         }
         return changes.text();
     }
 
     /** Closes the connections to the matching nodes and removes their records. */
-    private void shutOut(Predicate<KnownNode> which, String because) {
+    private void evict(Predicate<KnownNode> which, String because) {
         List<KnownNode> out =
                 context.directory().others().stream().filter(which).toList();
         Set<GlobalId> ids = out.stream().map(KnownNode::id).collect(Collectors.toSet());

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 
 /** Remembers the nonces of members' recent requests, so that a replayed request is not served twice. */
 public final class SeenNumbers {
-    private static final int MOST = 100_000;
+    private static final int MAX_ENTRIES = 100_000;
 
     private final long keptNanos;
     private final LongSupplier nanoClock;
@@ -34,7 +34,7 @@ public final class SeenNumbers {
     public synchronized boolean isNew(GlobalId from, long number) {
         long now = nanoClock.getAsLong();
         Iterator<Long> oldest = seen.values().iterator();
-        while (oldest.hasNext() && (now - oldest.next() > keptNanos || seen.size() >= MOST)) {
+        while (oldest.hasNext() && (now - oldest.next() > keptNanos || seen.size() >= MAX_ENTRIES)) {
             oldest.remove();
         }
         return seen.putIfAbsent(new Numbered(from, number), now) == null;

@@ -17,7 +17,7 @@ final class Snapshots {
     static final int RETRY_MILLIS = 1000;
 
     /** The age at which an unanswered request is assumed lost and stops counting. */
-    private static final long LONGEST_NANOS = 60_000_000_000L;
+    private static final long MAX_AGE_NANOS = 60_000_000_000L;
 
     private final LongSupplier nanoClock;
 
@@ -46,7 +46,7 @@ final class Snapshots {
      */
     synchronized boolean mayAsk(int node, boolean copy) {
         long now = nanoClock.getAsLong();
-        asked.values().removeIf(one -> now - one.sinceNanos > LONGEST_NANOS);
+        asked.values().removeIf(one -> now - one.sinceNanos > MAX_AGE_NANOS);
         Asked before = asked.get(node);
         boolean another = copy && (before == null || !before.copy);
         if (another && sending() >= AT_ONCE) {

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * retries unreachable nodes.
  */
 final class Surroundings {
-    private static final int LOOKS_BETWEEN_ADDRESSES = 3;
+    private static final int POLLS_PER_ADDRESS_CHECK = 3;
     private static final long ANSWER_NANOS = 5_000_000_000L;
 
     private final LinkContext context;
@@ -30,7 +30,7 @@ final class Surroundings {
     private final Map<Connection, Long> asked = new HashMap<>();
 
     private Set<InetAddress> addresses;
-    private int looks;
+    private int polls;
 
     Surroundings(LinkContext context, LocalNetwork network, LinkTransport links, Outbound outbound, OwnRecord own) {
         this.context = context;
@@ -49,24 +49,24 @@ final class Surroundings {
     }
 
     /** Checks for changes. Called once a second by one thread. */
-    void look() {
+    void poll() {
         closeSilent();
-        String jump = clock.look();
+        String jump = clock.poll();
         if (jump != null) {
             happened(NodeEvent.Kind.CLOCK, jump);
-            beginAgain();
+            recheckConnections();
         }
-        if (jump != null || ++looks % LOOKS_BETWEEN_ADDRESSES == 0) {
-            lookAtAddresses();
+        if (jump != null || ++polls % POLLS_PER_ADDRESS_CHECK == 0) {
+            checkAddresses();
         }
     }
 
-    private void lookAtAddresses() {
+    private void checkAddresses() {
         Set<InetAddress> now = addresses();
         if (!now.equals(addresses)) {
             addresses = now;
             links.closeIf(link -> !link.near().isLoopbackAddress() && !now.contains(link.near()), "address-gone");
-            beginAgain();
+            recheckConnections();
         }
         List<Endpoint> moved = own.move();
         if (!moved.isEmpty()) {
@@ -83,8 +83,8 @@ final class Surroundings {
     }
 
     /** Ends all dial back-offs, and pings the open connections to find dead ones. */
-    private void beginAgain() {
-        outbound.beginAgain();
+    private void recheckConnections() {
+        outbound.resetBackoff();
         long now = context.clock().nanos();
         for (Connection link : links.links()) {
             asked.putIfAbsent(link, now);

@@ -26,7 +26,7 @@ public final class OverlayPicture {
      * The maximum number of cached path searches: enough to explain the path to a member and to serve a few other
      * sources.
      */
-    private static final int MOST_FOUND = 80;
+    private static final int MAX_CACHED = 80;
 
     private final List<Vertex> vertices = new ArrayList<>();
     private final Map<String, Integer> index = new HashMap<>();
@@ -79,22 +79,22 @@ public final class OverlayPicture {
 
     /** Builds a snapshot from the observing node's members, link-state database and own links. */
     static OverlayPicture of(NodeStatus status, List<Member> members, List<Announced> database, List<Link> links) {
-        OverlayPicture picture = new OverlayPicture(
+        OverlayPicture snapshot = new OverlayPicture(
                 Metrics.widerIsBetter(status.metric()) ? PathAlgebra.BOTTLENECK : PathAlgebra.ADDITIVE);
-        picture.addVertices(members, database);
+        snapshot.addVertices(members, database);
         for (Announced announced : database) {
             if (!announced.origin().equals(status.id())) {
-                announced.links().forEach(link -> picture.add(announced.origin(), link.peer(), link.counted(), false));
+                announced.links().forEach(link -> snapshot.add(announced.origin(), link.peer(), link.counted(), false));
             }
         }
         Map<String, Long> announcedCosts = ownAnnouncedCosts(status.id(), database);
         for (Link link : links) {
             if (link.out()) {
                 long cost = link.cost() >= 0 ? link.cost() : announcedCosts.getOrDefault(link.peer(), (long) NONE);
-                picture.add(status.id(), link.peer(), cost, link.donated());
+                snapshot.add(status.id(), link.peer(), cost, link.donated());
             }
         }
-        return picture;
+        return snapshot;
     }
 
     private static Map<String, Long> ownAnnouncedCosts(String self, List<Announced> database) {
@@ -128,15 +128,15 @@ public final class OverlayPicture {
             }
         }
         for (Announced announced : database) {
-            others.putIfAbsent(announced.origin(), stranger(announced.origin()));
-            announced.links().forEach(link -> others.putIfAbsent(link.peer(), stranger(link.peer())));
+            others.putIfAbsent(announced.origin(), unknownVertex(announced.origin()));
+            announced.links().forEach(link -> others.putIfAbsent(link.peer(), unknownVertex(link.peer())));
         }
         others.values().stream()
                 .filter(vertex -> !index.containsKey(vertex.id()))
                 .forEach(this::add);
     }
 
-    private static Vertex stranger(String id) {
+    private static Vertex unknownVertex(String id) {
         return new Vertex(id, "", "", false, false, false, NONE, NONE);
     }
 
@@ -200,7 +200,7 @@ public final class OverlayPicture {
         }
         Path[] paths = find(from, avoided);
         searches.increment();
-        if (found.size() < MOST_FOUND) {
+        if (found.size() < MAX_CACHED) {
             found.put(key, paths);
         }
         return paths;

@@ -44,20 +44,20 @@ public final class OverlayWatch implements NodeListener {
      * Adds the wiring changes since the previous snapshot to the feed. Returns immediately if the snapshot is the
      * same.
      */
-    public void look(OverlayPicture picture) {
-        if (picture == last) {
+    public void look(OverlayPicture snapshot) {
+        if (snapshot == last) {
             return;
         }
         Map<String, String> labels = new HashMap<>();
         Map<String, Set<String>> now = new HashMap<>();
-        for (int from = 0; from < picture.vertices().size(); from++) {
+        for (int from = 0; from < snapshot.vertices().size(); from++) {
             Set<String> neighbours = new TreeSet<>();
-            picture.links(from)
+            snapshot.links(from)
                     .forEach(arc ->
-                            neighbours.add(picture.vertices().get(arc.to()).id()));
-            labels.put(picture.vertices().get(from).id(), picture.label(from));
+                            neighbours.add(snapshot.vertices().get(arc.to()).id()));
+            labels.put(snapshot.vertices().get(from).id(), snapshot.label(from));
             if (!neighbours.isEmpty()) {
-                now.put(picture.vertices().get(from).id(), neighbours);
+                now.put(snapshot.vertices().get(from).id(), neighbours);
             }
         }
         names = Map.copyOf(labels);
@@ -65,7 +65,7 @@ public final class OverlayWatch implements NodeListener {
             compare(now);
         }
         wirings = now;
-        last = picture;
+        last = snapshot;
     }
 
     private void compare(Map<String, Set<String>> now) {

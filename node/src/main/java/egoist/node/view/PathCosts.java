@@ -14,14 +14,14 @@ import java.util.OptionalLong;
  * @param shorter the number of members whose path beats the direct connection by at least 10% and 5 ms
  */
 public record PathCosts(int reachable, int unreachable, OptionalLong mean, OptionalLong meanDirect, int shorter) {
-    private static final long WORTH_MICROS = 5_000;
+    private static final long MIN_GAIN_MICROS = 5_000;
 
     /** Computes the costs of the observing node. A bootstrap node has no links, and therefore no paths. */
-    public static PathCosts of(OverlayPicture picture, String metric) {
-        if (picture.vertices().isEmpty() || !picture.vertices().get(0).self()) {
+    public static PathCosts of(OverlayPicture snapshot, String metric) {
+        if (snapshot.vertices().isEmpty() || !snapshot.vertices().get(0).self()) {
             return new PathCosts(0, 0, OptionalLong.empty(), OptionalLong.empty(), 0);
         }
-        Path[] paths = picture.paths(0);
+        Path[] paths = snapshot.paths(0);
         int reachable = 0;
         int unreachable = 0;
         int measured = 0;
@@ -29,17 +29,17 @@ public record PathCosts(int reachable, int unreachable, OptionalLong mean, Optio
         long sum = 0;
         long directSum = 0;
         for (int to = 1; to < paths.length; to++) {
-            if (!picture.vertices().get(to).alive()) {
+            if (!snapshot.vertices().get(to).alive()) {
                 continue;
             }
-            boolean found = !picture.unreachable(paths[to].cost());
+            boolean found = !snapshot.unreachable(paths[to].cost());
             if (found) {
                 reachable++;
                 sum += paths[to].cost();
             } else {
                 unreachable++;
             }
-            OptionalLong direct = direct(picture, 0, to, metric);
+            OptionalLong direct = direct(snapshot, 0, to, metric);
             if (direct.isPresent()) {
                 measured++;
                 directSum += direct.getAsLong();
@@ -54,16 +54,16 @@ public record PathCosts(int reachable, int unreachable, OptionalLong mean, Optio
     }
 
     private static boolean worthwhile(long path, long direct) {
-        return path <= direct * 0.9 && direct - path >= WORTH_MICROS;
+        return path <= direct * 0.9 && direct - path >= MIN_GAIN_MICROS;
     }
 
     /**
      * Returns the smoothed cost of the direct connection. It is known only from the observing node and for the metric
      * delay.
      */
-    public static OptionalLong direct(OverlayPicture picture, int from, int to, String metric) {
-        boolean ours = picture.vertices().get(from).self() && from != to;
-        long cost = picture.vertices().get(to).cost();
+    public static OptionalLong direct(OverlayPicture snapshot, int from, int to, String metric) {
+        boolean ours = snapshot.vertices().get(from).self() && from != to;
+        long cost = snapshot.vertices().get(to).cost();
         return ours && metric.equals("delay") && cost >= 0 ? OptionalLong.of(cost) : OptionalLong.empty();
     }
 }

@@ -12,33 +12,33 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class PathHistory {
-    private Map<String, Way> ways = Map.of();
+    private Map<String, Route> routes = Map.of();
     private @Nullable OverlayPicture last;
     private long changes;
 
-    private record Way(List<String> hops, long sinceMillis) {}
+    private record Route(List<String> hops, long sinceMillis) {}
 
     /**
      * Compares the best paths with those of the previous snapshot. Returns immediately if the snapshot is the same.
      */
-    public synchronized void look(OverlayPicture picture, long nowMillis) {
-        if (picture == last) {
+    public synchronized void look(OverlayPicture snapshot, long nowMillis) {
+        if (snapshot == last) {
             return;
         }
-        last = picture;
-        Map<String, Way> now = new HashMap<>();
-        Path[] paths = picture.vertices().isEmpty() ? new Path[0] : picture.paths(0);
+        last = snapshot;
+        Map<String, Route> now = new HashMap<>();
+        Path[] paths = snapshot.vertices().isEmpty() ? new Path[0] : snapshot.paths(0);
         for (int to = 1; to < paths.length; to++) {
-            String id = picture.vertices().get(to).id();
+            String id = snapshot.vertices().get(to).id();
             List<String> hops = paths[to].hops().stream()
-                    .map(arc -> picture.vertices().get(arc.to()).id())
+                    .map(arc -> snapshot.vertices().get(arc.to()).id())
                     .toList();
-            Way before = ways.get(id);
+            Route before = routes.get(id);
             boolean same = before != null && before.hops.equals(hops);
             changes += before == null || same ? 0 : 1;
-            now.put(id, same ? before : new Way(hops, nowMillis));
+            now.put(id, same ? before : new Route(hops, nowMillis));
         }
-        ways = now;
+        routes = now;
     }
 
     /** Returns how often a path to a known member was replaced, lost or recovered. */
@@ -51,7 +51,7 @@ public final class PathHistory {
      * has included the member.
      */
     public synchronized OptionalLong sinceMillis(String id) {
-        Way way = ways.get(id);
-        return way == null ? OptionalLong.empty() : OptionalLong.of(way.sinceMillis);
+        Route route = routes.get(id);
+        return route == null ? OptionalLong.empty() : OptionalLong.of(route.sinceMillis);
     }
 }

@@ -16,13 +16,13 @@ public record RoundTrip(long micros, String how) {
      * Returns the best available estimate, if there is one. Estimates between two other nodes exist only for the
      * metric delay.
      */
-    public static Optional<RoundTrip> between(OverlayPicture picture, int from, int to, String metric) {
+    public static Optional<RoundTrip> between(OverlayPicture snapshot, int from, int to, String metric) {
         if (from == to) {
             return Optional.of(new RoundTrip(0, "measured"));
         }
-        boolean outward = picture.vertices().get(from).self();
-        if (outward || picture.vertices().get(to).self()) {
-            long rtt = picture.vertices().get(outward ? to : from).rttMicros();
+        boolean outward = snapshot.vertices().get(from).self();
+        if (outward || snapshot.vertices().get(to).self()) {
+            long rtt = snapshot.vertices().get(outward ? to : from).rttMicros();
             if (rtt >= 0) {
                 return Optional.of(new RoundTrip(rtt, "measured"));
             }
@@ -30,23 +30,23 @@ public record RoundTrip(long micros, String how) {
         if (!metric.equals("delay")) {
             return Optional.empty();
         }
-        return announced(picture, from, to)
-                .or(() -> announced(picture, to, from))
-                .or(() -> overPaths(picture, from, to));
+        return announced(snapshot, from, to)
+                .or(() -> announced(snapshot, to, from))
+                .or(() -> overPaths(snapshot, from, to));
     }
 
-    private static Optional<RoundTrip> announced(OverlayPicture picture, int from, int to) {
-        return picture.links(from).stream()
+    private static Optional<RoundTrip> announced(OverlayPicture snapshot, int from, int to) {
+        return snapshot.links(from).stream()
                 .filter(arc -> arc.to() == to && arc.cost() >= 0)
                 .mapToLong(Arc::cost)
                 .mapToObj(cost -> new RoundTrip(2 * cost, "announced"))
                 .findFirst();
     }
 
-    private static Optional<RoundTrip> overPaths(OverlayPicture picture, int from, int to) {
-        Path there = picture.paths(from)[to];
-        Path back = picture.paths(to)[from];
-        return picture.unreachable(there.cost()) || picture.unreachable(back.cost())
+    private static Optional<RoundTrip> overPaths(OverlayPicture snapshot, int from, int to) {
+        Path there = snapshot.paths(from)[to];
+        Path back = snapshot.paths(to)[from];
+        return snapshot.unreachable(there.cost()) || snapshot.unreachable(back.cost())
                 ? Optional.empty()
                 : Optional.of(new RoundTrip(there.cost() + back.cost(), "path"));
     }

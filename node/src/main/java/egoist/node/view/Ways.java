@@ -14,18 +14,18 @@ public final class Ways {
     private Ways() {}
 
     /** Returns the alternative paths to the vertex with that index, best first. */
-    public static List<Path> to(OverlayPicture picture, int destination) {
-        List<Path> ways = new ArrayList<>();
-        for (Arc first : picture.links(0)) {
-            Path rest = first.cost() < 0 ? null : picture.pathsWithout(first.to(), 0)[destination];
-            if (rest == null || picture.unreachable(rest.cost())) {
+    public static List<Path> to(OverlayPicture snapshot, int destination) {
+        List<Path> paths = new ArrayList<>();
+        for (Arc first : snapshot.links(0)) {
+            Path rest = first.cost() < 0 ? null : snapshot.pathsWithout(first.to(), 0)[destination];
+            if (rest == null || snapshot.unreachable(rest.cost())) {
                 continue;
             }
             List<Arc> hops = new ArrayList<>(List.of(first));
             hops.addAll(rest.hops());
-            ways.add(new Path(picture.extended(rest.cost(), first.cost()), hops));
+            paths.add(new Path(snapshot.extended(rest.cost(), first.cost()), hops));
         }
-        ways.sort(Comparator.comparing(Path::cost, picture::compare));
-        return ways;
+        paths.sort(Comparator.comparing(Path::cost, snapshot::compare));
+        return paths;
     }
 }

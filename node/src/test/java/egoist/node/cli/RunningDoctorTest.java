@@ -52,7 +52,9 @@ class RunningDoctorTest {
     @Test
     void itSaysWhatRelayingWouldGain() throws IOException {
         String found = examined(40_000, 10_000, 10_000);
-        assertTrue(found.contains("1 of 2 members would be faster to reach through a relay, by 39.5 ms on average"), found);
+        assertTrue(
+                found.contains("1 of 2 members would be faster to reach through a relay, by 39.5 ms on average"),
+                found);
     }
 
     @Test

@@ -38,14 +38,14 @@ final class BadPeer implements AutoCloseable {
         this.target = target;
         NodeSettings settings =
                 NodeSettings.of(overlay, own, Path.of("target"), credentials, PeerRecipe.bestResponse(2));
-        NodeRecords office = new NodeRecords(credentials, overlay);
-        KnownNode self = office.own(keys.publicKey(), own, false, clock.startMicros());
+        NodeRecords verifier = new NodeRecords(credentials, overlay);
+        KnownNode self = verifier.own(keys.publicKey(), own, false, clock.startMicros());
         NodeCounters counters = new NodeCounters();
         NodeThreads threads = new NodeThreads("bad peer", counters, event -> {});
         this.context = new LinkContext(
                 settings,
                 new Directory(self, 4096),
-                office,
+                verifier,
                 new AddressBook(new Names(InetAddress::getAllByName)),
                 new OwnEndpoints(own, List.of(), LocalNetwork.KERNEL),
                 counters,
@@ -61,9 +61,9 @@ final class BadPeer implements AutoCloseable {
     /** From now on its record says that it carries that. */
     BadPeer carrying(int streams) {
         KnownNode self = context.directory().self();
-        context.office().carries(streams);
+        context.verifier().carries(streams);
         context.directory()
-                .renew(context.office().own(keys.publicKey(), self.endpoint(), false, self.issuedMicros() + 1));
+                .renew(context.verifier().own(keys.publicKey(), self.endpoint(), false, self.issuedMicros() + 1));
         return this;
     }
 

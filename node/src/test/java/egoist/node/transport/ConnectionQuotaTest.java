@@ -18,7 +18,7 @@ class ConnectionQuotaTest {
         assertTrue(places.take(true));
         assertTrue(places.take(true));
         assertFalse(places.take(true), "there is an end to them too");
-        places.giveBack();
+        places.release();
         assertFalse(places.take(false), "what is kept is filled first");
         assertTrue(places.take(true));
         assertEquals(16, places.taken());
@@ -43,7 +43,7 @@ class ConnectionQuotaTest {
         assertTrue(places.takeAt(here));
         assertFalse(places.takeAt(here));
         assertTrue(places.takeAt(there));
-        places.giveBackAt(here);
+        places.releaseAt(here);
         assertTrue(places.takeAt(here));
     }
 }

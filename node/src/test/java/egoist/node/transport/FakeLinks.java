@@ -59,5 +59,5 @@ final class FakeLinks implements FrameLinks {
     }
 
     @Override
-    public void beginAgain() {}
+    public void resetBackoff() {}
 }

@@ -44,13 +44,13 @@ public final class FuzzedParsers {
 
     private static final String ONLY = System.getProperty("egoist.fuzz.parser", "");
     private static final int MOST_IDS = 4096;
-    private static final NodeRecords OFFICE = office();
+    private static final NodeRecords OFFICE = verifier();
     private static final Path FILE = file();
     private static final NodeConfigReader READER = new NodeConfigReader(Map.of());
 
     private FuzzedParsers() {}
 
-    private static NodeRecords office() {
+    private static NodeRecords verifier() {
         try {
             Identity identity = Identity.selfSigned("fuzzed", OVERLAY);
             OverlayKeys key = OverlayKeys.of("a key for a fuzzer");

@@ -216,7 +216,7 @@ class HostileMembersTest {
             KnownNode self = flooder.context.directory().self();
             List<KnownNode> copies = LongStream.range(0, 100) // only the newest is known and need not be verified again
                     .mapToObj(i -> flooder.context
-                            .office()
+                            .verifier()
                             .own(self.probeKey(), self.endpoint(), false, self.issuedMicros() + i))
                     .toList();
             try {

@@ -23,51 +23,51 @@ class NodeRecordsTest {
     private static final long NOW_MICROS = 1_700_000_000_000_000L;
     private static final long DAY_MICROS = 86_400_000_000L;
 
-    private static NodeRecords office(String name) throws Exception {
+    private static NodeRecords verifier(String name) throws Exception {
         return new NodeRecords(Credentials.insecure(Identity.selfSigned(name, OVERLAY), DenyList.empty()), OVERLAY);
     }
 
-    private static KnownNode made(NodeRecords office, long issuedMicros) {
-        return office.own(new byte[32], new Endpoint("127.0.0.1", 61223), false, issuedMicros);
+    private static KnownNode made(NodeRecords verifier, long issuedMicros) {
+        return verifier.own(new byte[32], new Endpoint("127.0.0.1", 61223), false, issuedMicros);
     }
 
     private static void refused(KnownNode record) throws Exception {
-        NodeRecords reader = office("reader");
+        NodeRecords reader = verifier("reader");
         assertThrows(NodeRecords.BadRecord.class, () -> reader.check(record.signed(), NOW_MICROS));
     }
 
     @Test
     void whatIsInOrderIsTaken() throws Exception {
-        KnownNode record = made(office("Zoë's node"), NOW_MICROS + DAY_MICROS);
+        KnownNode record = made(verifier("Zoë's node"), NOW_MICROS + DAY_MICROS);
         assertEquals(
                 "Zoë's node",
-                office("reader").check(record.signed(), NOW_MICROS).name());
+                verifier("reader").check(record.signed(), NOW_MICROS).name());
     }
 
     /** It would end up on terminals. */
     @ParameterizedTest
     @ValueSource(strings = {"a\u001b[2Jb", "two\nlines", "\u0000", "bell\u0007", "\u009b31m"})
     void aNameWithControlCharactersIsRefused(String name) throws Exception {
-        refused(made(office(name), NOW_MICROS));
+        refused(made(verifier(name), NOW_MICROS));
     }
 
     @Test
     void theFutureIsRefused() throws Exception {
-        refused(made(office("n"), NOW_MICROS + DAY_MICROS + 1));
-        refused(made(office("n"), -1));
+        refused(made(verifier("n"), NOW_MICROS + DAY_MICROS + 1));
+        refused(made(verifier("n"), -1));
     }
 
     /** Release 3876b80 encoded these fields by hand. */
     @Test
     void furtherAddressesAndRolesKeepTheirBytes() throws Exception {
-        NodeRecords office = office("n");
-        office.carries(3);
+        NodeRecords verifier = verifier("n");
+        verifier.carries(3);
         List<Endpoint> endpoints = List.of(new Endpoint("a", 1), new Endpoint("b", 300));
         SignedRecord signed =
-                office.own(new byte[32], endpoints, false, NOW_MICROS).signed();
+                verifier.own(new byte[32], endpoints, false, NOW_MICROS).signed();
         String payload = HexFormat.of().formatHex(signed.getPayload().toByteArray());
         assertTrue(payload.endsWith("4206" + "0a0162" + "10ac02" + "4803"), payload);
-        assertEquals(endpoints, office("reader").check(signed, NOW_MICROS).endpoints());
+        assertEquals(endpoints, verifier("reader").check(signed, NOW_MICROS).endpoints());
     }
 
     @Test
@@ -84,18 +84,19 @@ class NodeRecordsTest {
     /** Released versions pass it on unread; a node that carries nothing says what it always said. */
     @Test
     void aRecordSaysWhatItsNodeCarriesForOthers() throws Exception {
-        NodeRecords office = office("n");
-        KnownNode silent = made(office, NOW_MICROS);
-        office.carries(Legs.EXITS | Legs.RELAYS);
-        KnownNode carrying = made(office, NOW_MICROS);
-        NodeRecords reader = office("reader");
+        NodeRecords verifier = verifier("n");
+        KnownNode silent = made(verifier, NOW_MICROS);
+        verifier.carries(Legs.EXITS | Legs.RELAYS);
+        KnownNode carrying = made(verifier, NOW_MICROS);
+        NodeRecords reader = verifier("reader");
         assertEquals(0, reader.check(silent.signed(), NOW_MICROS).carries());
         assertEquals(3, reader.check(carrying.signed(), NOW_MICROS).carries());
         assertEquals(
                 silent.signed().getPayload().size() + 2,
                 carrying.signed().getPayload().size());
-        office.carries(0);
+        verifier.carries(0);
         assertEquals(
-                silent.signed().getPayload(), made(office, NOW_MICROS).signed().getPayload());
+                silent.signed().getPayload(),
+                made(verifier, NOW_MICROS).signed().getPayload());
     }
 }

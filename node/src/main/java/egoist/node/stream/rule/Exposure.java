@@ -12,7 +12,7 @@ import egoist.node.Endpoint;
  */
 public record Exposure(int service, Endpoint at, Audience to, boolean proxyProtocol) {
     private static final String PROXY_PROTOCOL = "proxy-protocol";
-    private static final String WRITTEN = "write '5432 to n1 n2' or '80=127.0.0.1:8080 to all'";
+    private static final String SYNTAX = "write '5432 to n1 n2' or '80=127.0.0.1:8080 to all'";
 
     /** Creates an exposure without a PROXY protocol header. */
     public Exposure(int service, Endpoint at, Audience to) {
@@ -28,14 +28,14 @@ public record Exposure(int service, Endpoint at, Audience to, boolean proxyProto
     static Exposure parse(String text) {
         String[] halves = text.strip().split("\\s+to(\\s+|$)", 2);
         if (halves.length < 2 || halves[1].isBlank()) {
-            throw new IllegalArgumentException("'" + text.strip() + "' names no members: " + WRITTEN);
+            throw new IllegalArgumentException("'" + text.strip() + "' names no members: " + SYNTAX);
         }
         String ports = Ports.withoutOption(halves[0], PROXY_PROTOCOL, text);
         int equals = ports.indexOf('=');
-        int service = Ports.port(equals < 0 ? ports : ports.substring(0, equals), text, WRITTEN);
+        int service = Ports.port(equals < 0 ? ports : ports.substring(0, equals), text, SYNTAX);
         Endpoint at = equals < 0
                 ? Ports.ofLoopback(service)
-                : Ports.endpoint(ports.substring(equals + 1).strip(), text, WRITTEN);
+                : Ports.endpoint(ports.substring(equals + 1).strip(), text, SYNTAX);
         Audience to = Audience.parse(halves[1]);
         if (to.members().contains(PROXY_PROTOCOL)) {
             throw new IllegalArgumentException("'" + text.strip() + "': write '" + PROXY_PROTOCOL + "' before 'to'");

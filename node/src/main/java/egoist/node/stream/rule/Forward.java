@@ -10,7 +10,7 @@ import egoist.node.Endpoint;
  * @param direct whether the streams must never use a relay
  */
 public record Forward(Endpoint listen, Target to, boolean direct) {
-    private static final String WRITTEN = "write '5432 -> db1:5432'";
+    private static final String SYNTAX = "write '5432 -> db1:5432'";
 
     /** Creates a forward that uses the best route, whether direct or relayed. */
     public Forward(Endpoint listen, Target to) {
@@ -29,11 +29,11 @@ public record Forward(Endpoint listen, Target to, boolean direct) {
                     + "' has more than one '->': separate rules by commas, or write them as a YAML list");
         }
         if (halves.length < 2) {
-            throw new IllegalArgumentException("'" + text.strip() + "' names no service: " + WRITTEN);
+            throw new IllegalArgumentException("'" + text.strip() + "' names no service: " + SYNTAX);
         }
         String written = halves[1].strip();
         String target = Ports.withoutOption(written, "direct", text);
         return new Forward(
-                Ports.endpoint(halves[0].strip(), text, WRITTEN), Target.parse(target), !target.equals(written));
+                Ports.endpoint(halves[0].strip(), text, SYNTAX), Target.parse(target), !target.equals(written));
     }
 }

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** Parses the ports, addresses and trailing options in stream rules. */
 final class Ports {
-    private static final int LAST = 65_535;
+    private static final int MAX_PORT = 65_535;
     private static final String LOOPBACK = "127.0.0.1";
 
     private static final Pattern OPTION = Pattern.compile("(.*[0-9])\\s+([A-Za-z][A-Za-z_-]*)");
@@ -34,25 +34,25 @@ final class Ports {
      * Parses a port number.
      *
      * @param in the whole rule, for error messages
-     * @param written a hint on the rule's syntax, for error messages
+     * @param syntax a hint on the rule's syntax, for error messages
      */
-    static int port(String text, String in, String written) {
+    static int port(String text, String in, String syntax) {
         String digits = text.strip();
         int port = digits.matches("[0-9]{1,5}") ? Integer.parseInt(digits) : -1;
-        if (port < 1 || port > LAST) {
+        if (port < 1 || port > MAX_PORT) {
             throw new IllegalArgumentException(
-                    "'" + in.strip() + "': '" + digits + "' is not a port from 1 to " + LAST + ": " + written);
+                    "'" + in.strip() + "': '" + digits + "' is not a port from 1 to " + MAX_PORT + ": " + syntax);
         }
         return port;
     }
 
     /** Parses {@code host:port}, or a port alone, which means that port on loopback. */
-    static Endpoint endpoint(String text, String in, String written) {
+    static Endpoint endpoint(String text, String in, String syntax) {
         int colon = text.lastIndexOf(':');
         if (colon < 0) {
-            return ofLoopback(port(text, in, written));
+            return ofLoopback(port(text, in, syntax));
         }
-        port(text.substring(colon + 1), in, written);
+        port(text.substring(colon + 1), in, syntax);
         return Endpoint.parse(text);
     }
 }

@@ -107,7 +107,7 @@ public record StreamRules(
         if (!isLoopback(at)) {
             throw new IllegalArgumentException("'" + text.strip()
                     + "' is not this machine's loopback: anyone who reaches that port would have this node's"
- + " access to members' services");
+                    + " access to members' services");
         }
         return at;
     }

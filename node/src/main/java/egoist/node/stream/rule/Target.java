@@ -7,7 +7,7 @@ package egoist.node.stream.rule;
  * @param service the port number under which the member exposes the service
  */
 public record Target(String member, int service) {
-    private static final String WRITTEN = "a member and a port it exposes, like db1:5432";
+    private static final String SYNTAX = "a member and a port it exposes, like db1:5432";
 
     /**
      * Parses {@code member:port}.
@@ -17,9 +17,9 @@ public record Target(String member, int service) {
     public static Target parse(String text) {
         int colon = text.lastIndexOf(':');
         if (colon < 1 || text.substring(0, colon).isBlank()) {
-            throw new IllegalArgumentException("'" + text + "' should be " + WRITTEN);
+            throw new IllegalArgumentException("'" + text + "' should be " + SYNTAX);
         }
-        return new Target(text.substring(0, colon).strip(), Ports.port(text.substring(colon + 1), text, WRITTEN));
+        return new Target(text.substring(0, colon).strip(), Ports.port(text.substring(colon + 1), text, SYNTAX));
     }
 
     @Override

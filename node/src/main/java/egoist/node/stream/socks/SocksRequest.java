@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
  */
 public final class SocksRequest {
     private static final int VERSION = 5;
-    private static final int NO_SECRET = 0;
+    private static final int NO_AUTHENTICATION = 0;
     private static final int NO_METHOD = 0xFF;
     private static final int CONNECT = 1;
     private static final int NAME = 3;
@@ -68,8 +68,8 @@ public final class SocksRequest {
         }
         byte[] methods = new byte[in.readUnsignedByte()];
         in.readFully(methods);
-        boolean open = new String(methods, StandardCharsets.ISO_8859_1).indexOf(NO_SECRET) >= 0;
-        to.write(new byte[] {VERSION, (byte) (open ? NO_SECRET : NO_METHOD)});
+        boolean open = new String(methods, StandardCharsets.ISO_8859_1).indexOf(NO_AUTHENTICATION) >= 0;
+        to.write(new byte[] {VERSION, (byte) (open ? NO_AUTHENTICATION : NO_METHOD)});
         if (!open) {
             throw new Unfit("an application offers only authenticated SOCKS methods, which the proxy does not support");
         }
@@ -101,7 +101,7 @@ public final class SocksRequest {
                 to,
                 Reply.ADDRESS_UNKNOWN,
                 "an application requested an IP address, but the proxy accepts only member names: let the"
- + " proxy resolve names (curl --socks5-hostname)");
+                        + " proxy resolve names (curl --socks5-hostname)");
         return "";
     }
 

@@ -3,10 +3,10 @@ package egoist.node.transport;
 import java.io.IOException;
 
 /** Thrown when a node connects while another running instance with the same key is still connected. */
-final class SecondLife extends IOException {
+final class DuplicateNodeException extends IOException {
     private final String id;
 
-    SecondLife(KnownNode node) {
+    DuplicateNodeException(KnownNode node) {
         super("two nodes run with the same key; the second was refused");
         this.id = node.id().toString();
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * The file {@code life} in the data directory, which stores an upper bound on the timestamps that the node has used in
  * announcements. The next run starts its clock above this bound, even if the system clock was set back.
  */
-final class LifeFile {
+final class IncarnationFile {
     private static final long MARGIN_MICROS = 60_000_000;
     /**
      * Matches a complete timestamp in microseconds since 1970: at least 16 digits, as for any date since 2001. Fewer
@@ -21,7 +21,7 @@ final class LifeFile {
 
     private final Path file;
 
-    LifeFile(Path dataDirectory) {
+    IncarnationFile(Path dataDirectory) {
         this.file = dataDirectory.resolve("life");
     }
 

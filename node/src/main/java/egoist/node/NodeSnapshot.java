@@ -29,12 +29,13 @@ import org.jspecify.annotations.Nullable;
  * @param database the latest announcement of each origin
  * @param notReady the reason why the node is not ready, or empty
  */
-record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List<Announced> database, String notReady) {
+record NodeSnapshot(
+        PeerStatus peer, List<Member> members, List<Link> links, List<Announced> database, String notReady) {
     private static final int[] NONE = {};
-    private static final int MOST_REFUSALS = 3;
+    private static final int MAX_REFUSALS = 3;
 
     /** Creates the snapshot of a bootstrap node, which knows members but has no links. */
-    static NodePicture ofRoster(int[] present, NodeTransport transport, NodeSettings settings) {
+    static NodeSnapshot ofRoster(int[] present, NodeTransport transport, NodeSettings settings) {
         PeerStatus.Counts counts = new PeerStatus.Counts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         PeerStatus status = new PeerStatus(
                 0, PeerStatus.Phase.MEMBER, Wiring.EMPTY, Wiring.EMPTY, NONE, NONE, present, 0, 0, 0, 0, 1, 0, counts);
@@ -43,7 +44,7 @@ record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List
         for (int id : present) {
             members.add(member(id, transport, Member.State.ALIVE, -1));
         }
-        return new NodePicture(status, members, List.of(), List.of(), "");
+        return new NodeSnapshot(status, members, List.of(), List.of(), "");
     }
 
     /**
@@ -51,7 +52,7 @@ record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List
      *
      * @param excluded tests whether the operator has excluded the node with a local id
      */
-    static NodePicture of(
+    static NodeSnapshot of(
             Peer peer,
             NodeTransport transport,
             NodeSettings settings,
@@ -59,7 +60,7 @@ record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List
             Readiness readiness,
             long nowMicros) {
         PeerStatus status = peer.status();
-        return new NodePicture(
+        return new NodeSnapshot(
                 status,
                 members(peer, status, transport, settings),
                 links(status, transport),
@@ -86,7 +87,7 @@ record NodePicture(PeerStatus peer, List<Member> members, List<Link> links, List
         String refusals = why.isEmpty()
                 ? ""
                 : transport.refusals().stream()
-                        .limit(MOST_REFUSALS)
+                        .limit(MAX_REFUSALS)
                         .map(refusal -> "; " + refusal.text())
                         .distinct()
                         .collect(Collectors.joining());
