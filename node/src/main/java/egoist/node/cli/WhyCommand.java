@@ -91,7 +91,7 @@ public final class WhyCommand extends Reading {
         if (beside.length() > 0) {
             out.println("  standby routes: " + beside);
         }
-        out.println("  it changes when another route is better by 10% and 5 ms, or this one fails");
+        out.println("  it changes when another route is better by a tenth and 5 ms, or this one fails");
     }
 
     private static String since(String instant) {

@@ -25,10 +25,10 @@ class WallClockTest {
     @Test
     void aMachineThatSleptKnowsTheTimeAtOnce() {
         pass(10);
-        assertNull(watch.look(), "a busy machine looks late");
+        assertNull(watch.poll(), "a busy machine looks late");
         pass(1);
         wallMillis += 3_600_000;
-        assertTrue(String.valueOf(watch.look()).contains("3600 s"));
+        assertTrue(String.valueOf(watch.poll()).contains("3600 s"));
         assertEquals(wallMillis, clock.comparedMillis());
         assertEquals((START + 11_000) * 1000, clock.micros(), "its own time neither jumps nor goes back");
         assertEquals(START, clock.bornMillis());
@@ -37,7 +37,7 @@ class WallClockTest {
     @Test
     void aClockThatIsSetWronglyIsNotFollowedWhereOthersSayOtherwise() {
         wallMillis -= 3_600_000;
-        assertNotNull(watch.look());
+        assertNotNull(watch.poll());
         clock.compare(START + 30);
         assertEquals(START, clock.comparedMillis());
         clock.compare(START - 3_600_000);
