@@ -113,6 +113,51 @@ final class CellReader implements Closeable {
         return true;
     }
 
+    /**
+     * Converts a run of plain decimals directly into an array. This is the fast path for large matrices. It stops before any other cell,
+     * before the last cell of the row and at the end of the buffer; {@link #nextCell} handles those.
+     *
+     * @param start the index of the first free element
+     * @return the index of the first element that is still free
+     */
+    int readPlainCells(ValueScale scale, int[] values, int start) {
+        char[] text = characters;
+        int count = start;
+        int cellStart = at;
+        while (!rowDone && count < values.length) {
+            int in = cellStart;
+            long digits = 0;
+            char next = text[in];
+            for (; next >= '0' && next <= '9'; next = text[++in]) {
+                digits = digits * 10 + (next - '0');
+            }
+            int wholeDigits = in - cellStart;
+            int decimals = 0;
+            if (next == decimal) {
+                for (next = text[++in]; next >= '0' && next <= '9'; next = text[++in]) {
+                    digits = digits * 10 + (next - '0');
+                    decimals++;
+                }
+            }
+            if (next != separator
+                    || wholeDigits == 0
+                    || wholeDigits + decimals > EXACT_DIGITS
+                    || text[in + 1] < '0'
+                    || text[in + 1] > '9') {
+                break;
+            }
+            int value = scale.value(digits / EXACT_POWERS[decimals]);
+            if (value < 0) {
+                break;
+            }
+            values[count++] = value;
+            cellStart = in + 1;
+        }
+        at = cellStart;
+        index += count - start;
+        return count;
+    }
+
     /** Finds the end of a cell. Most cells are plain decimals, which are parsed in the same pass. */
     private void scan() {
         char[] text = characters;

@@ -29,11 +29,14 @@ record JsonInput(DataFile file, List<String> path) {
     /** How many members the outline keeps at each depth. */
     private static final int[] OUTLINE_WIDTHS = {64, 32, 16, 2};
 
-    private static final JsonMapper MAPPER = new JsonMapper(JsonFactory.builder()
-            .streamReadConstraints(
-                    StreamReadConstraints.builder().maxStringLength(1 << 16).build())
-            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
-            .build());
+    /** Holds the mapper, so that Jackson is loaded only when a file is JSON. */
+    private static final class Parsers {
+        private static final JsonMapper MAPPER = new JsonMapper(JsonFactory.builder()
+                .streamReadConstraints(
+                        StreamReadConstraints.builder().maxStringLength(1 << 16).build())
+                .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+                .build());
+    }
 
     /** The top-level value. */
     JsonInput(DataFile file) {
@@ -52,7 +55,7 @@ record JsonInput(DataFile file, List<String> path) {
 
     /** Calls a function with a parser that is positioned on the first token of this value. */
     <T> T parse(Function<JsonParser, T> function) {
-        try (JsonParser parser = MAPPER.createParser(file.reader())) {
+        try (JsonParser parser = Parsers.MAPPER.createParser(file.reader())) {
             if (parser.nextToken() == null) {
                 throw DataException.in(file.path(), "holds no JSON value");
             }

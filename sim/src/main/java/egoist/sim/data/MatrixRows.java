@@ -111,6 +111,7 @@ final class MatrixRows {
                 values = grow(reader, count);
             }
             values[count++] = value;
+            count = keepText ? count : reader.readPlainCells(scale, values, count);
         }
         if (count > 0) {
             add(Arrays.copyOf(values, count), name, words, texts, bad, reader.line());

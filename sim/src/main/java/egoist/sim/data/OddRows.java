@@ -42,6 +42,8 @@ public final class OddRows {
         int missing = 0;
         int[] measured = new int[others];
         int count = 0;
+        int high = 0;
+        int low = 0;
         int compared = 0;
         int asymmetric = 0;
         for (int other = 0; other < values.length; other++) {
@@ -50,6 +52,8 @@ public final class OddRows {
             missing += other != row && (forward < 0 || backward < 0) ? 1 : 0;
             if (forward >= 0) {
                 measured[count++] = forward;
+                high += forward > MAX_MEDIAN_RATIO * usual ? 1 : 0;
+                low += forward * MAX_MEDIAN_RATIO < usual ? 1 : 0;
             }
             if (forward >= 0 && backward >= 0) {
                 compared++;
@@ -63,9 +67,10 @@ public final class OddRows {
         if (missing > MAX_MISSING_SHARE * others) {
             odd.add(percent(missing, others) + " of its pairs are not measured in both directions");
         }
-        Arrays.sort(measured, 0, count);
-        double median = count == 0 ? usual : measured[count / 2];
-        if (median > MAX_MEDIAN_RATIO * usual || median * MAX_MEDIAN_RATIO < usual) {
+        // Counting shows on which side of a bound the median lies, so only suspicious rows are sorted.
+        if (high >= count - count / 2 || low > count / 2) {
+            Arrays.sort(measured, 0, count);
+            double median = measured[count / 2];
             odd.add(String.format(Locale.ROOT, "its median is %.2f times that of all", median / usual));
         }
         if (asymmetric * 2 > compared) {

@@ -70,7 +70,7 @@ final class PairListReader {
         this.fillDown = ends.from().size() == 1 && written == last.distinct().size() && written < last.cells.size();
     }
 
-    /** Users who select regions as the ends want the hosts within them combined. */
+    /** If a setting selects regions as the ends, the hosts within a region are meant to be combined. */
     private boolean maySplitPairs(Column column) {
         EndRole role = EndRole.of(column.heading);
         boolean combined = role != null && (role.sender() ? selection.from() : selection.to()) != null;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * A table viewed as a list of pairs: its header and a sample of its columns. Every format with one row for each measurement is converted
@@ -122,6 +123,13 @@ final class PairTable {
             return false;
         }
         boolean square = Math.abs(preview.size() - width) <= 1 && preview.size() <= width;
+        // Nodes may be called "source" and "target" too.
+        if (texts.isEmpty()
+                && preview.size() == width
+                && IntStream.range(0, width)
+                        .allMatch(row -> !(preview.get(row).amount(row).number() > 0))) {
+            return false;
+        }
         boolean twoNames = texts.size() > 2
                 || (texts.size() == 2
                         && (!square

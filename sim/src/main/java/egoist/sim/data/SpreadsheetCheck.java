@@ -138,7 +138,7 @@ final class SpreadsheetCheck {
             int read = in.read(into, offset, length);
             left -= Math.max(0, read);
             if (left < 0) {
-                throw new IOException("a part of the archive is longer than its list of contents says");
+                throw new IOException("a zip entry is longer than its declared size");
             }
             return read;
         }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -153,6 +154,9 @@ final class ValueColumn {
             "age",
             "offset");
 
+    /** Words of {@link #NEVER} that only qualify a named quantity, as in {@code last_hop_rtt}. */
+    private static final Set<String> PATH_WORDS = Set.of("hop", "end", "round");
+
     private static final Set<String> LOAD_WORDS = Set.of("load", "cpu", "utilization", "utilisation");
     private static final Set<String> MEDIAN = Set.of("median", "med", "p50");
     private static final Set<String> MEAN = Set.of("mean", "avg", "average");
@@ -189,6 +193,16 @@ final class ValueColumn {
         for (Evidence evidence : List.of(Evidence.NAMED, Evidence.UNIT, Evidence.NUMBERS)) {
             List<Column> candidates =
                     free.stream().filter(column -> evidence(column) == evidence).toList();
+            if (evidence == Evidence.NUMBERS && !candidates.isEmpty()) {
+                // An unexplained column must not win merely because a word excluded the column that names the quantity.
+                List<Column> rivals = free.stream()
+                        .filter(column -> candidates.contains(column)
+                                || (column.isNumeric() && column.heading.hasAny(quantityWords())))
+                        .toList();
+                if (rivals.size() > candidates.size()) {
+                    throw ambiguous(rivals);
+                }
+            }
             if (!candidates.isEmpty()) {
                 return best(candidates);
             }
@@ -236,7 +250,9 @@ final class ValueColumn {
         boolean latency = wanted.quantity() == Quantity.LATENCY;
         boolean counts = heading.hasAny(DIRECTIONS) && !heading.words().contains("raw") && unit == null;
         return (unit != null && unit.quantity() != wanted.quantity())
-                || heading.hasAny(NEVER)
+                || heading.words().stream()
+                        .anyMatch(word ->
+                                NEVER.contains(word) && !(PATH_WORDS.contains(word) && heading.hasAny(quantityWords())))
                 || (latency ? counts || heading.hasAny(Heading.BANDWIDTH_WORDS) : heading.hasAny(Heading.DELAY_WORDS));
     }
 
@@ -314,13 +330,32 @@ final class ValueColumn {
                 : ranked.stream()
                         .filter(column -> rank(column) == rank(ranked.get(0)))
                         .toList();
-        if (rivals.size() > 1) {
-            throw DataException.in(
-                    file.path(),
-                    "several columns could hold the " + wanted.quantity().plural() + "; "
-                            + Messages.chooseOne("value", Column.labels(rivals)));
+        if (rivals.size() > 1
+                && (subjects > 1 || !rivals.stream().allMatch(rival -> differOnlyInUnit(rivals.get(0), rival)))) {
+            throw ambiguous(rivals);
         }
         return rivals.get(0);
+    }
+
+    private DataException ambiguous(List<Column> rivals) {
+        return DataException.in(
+                file.path(),
+                "several columns could hold the " + wanted.quantity().plural() + "; "
+                        + Messages.chooseOne("value", Column.labels(rivals)));
+    }
+
+    /** Returns whether two columns such as {@code rtt_ms} and {@code rtt_s} have the same values within 1 %. */
+    private static boolean differOnlyInUnit(Column first, Column second) {
+        Unit unit = first.heading.unit();
+        Unit otherUnit = second.heading.unit();
+        double[] numbers = first.positiveNumbers();
+        double[] others = second.positiveNumbers();
+        return unit != null
+                && otherUnit != null
+                && numbers.length == others.length
+                && IntStream.range(0, numbers.length)
+                        .allMatch(row ->
+                                Math.abs(numbers[row] * unit.factor() / (others[row] * otherUnit.factor()) - 1) < 0.01);
     }
 
     /** Returns the preference among statistics of one subject; lower is better. */

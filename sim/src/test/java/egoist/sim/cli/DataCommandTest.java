@@ -93,6 +93,16 @@ class DataCommandTest {
     }
 
     @Test
+    void rowsWithAnUnusualMedianAreReported() throws IOException {
+        String matrix = file("far.csv", "0,10,10,10,10\n10,0,10,10,10\n10,10,0,10,10\n2,2,2,0,10\n10,10,40,40,0\n");
+        String out = Run.egoist("data", matrix).expect(ExitCodes.OK).out();
+        assertEquals(2, out.lines().filter(line -> line.contains("its median")).count(), out);
+        assertTrue(
+                out.contains("row 4: its median is 0.20 times") && out.contains("row 5: its median is 4.00 times"),
+                out);
+    }
+
+    @Test
     void settingsResolveAnAmbiguousFile() throws IOException {
         String zeros = file("zeros.csv", "0,0,50,80,60\n0,0,58,70,66\n50,58,0,40,30\n80,70,40,0,20\n60,66,30,20,0\n");
         Run refused = Run.egoist("data", zeros).expect(ExitCodes.USAGE);

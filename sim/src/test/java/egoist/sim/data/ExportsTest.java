@@ -114,6 +114,14 @@ class ExportsTest {
     }
 
     @Test
+    void theNodesOfAMatrixMayBeCalledSourceAndTarget() {
+        assertEquals(
+                30,
+                roundTrips(text("source,target,relay/ 0,10,20/ 10,0,30/ 20,30,0"))
+                        .get("target>relay"));
+    }
+
+    @Test
     void sheetsAreSelectedByNameOrNumber() {
         assertEquals(10, roundTrips(resource("two-sheets.xlsx")).get("a>b"));
         assertEquals(20, roundTrips(resource("two-sheets.xlsx", "sheet=April")).get("a>b"));

@@ -48,6 +48,7 @@ class PairListFormatTest {
         rtt_min,rtt_mean,rtt_median   | mean    | rtt_mean
         min,avg,max                   | median  | avg
         pings_sent,avg_hops,avgrtt    | median  | avgrtt
+        last_hop_rtt,time,foo         | median  | last_hop_rtt
         time,value,seq                | median  | value
         elapsed_s,duration_ms,rtt_std | median  | duration_ms
         """)
@@ -61,6 +62,7 @@ class PairListFormatTest {
         src,dst,icmp_rtt,tcp_rtt/ a,b,7,8/ b,a,7,8           | set 'value: icmp_rtt' or 'value: tcp_rtt' (for egoist sim data: --set value=icmp_rtt)
         src,dst,RTT a,RTT b/ a,b,7,8/ b,a,7,8                | --set 'value=RTT a'
         src,dst,foo,bar/ a,b,7,8/ b,a,7,8                    | 'value: foo' or 'value: bar'
+        src,dst,rtt_run,foo/ a,b,7,8/ b,a,7,8                | 'value: rtt_run' or 'value: foo'
         src,dst,hops/ a,b,7/ b,a,7                           | without a column of delays
         src,dst,time/ a,b,1767607200/ b,a,1767607201         | without a column of delays
         x,y,z,rtt/ a,b,c,7/ b,c,a,8/ c,a,b,9                 | 'from: x' or 'from: y' or 'from: z'
@@ -128,6 +130,7 @@ class PairListFormatTest {
         src,dst,rtt/ a,b,140/ a,b,#N/A/ b,a,90                   | auto   | 140 | 0
         src,dst,rtt,success/ a,b,140,true/ a,b,1000,false        | auto   | 140 | 0
         src,dst,rtt,unit/ a,b,140,ms/ a,b,0.14,s/ b,a,90000,us   | auto   | 140 | 0
+        src,dst,rtt_ms,rtt_s/ a,b,140,0.14/ b,a,90,0.09          | auto   | 140 | 0
         '# src dst rtt_s/ a b 0.14/ b a 0.09/ a c 0.2'           | auto   | 140 | 0
         """)
     void valuesMeanWhatTheFileMeans(String table, String missing, double roundTrip, int warnings) {
