@@ -399,6 +399,14 @@
         </plugins>
       </build>
     </profile>
+    <profile><!-- ./mvnw verify -Presults -pl sim -am: runs the commands of scenarios/RESULTS.md and compares them with its tables -->
+      <id>results</id>
+      <properties>
+        <test.groups>results</test.groups>
+        <test.argLine>-Xmx2g -Degoist.results=run</test.argLine>
+        <test.forks>1</test.forks>
+      </properties>
+    </profile>
     <profile><!-- ./mvnw verify -Plive: the tests tagged "live", which use real time and processes and need an idle machine -->
       <id>live</id>
       <properties>

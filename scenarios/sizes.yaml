@@ -19,7 +19,7 @@ policies:
   - k-closest
   - k-regular
   - close-random
-  - {policy: close-random, most-links: 5, as: close-random-limited}
+  - {policy: close-random, most-links: 7, as: close-random-limited}
   - x-bot
 seeds: 1
 seed: 1

@@ -103,6 +103,17 @@ class FairComparisonsTest {
     }
 
     @Test
+    void aLimitThatLeavesNoRoomIsNamed() throws IOException {
+        Result result = run(
+                "odd-k-takes-a-link-from-rivals",
+                "k=[4, 5]",
+                "seeds=1",
+                "policies=[{policy: close-random, most-links: 5}]");
+        result.assertSays("at k = 5 the limit of 5 links fills every peer of close-random");
+        assertFalse(result.text.contains("at k = 4 the limit"), result.text);
+    }
+
+    @Test
     void rulesThatCannotActWithTwoLinksAreNamed() throws IOException {
         Result result = run("two-links-leave-no-rule", "k=[4, 8]", "game.epochs=1", "seeds=1");
         result.assertSays("k = 4 is too small for scramble-1-block. A peer that opens 2 links keeps no scored link");

@@ -1,6 +1,7 @@
 package egoist.sim.report.internal;
 
 import egoist.protocol.parameter.Registry;
+import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.rival.RivalPolicies;
 import egoist.sim.report.internal.PolicyProfile.Knowledge;
@@ -89,6 +90,11 @@ public final class PolicyNotes {
     private static void addWarnings(Scenario scenario, Scenario.Chosen<WiringPolicy> policy, List<String> notes) {
         int peers = scenario.peers().get(0);
         for (int k : scenario.degrees()) {
+            int limit = policy.made().mostLinks(policy.made().degree(k, peers, 1));
+            if (limit != TwoWayLinks.ANY_LINKS && limit <= k) {
+                notes.add("Warning: at k = " + k + " the limit of " + limit + " links fills every peer of "
+                        + policy.label() + ", so links can hardly move from their random start.");
+            }
             IntStream.of(0, 1)
                     .map(peer -> policy.made().degree(k, peers, peer))
                     .distinct()
