@@ -20,9 +20,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Live nodes on measured delays end up with overlays as good as the simulator says of the same matrix, k and timers. The
- * simulator runs as a process of its own, as nodes and it never see each other: {@code -Degoist.simulator="java -jar ..."}, by
- * default the jar beside this module. Both figures go to {@code target/agreement.csv}.
+ * Checks that live nodes on measured delays build overlays as good as the simulator predicts for the same matrix, k
+ * and timers. The node does not depend on the simulator, so that runs as a separate process:
+ * {@code -Degoist.simulator="java -jar ..."}, by default the jar next to this module. Both figures go to
+ * {@code target/agreement.csv}.
  */
 @Tag("live")
 @Timeout(600)
@@ -60,7 +61,7 @@ class AgreementTest {
         return String.format(Locale.ROOT, "%s,%d,%d,%d,%.3f,%.4f", where, NODES, DEGREE, seed, cost, cost / mean);
     }
 
-    /** Mean cost in milliseconds over the seconds after the warm-up, sampled once a second. */
+    /** Returns the live overlay's mean cost in milliseconds after the warm-up, sampled once a second. */
     private double live(int[][] delays) throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, 71, LocalOverlay.quick(DEGREE))) {
             overlay.delaysMicros = delays;
@@ -79,7 +80,7 @@ class AgreementTest {
         }
     }
 
-    /** The simulator's mean cost in milliseconds for each seed. */
+    /** Returns the simulator's mean cost in milliseconds for each seed. */
     private List<Double> simulated(int[][] delays) throws IOException, InterruptedException {
         Path matrix = directory.resolve("matrix.csv");
         MeasuredDelays.write(delays, 1, matrix);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The authority of a running overlay is exchanged by the steps of the manual, and no node is restarted. */
+/** Replaces the certificate authority of a running overlay by following the manual, without restarting any node. */
 @Timeout(600)
 class AuthorityExchangeTest {
     private static final Duration YEAR = Duration.ofDays(365);

@@ -6,7 +6,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node begins to carry is known to all members soon, not only to its neighbours and those that ping it next. */
+/**
+ * A change in a node's stream roles must reach all members promptly, not only its neighbours and the nodes that ping
+ * it next.
+ */
 @Timeout(600)
 class ChangedRecordTest {
     private static final int MEMBERS = 9;

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The class path tests run on, for processes that are to run on the same. */
+/** Provides the tests' class path to child processes. */
 public final class ClassPath {
     private ClassPath() {}
 
@@ -26,7 +26,7 @@ public final class ClassPath {
         return command;
     }
 
-    /** As {@code java -cp} takes it, whoever started this test. */
+    /** Returns the class path in the format of {@code java -cp}, regardless of how the tests were launched. */
     public static String text() {
         if (Thread.currentThread().getContextClassLoader() instanceof URLClassLoader loader) {
             return Arrays.stream(loader.getURLs()).map(URL::getPath).collect(Collectors.joining(File.pathSeparator));

@@ -15,8 +15,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Somebody sets the clocks of machines whose nodes run: by an hour either way, and to 1970. Nodes that run do not notice: nothing
- * expires, nobody is suspected, links to newcomers are made. A node that starts with a wrong clock is refused until the clock is right.
+ * Sets the clocks of running nodes an hour forward, an hour back, and to 1970. Running nodes must be unaffected:
+ * nothing expires, no member is suspected, and new nodes get links. A node that starts with a wrong clock is refused
+ * until the clock is corrected.
  */
 @Timeout(600)
 class ClockJumpTest {
@@ -75,7 +76,7 @@ class ClockJumpTest {
         }
     }
 
-    /** New lives shake hands with nodes whose clocks were set, and are taken in. */
+    /** Checks that newly started nodes are admitted by nodes whose clocks were changed. */
     private static void newcomersLinkToThem(LocalOverlay overlay) throws Exception {
         overlay.crash(overlay.members().get(NODES - 1));
         overlay.member(NODES);
@@ -105,7 +106,7 @@ class ClockJumpTest {
         assertTrue(epoch >>> 10 > (System.currentTimeMillis() + HOUR_MILLIS / 2) * 1000, "epoch " + epoch);
     }
 
-    /** Its last life was a year ahead of what its clock says. */
+    /** The node's previous run used timestamps a year ahead of its current clock. */
     @Test
     void aNodeThatRestartsAfterItsClockWentBackByAYearIsBackOnceTheClockIsRight() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {

@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What nodes send, by their own counters, beside the two formulas, for overlays of 5 to 50 on measured delays; a table goes to {@code
- * target/live-control-traffic.csv}. All timers run five times as fast as live, and the formulas are told so.
+ * Compares the control traffic that nodes count with the two formulas, for overlays of 5 to 50 nodes on measured
+ * delays, and writes {@code target/live-control-traffic.csv}. All timers run five times as fast as the defaults, and
+ * the formulas use the same timers.
  */
 @Tag("live")
 @Timeout(900)
@@ -30,13 +31,20 @@ class ControlTrafficTest {
     private static final int DEGREE = 3;
     private static final int SETTLE_SECONDS = 30;
     private static final int WINDOW_SECONDS = 60;
-    /** What a formula of an overlay at rest may be exceeded by; {@link ControlTraffic} counts headers, the nodes do not. */
+    /**
+     * The factor by which traffic may exceed the formula for a stable overlay. {@link ControlTraffic} counts headers;
+     * the nodes do not.
+     */
     private static final double MOST = 4;
 
     @TempDir
     private Path directory;
 
-    /** @param threshold improvement that is worth a re-wiring; with some the overlay comes to rest, without it goes on */
+    /**
+     * Returns the peer configuration.
+     *
+     * @param threshold the minimum improvement for a rewiring; the overlay stabilises only if it is positive
+     */
     private static PeerRecipe recipe(String threshold) {
         PeerRecipe usual = LocalOverlay.usual(DEGREE);
         return new PeerRecipe(

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Running overlays whose keys are exchanged, whose members are denied, and one of whose members somebody copied. */
+/** Tests key rotation, deny lists and a cloned member in running overlays. */
 @Timeout(600)
 class CredentialsTest {
     private static final Duration LONG = Await.DEADLINE;
@@ -28,7 +28,7 @@ class CredentialsTest {
 
     private int writes;
 
-    /** Writes a file with a time of change that differs from before, whatever the clock of the file system. */
+    /** Writes a file and gives it a new modification time, regardless of the file system's clock resolution. */
     private void write(Path file, String text) throws IOException {
         Files.writeString(file, text);
         writes++;
@@ -41,7 +41,10 @@ class CredentialsTest {
         }
     }
 
-    /** First everybody gets the new key beside the old, then the old is taken away; members come back all the while. */
+    /**
+     * All nodes first get the new key alongside the old one, then the old one is removed. Members keep restarting
+     * throughout.
+     */
     @Test
     void overlayKeysAreExchangedWhileTheOverlayRuns() throws Exception {
         Path file = directory.resolve("overlay.key");
@@ -69,7 +72,7 @@ class CredentialsTest {
         }
     }
 
-    /** A copied machine takes part for a while where the real one is not looking; then it is gone. */
+    /** A clone joins a part of the overlay that cannot reach the original, and later stops. */
     @Test
     void aCopyThatIsGoneLeavesNothingBehind() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(1))) {
@@ -94,7 +97,7 @@ class CredentialsTest {
         }
     }
 
-    /** What an operator shuts out is nothing the node waits for, before it says that it is ready. */
+    /** Denied and excluded members must not delay a node's readiness. */
     @Test
     void whoIsDeniedOrExcludedIsNotWaitedFor() throws Exception {
         Path list = directory.resolve("denied");

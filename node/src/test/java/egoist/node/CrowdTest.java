@@ -20,9 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code -Degoist.crowd} nodes (200) in one process, started {@code -Degoist.crowd.wave} (40) at a time as soon as those before are ready,
- * with the timers nodes really have: what they hold until {@code -Degoist.crowd.seconds} (60) after all are ready. Then the whole process stands
- * still for {@code -Degoist.crowd.standstill} (60) seconds, and all are ready again. A table goes to {@code target/crowd.csv}.
+ * Measures the resource use of many nodes with default timers in one process. {@code -Degoist.crowd} (200) nodes start
+ * in waves of {@code -Degoist.crowd.wave} (40), each when the previous wave is ready, and run for another
+ * {@code -Degoist.crowd.seconds} (60). Then the process is suspended for {@code -Degoist.crowd.standstill} (60)
+ * seconds, after which all nodes must become ready again. Results go to {@code target/crowd.csv}.
  */
 @Tag("live")
 class CrowdTest {
@@ -48,7 +49,7 @@ class CrowdTest {
         PeerRecipe recipe = LocalOverlay.usual(DEGREE);
         try (LocalOverlay overlay = new LocalOverlay(directory, 54, recipe)) {
             for (int i = 0; i <= NODES; i++) {
-                overlay.settings(i); // keys cost time
+                overlay.settings(i); // generate the keys before the measurement starts
             }
             cpuBefore = cpuSeconds();
             began = System.nanoTime();
@@ -72,7 +73,7 @@ class CrowdTest {
         }
     }
 
-    /** All threads of this process stand still for a while, as on a machine that is paused. */
+    /** Suspends all threads of this process for a while, as on a paused machine. */
     private static void standStill() throws Exception {
         long pid = ProcessHandle.current().pid();
         String script = "kill -STOP " + pid + "; sleep " + STANDSTILL_SECONDS + "; kill -CONT " + pid;
@@ -121,7 +122,7 @@ class CrowdTest {
         Files.write(Path.of("target/crowd.csv"), csv);
     }
 
-    /** Why nodes are not ready, with how many give each reason. */
+    /** Returns the number of nodes for each reason for not being ready. */
     private static Map<String, Long> waiting(LocalOverlay overlay) {
         return overlay.members().stream()
                 .map(node -> node.status().notReady())

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that want more connections than they may have: they wire up all the same, and nobody has one too many. */
+/**
+ * Nodes that need more connections than their limit allows must still get their links, without exceeding the limit.
+ */
 @Timeout(120)
 @Tag("live")
 class CrowdedOverlayTest {
@@ -19,7 +21,7 @@ class CrowdedOverlayTest {
     @TempDir
     private Path directory;
 
-    /** Where datagrams do not get through every probe wants a connection, to all others in turn; links come first. */
+    /** With UDP blocked, probing needs a connection to each member in turn. Overlay links must take priority. */
     @Test
     void linksFindRoomAmongProbesAndNobodyExceedsItsCap() throws Exception {
         Duration silence = Duration.ofSeconds(1);
@@ -51,7 +53,10 @@ class CrowdedOverlayTest {
         }
     }
 
-    /** Two, as it may; whom it has no connection to probe it cannot measure, so it is not ready. */
+    /**
+     * Returns whether the node has both of its links. It may still not be ready, because it cannot measure members
+     * without a connection.
+     */
     private static boolean hasItsLinks(Node node) {
         return node.status().peer().wiring().size() == 2;
     }
@@ -63,7 +68,7 @@ class CrowdedOverlayTest {
                 .orElseThrow();
     }
 
-    /** How often a node wanted to dial and had no place for it. */
+    /** Returns how often the nodes could not dial because of the connection limit. */
     private static long refused(LocalOverlay overlay) {
         return overlay.members().stream()
                 .mapToLong(node -> node.traffic().rejected().getOrDefault("connections-dialling", 0L))

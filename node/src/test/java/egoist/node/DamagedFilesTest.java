@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a power cut may leave of a node's files: nothing in them, zeros, or a part. */
+/** Tests the states in which a power cut can leave a node's files: empty, zero-filled or truncated. */
 @Timeout(600)
 class DamagedFilesTest {
     private static final long HOUR_MICROS = 3_600_000_000L;

@@ -31,7 +31,10 @@ class DependencyRulesTest {
         check(noClasses().should().dependOnClassesThat().resideInAPackage("egoist.sim.."));
     }
 
-    /** Others would wait for a name server that is away. Sockets to listen on are bound at the start, and each stream waits for itself. */
+    /**
+     * A DNS lookup on any other thread would block it while the name server is down. Exempt are binding at startup,
+     * and streams, which block only themselves.
+     */
     @Test
     void namesAreLookedUpByThreadsOfTheirOwn() {
         check(noClasses()

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that leaves first says so, is left alone, and is gone in time; one that restarts stays a member. */
+/** A leaving node announces its departure, drains and stops in time. A restarting node stays a member. */
 class DrainTest {
     private static final Duration LONG = Await.DEADLINE;
     private static final Duration PATIENCE = Duration.ofSeconds(3);

@@ -13,9 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * A network of namespaces of this machine with a delay and a loss for each ordered pair, so that the kernel's own TCP meets them:
- * {@code native/netlat.c} carries the packets, and a pair of virtual interfaces for each namespace the pages of its node. Needs
- * root, {@code ip}, a C compiler and TUN devices. The namespaces have fixed names, so there is one such network at a time.
+ * A network of Linux namespaces with a delay and a loss rate for each ordered pair, which the kernel's real TCP
+ * experiences. {@code native/netlat.c} forwards the packets, and a veth pair per namespace gives access to the node's
+ * API. Needs root, {@code ip}, a C compiler and TUN devices. The namespaces have fixed names, so only one such network
+ * can exist at a time.
  */
 final class EmulatedNetwork implements AutoCloseable {
     private static final Path SOURCE = Path.of("src/test/resources/native/netlat.c");
@@ -31,7 +32,7 @@ final class EmulatedNetwork implements AutoCloseable {
     private final BufferedReader said;
     private final Thread cleaning = new Thread(this::remove, "removes namespaces");
 
-    /** Why there can be no such network here, or nothing if there can be. */
+    /** Returns the missing prerequisite for such a network, if any. */
     static Optional<String> missing() {
         if (!Files.exists(SOURCE)) {
             return Optional.of("there is no " + SOURCE);
@@ -49,7 +50,11 @@ final class EmulatedNetwork implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** @param oneWayMillis delay from row to column */
+    /**
+     * Creates the network.
+     *
+     * @param oneWayMillis the delay from each row's node to each column's
+     */
     EmulatedNetwork(double[][] oneWayMillis, Path directory) throws IOException, InterruptedException {
         this.nodes = oneWayMillis.length;
         this.millis = Arrays.stream(oneWayMillis).map(double[]::clone).toArray(double[][]::new);
@@ -74,7 +79,7 @@ final class EmulatedNetwork implements AutoCloseable {
         awaitLine("ready");
     }
 
-    // 192.0.2.0/24 is for documentation: nobody has it.
+    // 192.0.2.0/24 is reserved for documentation, so it cannot clash with a real network.
     private static String hostEnd(int node) {
         return "192.0.2." + (4 * node + 1);
     }
@@ -88,23 +93,23 @@ final class EmulatedNetwork implements AutoCloseable {
                 "198.18.0." + (node + 1), pagesEnd(node) + ":" + PAGES, List.of("ip", "netns", "exec", "eg-" + node));
     }
 
-    /** The address of a node where this process reaches what listens there. */
+    /** Returns the address at which this process reaches a node's listening ports. */
     String pages(int node) {
         return pagesEnd(node);
     }
 
-    /** The address of this process for that node. */
+    /** Returns the address at which a node reaches this process. */
     String here(int node) {
         return hostEnd(node);
     }
 
-    /** The delay from one to the other, in milliseconds, from {@link #apply} on. */
+    /** Sets the one-way delay between two nodes, effective at the next {@link #apply}. */
     EmulatedNetwork delay(int from, int to, double oneWayMillis) {
         millis[from][to] = oneWayMillis;
         return this;
     }
 
-    /** Nothing gets from one to the other from {@link #apply} on. */
+    /** Blocks all packets in one direction, effective at the next {@link #apply}. */
     EmulatedNetwork cut(int from, int to) {
         return delay(from, to, CUT);
     }
@@ -114,14 +119,14 @@ final class EmulatedNetwork implements AutoCloseable {
         return this;
     }
 
-    /** What was said since the last time holds from now on. */
+    /** Applies the changes made since the last call. */
     void apply() throws IOException, InterruptedException {
         write();
         run("kill", "-HUP", Long.toString(carrier.pid()));
         awaitLine("reload");
     }
 
-    /** Bytes that node sent into the network, with the headers of IP, TCP and UDP. */
+    /** Returns the bytes that a node has sent, including IP, TCP and UDP headers. */
     long sentBytes(int node) throws IOException, InterruptedException {
         String counters = run("ip", "netns", "exec", "eg-" + node, "cat", "/proc/net/dev");
         String overlay = counters.lines()
@@ -178,7 +183,8 @@ final class EmulatedNetwork implements AutoCloseable {
 
     private void remove() {
         for (int i = 0; i < nodes; i++) {
-            succeeds("ip", "link", "del", "egh" + i); // goes with its namespace, but some time later
+            // deleting the namespace removes the interface too, but only after a delay
+            succeeds("ip", "link", "del", "egh" + i);
             succeeds("ip", "netns", "del", "eg-" + i);
         }
     }

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Ten nodes, each a process in a namespace of its own, on measured delays that the kernel's TCP and UDP meet: pairs that do not hear
- * each other, one way or both, links that turn bad, nodes that fall silent, a partition. Timers are those nodes really have. Times go
- * to {@code target/live-network.csv}. Needs root; see {@link EmulatedNetwork}.
+ * Runs ten node processes with default timers, each in its own namespace, on measured delays. Injects one-way and
+ * two-way blocks, degraded links, silent nodes and a partition, and writes the recovery times to
+ * {@code target/live-network.csv}. Needs root; see {@link EmulatedNetwork}.
  */
 @Tag("live")
 @Timeout(1200)
@@ -62,7 +62,7 @@ class EmulatedNetworkTest {
         for (int i = 0; i <= NODES; i++) {
             processes.add(new NodeProcess(i, network.place(i), network.place(0).address(), DEGREE, directory)
                     .with("policy.policy", "epsilon-best-response")
-                    .with("policy.epsilon", "0.1")); // so that it comes to rest
+                    .with("policy.epsilon", "0.1")); // so that the wiring stabilises
         }
         processes.startAll();
         processes.whole("cold start of all", 30);
@@ -75,10 +75,10 @@ class EmulatedNetworkTest {
         losing(network);
     }
 
-    /** What is sent and measured when nothing happens. */
+    /** Checks the traffic and the measurements of an undisturbed overlay. */
     private void atRest(EmulatedNetwork network) throws Exception {
         int seconds = 60;
-        Thread.sleep(100_000); // everybody has pinged everybody twice and decided once
+        Thread.sleep(100_000); // by now every node has pinged every other twice and made one decision
         long before = sent(network);
         Map<String, Long> told = told("traffic", "sentBytes");
         Map<String, Long> counted = told("counts");
@@ -105,7 +105,7 @@ class EmulatedNetworkTest {
         assertTrue(errors.get(errors.size() / 2) < 3 * Times.PATIENCE, found);
     }
 
-    /** Numbers that nodes tell in an object of their status, summed over all. */
+    /** Returns the numbers in one object of the nodes' status documents, summed over all nodes. */
     private Map<String, Long> told(String... names) {
         Map<String, Long> told = new TreeMap<>();
         for (NodeProcess member : processes.members) {
@@ -128,7 +128,7 @@ class EmulatedNetworkTest {
         return bytes;
     }
 
-    /** By how much each node's last ping to each other missed the delays of the network, in milliseconds, ascending. */
+    /** Returns the error of each node's last ping to each other node, in milliseconds, in ascending order. */
     private List<Double> errors() {
         List<Double> errors = new ArrayList<>();
         for (NodeProcess from : processes.members) {
@@ -151,7 +151,7 @@ class EmulatedNetworkTest {
         return Integer.parseInt(name.substring(1));
     }
 
-    /** Two nodes: a path from one to the other is their link, and another is at most twice as long. */
+    /** Two nodes whose best path is their direct link, with an alternative that is at most twice as long. */
     private record Pair(NodeProcess from, NodeProcess to) {
         boolean goesRound() {
             return from.path(to.name).size() > 1;
@@ -252,7 +252,7 @@ class EmulatedNetworkTest {
         processes.whole("30 % loss each way: restored and whole", 60);
     }
 
-    /** Nothing from or to one of them gets through, and no connection of it is closed by anybody's kernel. */
+    /** Drops all packets to and from one node, so that its connections fail without being closed. */
     private void silent(EmulatedNetwork network) throws Exception {
         NodeProcess victim = processes.victims(1).get(0);
         int i = number(victim.name);

@@ -4,11 +4,11 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
 /**
- * What this process holds at one moment, after a collection.
+ * The resources that this process uses after a garbage collection.
  *
- * @param heapKib live heap
- * @param threads running
- * @param descriptors open files and sockets; 0 where the system does not tell
+ * @param heapKib the live heap
+ * @param threads the number of running threads
+ * @param descriptors the number of open files and sockets; 0 if unknown
  */
 record Footprint(long heapKib, int threads, long descriptors) {
     private static final int BYTES_PER_KIB = 1024;
@@ -23,7 +23,7 @@ record Footprint(long heapKib, int threads, long descriptors) {
         return new Footprint(heap, threads, open);
     }
 
-    /** Whether this is no more than that, but for a tenth and a little. */
+    /** Returns whether each figure exceeds the other's by at most 10% plus a small constant. */
     boolean isNoMoreThan(Footprint other) {
         return heapKib <= other.heapKib * 1.1 + 2048
                 && threads <= other.threads * 1.1 + 4

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node started with the very command of the systemd unit takes a hang-up for the order to read its configuration again. */
+/** Checks that a node started with the systemd unit's exact command reloads its configuration on SIGHUP. */
 class HangUpTest {
     private static final int TERMINATED = 128 + 15;
     private static final String SECRET = "a secret that only this process knows";
@@ -98,7 +98,7 @@ class HangUpTest {
         }
     }
 
-    /** Exit code and lines of {@code egoist node reload}. */
+    /** Runs {@code egoist node reload} and returns its exit code and output lines. */
     private List<String> reload(String api, String... arguments) {
         List<String> words = new ArrayList<>(List.of("reload", "--api", api, "--token-file"));
         words.add(directory.resolve("data/api.token").toString());
@@ -133,7 +133,7 @@ class HangUpTest {
         }
     }
 
-    /** As soon as Java has come to the node's own code, which is long before it listens. */
+    /** Sends the signal as soon as the JVM reaches the node's code, long before the node listens. */
     @Test
     @Tag("live")
     void aHangUpAtTheBeginningIsObeyedLater() throws Exception {
@@ -186,11 +186,11 @@ class HangUpTest {
         try {
             return Files.readString(thread.resolve("comm"));
         } catch (IOException e) {
-            return ""; // it has ended
+            return ""; // the process has exited
         }
     }
 
-    /** A node of the same overlay, in this process. */
+    /** Returns the settings of an in-process node of the same overlay. */
     private NodeSettings partner() throws Exception {
         Credentials credentials = Credentials.sharedKey(
                 Identity.selfSigned("partner", "egoist"), OverlayKeys.of(SECRET), DenyList.empty());
@@ -211,7 +211,7 @@ class HangUpTest {
         Await.until("'" + line + "'", () -> said().contains(line), this::said);
     }
 
-    /** What the unit says after that, as one line. */
+    /** Returns the value of a key in the systemd unit, joined into one line. */
     private static String line(String key) throws IOException {
         String unit =
                 Files.readString(Path.of("packaging", "egoist-node.service")).replace("\\\n", " ");
@@ -222,7 +222,7 @@ class HangUpTest {
                 .orElseThrow();
     }
 
-    /** Starts that command with this machine's Java, the classes under test and files of its own. */
+    /** Starts the command with this JVM, the classes under test and temporary files. */
     private Process start(String command) throws IOException {
         Path key = directory.resolve("overlay.key");
         Files.createFile(key, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -265,7 +265,7 @@ class HangUpTest {
         }
     }
 
-    /** Waits until it has told where its map is: from then on it runs. */
+    /** Waits until the node prints the address of its map, which shows that it is running. */
     private String awaitMap(Process process) throws InterruptedException {
         for (int i = 0; i < 900 && process.isAlive(); i++) {
             String said = said();

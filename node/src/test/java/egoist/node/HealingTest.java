@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Twenty nodes in one process, TLS on, with the timers nodes really have: whatever befalls them, they are whole again in time.
- * Who is hit is drawn by {@code -Degoist.seed}. Times go to {@code target/live-healing.csv}. Run by {@code ./mvnw -Plive -pl
- * node -am verify}; {@link LiveOverlayTest} has the fast version.
+ * Checks that twenty nodes with TLS and default timers in one process recover from each kind of failure in time.
+ * {@code -Degoist.seed} selects the victims, and the times go to {@code target/live-healing.csv}. Run with
+ * {@code ./mvnw -Plive -pl node -am verify}; {@link LiveOverlayTest} is the fast version.
  */
 @Tag("live")
 @Timeout(900)
@@ -73,7 +73,7 @@ class HealingTest {
         return victims;
     }
 
-    /** Sockets closed without a word, as a kernel does for a process that was killed. */
+    /** Closes nodes' sockets without notice, as the kernel does for a killed process. */
     private void crash(LocalOverlay overlay, int count) throws Exception {
         List<Node> victims = victims(overlay, count);
         Set<String> gone = victims.stream().map(node -> node.id().toString()).collect(Collectors.toSet());
@@ -93,7 +93,7 @@ class HealingTest {
         await(overlay, what + ": restarted and whole", 30);
     }
 
-    /** Nothing gets through between two halves, in silence, the bootstrap in one of them. */
+    /** Silently drops all traffic between two halves of the overlay, one of which has the bootstrap node. */
     private void partition(LocalOverlay overlay) throws Exception {
         List<Node> left = overlay.members().subList(0, NODES / 2);
         List<Node> right = overlay.members().subList(NODES / 2, NODES);
@@ -117,7 +117,7 @@ class HealingTest {
                         == count);
     }
 
-    /** One after the other leaves and is back at once, from what it remembers: there is no bootstrap any more. */
+    /** Restarts the nodes one by one. The bootstrap node is gone, so each must rejoin through its stored members. */
     private void rollingRestart(LocalOverlay overlay) throws Exception {
         long began = System.nanoTime();
         for (Node node : List.copyOf(overlay.members())) {

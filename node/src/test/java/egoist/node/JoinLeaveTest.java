@@ -24,9 +24,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Ten thousand nodes, each with a key of its own, join three that stay, and leave: what the three hold is the same at the start, in the
- * middle and at the end. The three know two hundred at most, so that those who left are forgotten many times over. A row for
- * each look goes to {@code target/live-join-leave.csv}; {@code -Degoist.cycles} changes the number.
+ * Checks for leaks: 10,000 nodes with distinct keys join and leave an overlay of three permanent nodes, whose resource
+ * use must stay constant. The three store at most 200 members, so local ids are reused many times. Samples go to
+ * {@code target/live-join-leave.csv}; {@code -Degoist.cycles} sets the number of nodes.
  */
 @Tag("live")
 @Timeout(5400)
@@ -70,12 +70,12 @@ class JoinLeaveTest {
             overlay.await("the residents", PATIENCE, () -> alive() == RESIDENTS);
             int done = 0;
             for (int look = 0; look <= LOOKS; look++) {
-                // The first look comes when every small id has been given out more than once.
+                // Take the first sample after every local id has been reused.
                 int until = look == 0 ? 3 * KNOWN : 3 * KNOWN + CYCLES * look / LOOKS;
                 cycles(pool, until - done);
                 done = until;
                 overlay.await("everyone being gone", PATIENCE, () -> alive() == RESIDENTS);
-                Thread.sleep(40_000); // until tombstones have ended too
+                Thread.sleep(40_000); // wait for the tombstones to expire too
                 overlay.log.clear();
                 Footprint now = Footprint.now();
                 looks.add(now);
@@ -136,7 +136,7 @@ class JoinLeaveTest {
         }
     }
 
-    /** One node with a new key joins, has a link, and leaves. */
+    /** Lets a node with a new key join, get a link and leave. */
     private void cycle(int number) throws Exception {
         Identity identity = Identity.selfSigned("c" + number, LocalOverlay.NAME);
         NodeSettings settings = settings(number, identity);

@@ -24,9 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Ten nodes on a network of measured delays, of whom nobody takes care for {@code -Degoist.minutes} (60): in each minute something
- * happens to one of them, drawn by {@code -Degoist.seed}. Then all are ready, nobody started one by hand, and no log said the same more
- * than once a minute. Needs root; see {@link EmulatedNetwork}.
+ * Runs ten unattended nodes on measured delays for {@code -Degoist.minutes} (60), injecting one failure a minute as
+ * selected by {@code -Degoist.seed}. Afterwards all must be ready without manual intervention, and no log may repeat a
+ * message within a minute. Needs root; see {@link EmulatedNetwork}.
  */
 @Tag("live")
 @Tag("public-data")
@@ -40,7 +40,7 @@ class LeftAloneTest {
     private static final String DATA_BYTES = "2m";
     private static final Duration AGAIN = Duration.ofSeconds(59);
 
-    /** Time, level, what happened up to a colon, and what it was about. */
+    /** Matches a log line's time, level, event kind and subject. */
     private static final Pattern LINE = Pattern.compile(
             "(\\S+T\\S+) (\\w+) +([^:=]*?)(?::.*?)?((?: (?:name|peer|reason)=\"[^\"]*\")*)(?: \\w+=\"[^\"]*\")*");
 
@@ -127,7 +127,10 @@ class LeftAloneTest {
         }
     }
 
-    /** Lines that say of the same what one said less than a minute earlier; lives of a node begin anew. */
+    /**
+     * Returns the log lines that repeat an event about the same subject within a minute. A restart resets the
+     * comparison.
+     */
     private List<String> repeated(NodeProcess node) throws IOException {
         List<String> repeated = new ArrayList<>();
         Map<String, OffsetDateTime> last = new HashMap<>();

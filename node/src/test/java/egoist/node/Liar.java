@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The world of a node that lies about its links: it says that each costs a tenth of what it does, and that it has good ones to
- * everyone it knows. It does so consistently, under its own good signature.
+ * The environment of a node that lies about its links: it announces a tenth of each real cost, and invents cheap links
+ * to all nodes it knows. The lies are consistent and validly signed.
  */
 class Liar implements Environment {
     private static final int SHARE = 10;
     private static final int INVENTED_MICROS = 1000;
     private static final int MOST_LINKS = 40;
 
-    /** The true one. */
+    /** The real environment. */
     final Environment world;
 
     private final Map<Integer, Boolean> known = new TreeMap<>();

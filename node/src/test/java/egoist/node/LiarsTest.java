@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every tenth of twenty nodes on measured delays lies about its links: the paths between the honest ones hardly get longer.
- * With {@code two-way: false} and no paths tried, where everyone is believed, the same lies cost what the last row of {@code target/liars.csv}
- * says.
+ * Checks that paths between honest nodes barely lengthen when two of twenty nodes lie about their links. For
+ * comparison, the last row of {@code target/liars.csv} shows the cost of the same lies with {@code two-way: false} and
+ * no path probes.
  */
 @Tag("live")
 @Timeout(600)
@@ -65,7 +65,7 @@ class LiarsTest {
                 paths[1].lost());
     }
 
-    /** Paths between the nodes that stay honest, before and after the last ones begin to lie. */
+    /** Returns the paths between the honest nodes before and after the last nodes start lying. */
     private Paths[] honestThenLied(int net, PeerRecipe recipe) throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory.resolve("net" + net), net, recipe)) {
             overlay.delaysMicros = MeasuredDelays.oneWayMicros(NODES + 1);
@@ -81,14 +81,16 @@ class LiarsTest {
                 node.leave(Duration.ofSeconds(3));
                 overlay.start(node.settings(), Liar::new);
             }
-            // Not whole: who is believed to have links to all may leave somebody without any that stands.
+            // Do not wait for full connectivity: invented links can leave a node without a real incoming link.
             overlay.await("the liars being back", Duration.ofMinutes(1), overlay::acquainted);
             Thread.sleep(SETTLE_MILLIS);
             return new Paths[] {honest, paths(overlay)};
         }
     }
 
-    /** On average over some seconds: a peer whose last link is taken away is without one for a fraction of a second. */
+    /**
+     * Returns the paths averaged over several seconds, because a peer that loses its last link is briefly unreachable.
+     */
     private static Paths paths(LocalOverlay overlay) throws InterruptedException {
         double cost = 0;
         double lost = 0;

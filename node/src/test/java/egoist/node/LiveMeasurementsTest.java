@@ -18,8 +18,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What live overlays measure and cost, written to {@code target/live-measurements.csv}; run by {@code ./mvnw -Plive,public-data -pl sim,node
- * -am verify}. Delays of a measured matrix are laid over loopback, each way half of the round trip.
+ * Records the measurement error, cost and control traffic of live overlays in {@code target/live-measurements.csv}.
+ * Run with {@code ./mvnw -Plive,public-data -pl sim,node -am verify}. Delays from a measured matrix are emulated on
+ * loopback, half of the round trip in each direction.
  */
 @Tag("live")
 @Timeout(600)
@@ -85,7 +86,7 @@ class LiveMeasurementsTest {
         return sum;
     }
 
-    /** Smoothed costs against the injected delays, in microseconds, ascending. */
+    /** Returns the errors of the smoothed costs against the injected delays, in microseconds, in ascending order. */
     private static long[] errors(LocalOverlay overlay) {
         List<Node> members = overlay.members();
         Map<String, Integer> index = MeasuredDelays.index(members);

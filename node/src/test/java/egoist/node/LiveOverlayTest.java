@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Overlays of real nodes with TLS on loopback: they join, lose members, heal, and leave; timers are some twenty times faster. */
+/**
+ * Tests joining, failure, recovery and leaving with real nodes over TLS on loopback. Timers run about twenty times
+ * faster than the defaults.
+ */
 @Timeout(600)
 class LiveOverlayTest {
     private static final Duration LONG = Await.DEADLINE;
@@ -86,7 +89,10 @@ class LiveOverlayTest {
         }
     }
 
-    /** Only one node answers in time for the first links; the others' links do not wait for an epoch, here an hour away. */
+    /**
+     * Only one node answers in time for the first links. The remaining links must not wait for the next epoch, which
+     * is an hour away.
+     */
     @Test
     void linksComeWithTheMeasurementsNotWithTheEpoch() throws Exception {
         PeerRecipe recipe = LocalOverlay.fast(3).with("epoch", "1h").with("boot-delay", "100ms");
@@ -143,7 +149,9 @@ class LiveOverlayTest {
         return false;
     }
 
-    /** Whoever is where a member was, with another key, is let in; the one before is gone everywhere, and gets no more links. */
+    /**
+     * A node with a new key at a former member's address is admitted, and the former member disappears from all nodes.
+     */
     @Test
     void aNewKeyAtAnOldAddressTakesItsPlace() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
@@ -206,7 +214,7 @@ class LiveOverlayTest {
         }
     }
 
-    /** Trains of packets between members take the place of pings, and what they find comes back. */
+    /** With the metric bandwidth, packet trains replace pings, and the receiver reports the estimate back. */
     @Test
     void bandwidthIsMeasuredByChirps() throws Exception {
         PeerRecipe wide = new PeerRecipe(
@@ -232,7 +240,7 @@ class LiveOverlayTest {
                 .allMatch(member -> member.self() || member.probedBy().equals(way));
     }
 
-    /** Nodes number each other as they meet; the ring they all follow is that of the ids they share. */
+    /** Local ids differ between nodes, so the ring must be ordered by global ids. */
     @Test
     void allNodesFollowOneRing() throws Exception {
         PeerRecipe ring = new PeerRecipe(

@@ -50,7 +50,7 @@ final class LocalOverlay implements AutoCloseable {
     private final Map<Endpoint, Set<Endpoint>> cut = new ConcurrentHashMap<>();
     private final Map<Integer, Identity> identities = new HashMap<>();
     volatile int[][] delaysMicros = new int[0][];
-    /** By how much somebody set the clocks of nodes. */
+    /** The offset of each node's clock from the real time. */
     final Map<Endpoint, Long> clockAheadMillis = new ConcurrentHashMap<>();
 
     final TestNameServer nameServer = new TestNameServer();
@@ -79,7 +79,7 @@ final class LocalOverlay implements AutoCloseable {
         this.recipe = recipe;
     }
 
-    /** Best response with the habits of a node that was told nothing else. */
+    /** Returns the configuration of a best-response peer with a node's default protocol settings. */
     static PeerRecipe usual(int degree) {
         PeerRecipe recipe = PeerRecipe.bestResponse(degree);
         for (Map.Entry<String, String> own : NodeFormat.OWN_DEFAULTS.entrySet()) {
@@ -88,7 +88,7 @@ final class LocalOverlay implements AutoCloseable {
         return recipe;
     }
 
-    /** Timers ten times faster than live, for overlays on measured delays. */
+    /** Returns a configuration with timers ten times faster than the defaults, for overlays on measured delays. */
     static PeerRecipe quick(int degree) {
         return usual(degree)
                 .with("boot-delay", "500ms")
@@ -100,7 +100,7 @@ final class LocalOverlay implements AutoCloseable {
                 .with("path-probe", "1s");
     }
 
-    /** Timers for tests: everything a hundred times to twenty times faster than live. */
+    /** Returns a configuration with timers 20 to 100 times faster than the defaults. */
     static PeerRecipe fast(int degree) {
         return usual(degree)
                 .with("boot-delay", "300ms")
@@ -159,7 +159,7 @@ final class LocalOverlay implements AutoCloseable {
         return endpoints.computeIfAbsent(number, allocator::apply);
     }
 
-    /** A file for the ids of nodes that this one denies; there is none at first. */
+    /** Returns the path of a node's deny list, which initially does not exist. */
     Path denied(int number) {
         return directory.resolve("n" + number + ".denied");
     }
@@ -172,7 +172,10 @@ final class LocalOverlay implements AutoCloseable {
         }
     }
 
-    /** A node with the key of one number, and the address and data directory of another. */
+    /**
+     * Returns the settings of a node with the key of node {@code number} and the address and data directory of node
+     * {@code at}.
+     */
     NodeSettings settings(int number, int at, OverlayKeys keys, DenyList denied) throws GeneralSecurityException {
         Identity identity = identities.get(number);
         if (identity == null) {
@@ -191,7 +194,7 @@ final class LocalOverlay implements AutoCloseable {
                 .withLimits(NodeLimits.DEFAULT.withConnections(1024, 256, 256));
     }
 
-    /** The next node of that number is somebody else. */
+    /** Makes the next node started with that number use a new key. */
     void forgetIdentity(int number) {
         identities.remove(number);
     }
@@ -200,7 +203,7 @@ final class LocalOverlay implements AutoCloseable {
         return start(settings, UnaryOperator.identity());
     }
 
-    /** A node whose peer sees the world through a lens. */
+    /** Starts a node whose peer's environment is wrapped by {@code lens}. */
     Node start(NodeSettings settings, UnaryOperator<Environment> lens) throws IOException {
         String name = settings.credentials().identity().name();
         NodeListener keep = event -> {
@@ -221,7 +224,7 @@ final class LocalOverlay implements AutoCloseable {
         return start(settings(number));
     }
 
-    /** Members that have not been closed, as the test keeps book. */
+    /** Returns the members that the test has not closed. */
     List<Node> members() {
         return nodes.stream()
                 .filter(node -> node.settings().role() == NodeSettings.Role.MEMBER)
@@ -233,7 +236,7 @@ final class LocalOverlay implements AutoCloseable {
         node.close();
     }
 
-    /** From now on nothing gets through between the two, either way. */
+    /** Blocks all traffic between two endpoints in both directions. */
     void cut(Endpoint one, Endpoint other) {
         cut.computeIfAbsent(one, key -> ConcurrentHashMap.newKeySet()).add(other);
         cut.computeIfAbsent(other, key -> ConcurrentHashMap.newKeySet()).add(one);
@@ -243,7 +246,7 @@ final class LocalOverlay implements AutoCloseable {
         cut.clear();
     }
 
-    /** Waits for a condition; fails with everything that happened if it does not come true in time. Milliseconds it took. */
+    /** Waits for a condition and returns the milliseconds taken. On a timeout, fails with the recorded events. */
     long await(String what, Duration limit, BooleanSupplier condition) throws InterruptedException {
         long began = System.nanoTime();
         while (!condition.getAsBoolean()) {
@@ -278,12 +281,14 @@ final class LocalOverlay implements AutoCloseable {
         return text.toString();
     }
 
-    /** Whether every member is ready, knows all others alive, and reaches them over announced links. */
+    /**
+     * Returns whether every member is ready, sees all others as alive, and can reach them over the overlay's links.
+     */
     boolean whole() {
         return acquainted() && reachable(members()) == members().size();
     }
 
-    /** Whether every member is ready and knows all others alive. */
+    /** Returns whether every member is ready and sees all others as alive. */
     boolean acquainted() {
         List<Node> members = members();
         for (Node node : members) {
@@ -297,7 +302,7 @@ final class LocalOverlay implements AutoCloseable {
         return true;
     }
 
-    /** How many members the first one reaches along the links that stand. */
+    /** Returns how many members the first one can reach over the current links. */
     static int reachable(List<Node> members) {
         Map<String, Node> byId = new HashMap<>();
         members.forEach(node -> byId.put(node.id().toString(), node));

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A node in a process of its own, started as the package starts it, among fifty, the others in this one, all with the timers nodes really have: how long it takes to
- * be ready, how much memory and processor it needs, and how long it thinks. One after another joins and leaves, {@code
- * -Degoist.joins} (20) times; the last one stays for {@code -Degoist.idle.seconds} (60). A table goes to {@code
- * target/lone-process.csv}.
+ * Measures the join time, memory, CPU use and decision time of a node that runs in its own process, as the package
+ * starts it. The other 49 nodes run in this process, all with default timers. {@code -Degoist.joins} (20) nodes join
+ * and leave in turn, and the last stays for {@code -Degoist.idle.seconds} (60). Results go to
+ * {@code target/lone-process.csv}.
  */
 @Tag("live")
 class LoneProcessTest {
@@ -30,14 +30,17 @@ class LoneProcessTest {
     private static final int JOINS = Integer.getInteger("egoist.joins", 20);
     private static final int IDLE_SECONDS = Integer.getInteger("egoist.idle.seconds", 60);
     private static final double TICKS_PER_SECOND = 100;
-    /** What was asked for, on a quiet machine: seconds, KiB, shares of a processor. */
+    /** The targets on an idle machine, in seconds, KiB and shares of a processor. */
     private static final double JOIN_MEDIAN = 2;
 
     private static final double JOIN_MOST = 5;
     private static final double RSS_KIB = 96 * 1024;
     private static final double IDLE_SHARE = 0.01;
     private static final double DECISION_SECONDS = 0.25;
-    /** How far beyond that is a fault: not all of it is reached, as LIVE.md tells, and the machine has other things to do. */
+    /**
+     * The factor by which a target may be missed before the test fails. Not all targets are met (see LIVE.md), and the
+     * machine may be busy.
+     */
     private static final double FAR = 5 * Times.PATIENCE;
 
     private static final double FAR_MEMORY = 1.5;
@@ -121,7 +124,7 @@ class LoneProcessTest {
         }
     }
 
-    /** Processor time of a process so far, user and system. */
+    /** Returns the user and system CPU time of a process. */
     private static double cpuSeconds(long pid) throws Exception {
         String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");

@@ -18,7 +18,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
-/** Delays of a measured matrix of round trips, each way half of it, and what the paths of a live overlay cost on them. */
+/**
+ * Derives one-way delays from a measured matrix of round-trip times, and computes a live overlay's path costs on them.
+ */
 final class MeasuredDelays {
     private static final String MATRIX = "data/planetlab-490-t01.csv.gz";
     private static final String LATER = "data/planetlab-490-t02.csv.gz";
@@ -29,8 +31,8 @@ final class MeasuredDelays {
     private MeasuredDelays() {}
 
     /**
-     * One-way delays in microseconds between every 23rd node of the matrix; the first is the bootstrap's. The test must be
-     * tagged {@code public-data}.
+     * Returns the one-way delays in microseconds between every 23rd node of the matrix; the first is the bootstrap
+     * node. The calling test must be tagged {@code public-data}.
      */
     static int[][] oneWayMicros(int nodes) {
         return oneWayMicros(nodes, MATRIX, STRIDE);
@@ -43,7 +45,7 @@ final class MeasuredDelays {
                 IntStream.range(0, nodes).map(i -> i * stride % rows.size()).toArray());
     }
 
-    /** One-way delays between so many hosts drawn at random, for each draw in this snapshot and in the next. */
+    /** Draws random sets of hosts, and returns each set's one-way delays in this snapshot and in the next. */
     static List<int[][][]> draws(int draws, int nodes, long seed) {
         List<double[]> now = rows(MATRIX);
         List<double[]> next = rows(LATER);
@@ -82,7 +84,7 @@ final class MeasuredDelays {
         return rows;
     }
 
-    /** Writes one-way delays from the {@code first} node on as a matrix of microseconds. */
+    /** Writes the one-way delays of the nodes from index {@code first} on as a matrix of microseconds. */
     static void write(int[][] micros, int first, Path file) throws IOException {
         List<String> lines = new ArrayList<>();
         for (int i = first; i < micros.length; i++) {
@@ -102,8 +104,8 @@ final class MeasuredDelays {
     }
 
     /**
-     * Mean cost of the shortest overlay path over all ordered pairs of these members along the links that stand, with the
-     * injected delays as link costs; member {@code i} is node {@code i + 1} of the matrix.
+     * Returns the mean cost of the shortest overlay path over all ordered pairs of members, using the current links
+     * and the injected delays. Member {@code i} is node {@code i + 1} of the matrix.
      */
     static double meanCost(LocalOverlay overlay, List<Node> members) {
         long sum = 0;
@@ -114,14 +116,14 @@ final class MeasuredDelays {
     }
 
     /**
-     * Paths between the first members.
+     * A summary of the paths between some members.
      *
-     * @param meanMicros mean cost of those there are
-     * @param lost share of the pairs that have none
+     * @param meanMicros the mean cost of the existing paths
+     * @param lost the share of pairs without a path
      */
     record Paths(double meanMicros, double lost) {}
 
-    /** Paths between the {@code first} ones at this moment, over whomever they lead. */
+    /** Returns the current paths between the first {@code first} members, which may pass through any member. */
     static Paths paths(LocalOverlay overlay, List<Node> members, int first) {
         long[][] cost = costs(overlay, members);
         long sum = 0;

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes known by names: the name server is away at times, gives addresses where nobody is, and others than before. */
+/**
+ * Tests nodes that are known by host name while the name server is down, returns dead addresses, or changes its
+ * answers.
+ */
 @Timeout(600)
 class NamedNodesTest {
     private static final Duration LONG = Await.DEADLINE;
@@ -101,7 +104,10 @@ class NamedNodesTest {
         }
     }
 
-    /** A member comes whose name cannot be looked up: the others try with each ping. */
+    /**
+     * Adds a member whose name does not resolve, which the others retry with each ping, and checks that this blocks no
+     * node.
+     */
     private static void nobodyWaitsForIt(LocalOverlay overlay) throws Exception {
         Node unknown =
                 overlay.start(overlay.settings(4).withAdvertised(List.of(named("four.example", overlay.endpoint(4)))));
@@ -122,7 +128,9 @@ class NamedNodesTest {
         overlay.crash(unknown);
     }
 
-    /** It knows its bootstrap by name alone, but others from its former life. */
+    /**
+     * Restarts a node that knows its bootstrap node only by name, so that it must rejoin through its stored members.
+     */
     private static void restartsWithoutIt(LocalOverlay overlay, Node node) throws Exception {
         overlay.crash(node);
         overlay.start(node.settings());

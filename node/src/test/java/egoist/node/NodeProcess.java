@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A node in a process of its own, started by the command line and asked over HTTP, as an operator would. */
+/** A node in its own process, started from the command line and queried over HTTP, as an operator would. */
 final class NodeProcess implements AutoCloseable {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
-    /** Of the Java nodes run on. */
+    /** The JVM options of node processes. */
     static final List<String> OPTIONS = List.of(
             "-Xms8m",
             "-Xmn4m",
@@ -47,14 +47,14 @@ final class NodeProcess implements AutoCloseable {
     private @Nullable Process process;
 
     /**
-     * Where a node runs.
+     * The location of a node.
      *
      * @param host its address in the overlay
-     * @param api where its pages are reached, host:port
-     * @param inside command it is started through, to run elsewhere than here; empty here
+     * @param api the address of its API, as host:port
+     * @param inside the command prefix that runs it in another namespace, or empty
      */
     record Place(String host, String api, List<String> inside) {
-        /** A loopback address of its own. */
+        /** Returns a location with a dedicated loopback address. */
         static Place local(int net, int number) {
             String host = "127." + net + ".0." + (number + 1);
             return new Place(host, host + ":" + Loopback.PAGES, List.of());
@@ -66,25 +66,29 @@ final class NodeProcess implements AutoCloseable {
     }
 
     /**
-     * @param number 0 for the bootstrap
-     * @param net second byte of its loopback address
+     * Prepares a node process.
+     *
+     * @param number 0 for the bootstrap node
+     * @param net the second byte of its loopback address
      */
     NodeProcess(int number, int net, int degree, Path directory) throws IOException {
         this(number, net, degree, directory, PLAIN);
     }
 
     /**
-     * The same with Java started in that way.
+     * Prepares a node process with a particular JVM setup.
      *
-     * @param java of {@link #OPTIONS}
+     * @param java the JVM setup, based on {@link #OPTIONS}
      */
     NodeProcess(int number, int net, int degree, Path directory, QuickStart java) throws IOException {
         this(number, Place.local(net, number), Place.local(net, 0).address(), degree, directory, java);
     }
 
     /**
-     * @param number 0 for the bootstrap
-     * @param bootstrap its address, host:port
+     * Prepares a node process at a given location.
+     *
+     * @param number 0 for the bootstrap node
+     * @param bootstrap the bootstrap node's address, as host:port
      */
     NodeProcess(int number, Place place, String bootstrap, int degree, Path directory) throws IOException {
         this(number, place, bootstrap, degree, directory, PLAIN);
@@ -118,18 +122,18 @@ final class NodeProcess implements AutoCloseable {
         set("api.remote", Boolean.toString(!place.api().startsWith("127.")));
     }
 
-    /** The same with a setting of its own; before it is started. */
+    /** Adds a setting. Must be called before the process is started. */
     NodeProcess with(String key, String value) {
         set(key, value);
         return this;
     }
 
-    /** Where its pages are, host:port. */
+    /** Returns the address of the node's API, as host:port. */
     String api() {
         return place.api();
     }
 
-    /** The Java of this process. */
+    /** Returns the path of this process's {@code java} executable. */
     static String java() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
@@ -164,14 +168,14 @@ final class NodeProcess implements AutoCloseable {
         return process != null && running().isAlive();
     }
 
-    /** Sends it a signal, like {@code KILL} or {@code STOP}. */
+    /** Sends the process a signal, such as {@code KILL} or {@code STOP}. */
     void signal(String signal) throws IOException, InterruptedException {
         new ProcessBuilder("kill", "-" + signal, Long.toString(running().pid()))
                 .start()
                 .waitFor();
     }
 
-    /** Waits until it has ended; its exit code. */
+    /** Waits for the process to exit and returns its exit code. */
     int awaitEnd(int seconds) throws InterruptedException {
         if (!running().waitFor(seconds, TimeUnit.SECONDS)) {
             throw new AssertionError(name + " goes on after " + seconds + " s\n" + tail());
@@ -179,14 +183,14 @@ final class NodeProcess implements AutoCloseable {
         return running().exitValue();
     }
 
-    /** The answer of its API, or null if it does not give one. */
+    /** Returns a JSON document from the node's API, or null if the node does not respond. */
     @Nullable
     JsonNode get(String page) {
         String text = text(page);
         return text == null ? null : JsonMapper.shared().readTree(text);
     }
 
-    /** The same as it comes. */
+    /** Returns the raw body of an API response, or null if the node does not respond. */
     @Nullable
     String text(String page) {
         try {
@@ -209,7 +213,7 @@ final class NodeProcess implements AutoCloseable {
         return status != null && status.path("ready").asBoolean();
     }
 
-    /** Members it knows by name, and the state of each. */
+    /** Returns the state of each member known to the node, by name. */
     Map<String, String> members() {
         Map<String, String> members = new TreeMap<>();
         JsonNode document = get("/v1/members");
@@ -227,7 +231,7 @@ final class NodeProcess implements AutoCloseable {
                 .count();
     }
 
-    /** Whether it has a link to a node of that name. */
+    /** Returns whether the node has a link to the named node. */
     boolean linkedTo(String other) {
         JsonNode document = get("/v1/neighbors");
         if (document == null) {
@@ -242,7 +246,7 @@ final class NodeProcess implements AutoCloseable {
         return false;
     }
 
-    /** Names along the path it would take to a node of that name; empty where it has none. */
+    /** Returns the names along the node's best path to the named node, or an empty list if there is no path. */
     List<String> path(String to) {
         List<String> names = new ArrayList<>();
         JsonNode document = get("/v1/path?to=" + to);
@@ -252,7 +256,7 @@ final class NodeProcess implements AutoCloseable {
         return names;
     }
 
-    /** The last lines of its log. */
+    /** Returns the last lines of the node's log. */
     String tail() {
         try {
             List<String> lines = Files.readAllLines(log);

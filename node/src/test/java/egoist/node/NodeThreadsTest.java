@@ -63,7 +63,7 @@ class NodeThreadsTest {
         assertEquals(1, counted("thread-failed"));
     }
 
-    /** By its class, because Java 17 cannot be asked. */
+    /** Checks the thread's class name, because Java 17 has no {@code Thread.isVirtual}. */
     @Test
     void tasksHaveVirtualThreadsWhereThoseHoldUpNobody() throws Exception {
         CompletableFuture<String> ranOn = new CompletableFuture<>();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node whose links a policy of its operator's own chooses: the file that a scenario names too. */
+/** Tests a node that runs a user's policy from a Java file, the same kind of file that a scenario accepts. */
 @Timeout(600)
 class OwnPolicyTest {
     private static final String ASKED = "egoist.test.own-policy";

@@ -6,7 +6,7 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** Nodes in processes of their own: waits for what they are to agree on, and draws who is hit. */
+/** A group of node processes, with helpers that wait for them to converge and that pick random victims. */
 final class Processes implements AutoCloseable {
     final List<NodeProcess> members = new ArrayList<>();
     private final List<NodeProcess> all = new ArrayList<>();
@@ -21,7 +21,7 @@ final class Processes implements AutoCloseable {
         System.out.println("seed " + seed);
     }
 
-    /** The first is the bootstrap and no member. */
+    /** Adds a process. The first one added is the bootstrap node and not a member. */
     void add(NodeProcess process) {
         if (!all.isEmpty()) {
             members.add(process);
@@ -57,12 +57,12 @@ final class Processes implements AutoCloseable {
         return members.stream().filter(NodeProcess::isAlive).toList();
     }
 
-    /** Waits until all that live are ready and know of each other. */
+    /** Waits until all running members are ready and know each other. */
     void whole(String what, int boundSeconds) throws Exception {
         whole(what, boundSeconds, living());
     }
 
-    /** Waits until these are ready and know of each other, and of nobody else. */
+    /** Waits until these members are ready and see exactly each other as alive. */
     void whole(String what, int boundSeconds, List<NodeProcess> these) throws Exception {
         await(what, boundSeconds, () -> these.stream().allMatch(node -> node.alive() == these.size() && node.ready()));
     }
@@ -76,7 +76,7 @@ final class Processes implements AutoCloseable {
         return victims;
     }
 
-    /** Waits until no other has a link to any of these. */
+    /** Waits until no other node has a link to any of the victims. */
     void unlinked(String what, int boundSeconds, List<NodeProcess> victims) throws Exception {
         List<NodeProcess> others = new ArrayList<>(living());
         others.removeAll(victims);

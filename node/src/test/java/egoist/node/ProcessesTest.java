@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Ten nodes, each a process of its own with the timers nodes really have, killed, stopped and restarted by signals. Who is hit
- * is drawn by {@code -Degoist.seed}. Times go to {@code target/live-processes.csv}.
+ * Kills, suspends and restarts ten node processes with default timers by signals. {@code -Degoist.seed} selects the
+ * victims, and the recovery times go to {@code target/live-processes.csv}.
  */
 @Tag("live")
 @Timeout(900)
@@ -71,7 +71,10 @@ class ProcessesTest {
         processes.whole("kill -9 of " + count + ": restarted and whole", 30);
     }
 
-    /** A process that stands still is routed around; when it goes on, it is back, and blames nobody for what it missed. */
+    /**
+     * Checks that others route around a suspended process, and that it rejoins on resuming without declaring others
+     * failed.
+     */
     private void stopped() throws Exception {
         NodeProcess victim = processes.victims(1).get(0);
         victim.signal("STOP");

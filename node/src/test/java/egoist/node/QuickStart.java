@@ -12,16 +12,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.spi.ToolProvider;
 
 /**
- * The class path of tests as the package has it: of jars only, with the archive of classes that {@code packaging/archive} makes
- * of it.
+ * The tests' class path as the package has it: only jars, with the class data sharing archive that
+ * {@code packaging/archive} builds.
  *
- * @param options of Java, the archive among them
+ * @param options the JVM options, including the archive
  * @param classPath the jars
  */
 record QuickStart(List<String> options, String classPath) {
     private static final int MINUTES = 3;
 
-    /** @param options of Java that the archive and those who use it share */
+    /**
+     * Builds the jars and the archive.
+     *
+     * @param options the JVM options used both to create and to use the archive
+     */
     static QuickStart make(Path directory, String java, List<String> options) throws Exception {
         String classPath = jars(directory);
         Path archive = directory.resolve("classes.jsa");
@@ -45,20 +49,20 @@ record QuickStart(List<String> options, String classPath) {
         return new QuickStart(quick, classPath);
     }
 
-    /** Without an archive. */
+    /** Builds the jars without an archive. */
     static QuickStart plain(Path directory) {
         return new QuickStart(NodeProcess.OPTIONS, jars(directory));
     }
 
     /**
-     * The class path of tests, with a jar in place of each folder: classes of folders cannot be archived, nor loaded when no file can be
-     * opened.
+     * Returns the tests' class path with each directory packed into a jar. Classes in directories can neither be
+     * archived nor be loaded when no file descriptor is left.
      */
     private static String jars(Path directory) {
         List<String> jars = new ArrayList<>();
         for (String entry : ClassPath.text().split(File.pathSeparator)) {
             if (entry.isEmpty()) {
-                continue; // not the folder this runs in
+                continue; // an empty entry would mean the working directory
             }
             if (Files.isDirectory(Path.of(entry))) {
                 Path jar = directory.resolve("classes" + jars.size() + ".jar");

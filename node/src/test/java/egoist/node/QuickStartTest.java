@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The archive of classes that packages and the launcher make. */
+/** Tests the class data sharing archive that the packages and the launcher create. */
 class QuickStartTest {
     @TempDir
     private Path directory;

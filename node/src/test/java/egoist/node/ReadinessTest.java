@@ -6,7 +6,7 @@ import egoist.protocol.PeerStatus;
 import egoist.protocol.overlay.Wiring;
 import org.junit.jupiter.api.Test;
 
-/** One member after the other has trouble; the node that is watched has none. */
+/** Tests the readiness of a healthy node while other members fail. */
 class ReadinessTest {
     private static final int[] NONE = {};
     private static final int DEGREE = 3;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that are refused say by whom and why, and ask ever less often; nobody else stops being ready for them. */
+/** A refused node reports which node refused it and why, and backs off. Other nodes stay ready. */
 @Timeout(600)
 class RefusalTest {
     private static final Duration LONG = Await.DEADLINE;
@@ -96,7 +96,7 @@ class RefusalTest {
         }
     }
 
-    /** Calls that came to something. */
+    /** Returns the number of handshakes attempted, excluding dials skipped during a back-off. */
     private static long attempts(Node node) {
         return node.traffic().handshakes().entrySet().stream()
                 .filter(entry -> !entry.getKey().equals("left-alone"))
@@ -104,7 +104,7 @@ class RefusalTest {
                 .sum();
     }
 
-    /** Of three members one crashes, and comes back; one more is there whom nobody can call. */
+    /** One of three members crashes and returns, and a fourth cannot be dialled. */
     @Test
     @Tag("live")
     void othersStayReady() throws Exception {

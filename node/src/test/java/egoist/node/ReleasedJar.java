@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The node of a released version, built once from the project's history. {@code -Degoist.released.COMMIT=JAR} names a built one. */
+/**
+ * Builds the node jar of a released version once from the Git history. {@code -Degoist.released.COMMIT=JAR} supplies a
+ * prebuilt one.
+ */
 final class ReleasedJar {
     private ReleasedJar() {}
 

@@ -48,7 +48,7 @@ class ReleasedNodesTest {
             }
             processes.startAll();
             processes.whole("all joined", 60);
-            // With two links each among three others every node has one to the other version.
+            // With two links among three other nodes, every node has a link to the other version.
             processes.await(
                     "everybody's links are announced to everybody",
                     60,
@@ -92,7 +92,7 @@ class ReleasedNodesTest {
         return measured == MEMBERS - 1;
     }
 
-    /** A released node would hang up on a leg, and count that: nobody begins one. */
+    /** A released node would reject a stream connection and count it, so none may be attempted. */
     @Test
     void releasedNodesAreNeverAskedToCarryStreams() throws Exception {
         Times times = new Times("streams beside a released node", directory.resolve("times.csv"));
@@ -113,7 +113,7 @@ class ReleasedNodesTest {
             assertFalse(echoes(toReleased));
             JsonNode failures = entry.get("/v1/streams").path("failures");
             assertTrue(failures.toString().contains("p2 carries no streams"), failures.toString());
-            Thread.sleep(3000); // in which relays are looked for
+            Thread.sleep(3000); // long enough for a search for relays
             JsonNode rejected = released.get("/v1/status").path("traffic").path("rejected");
             assertFalse(rejected.has("not-tls"), rejected.toString());
         }

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a real node tells Prometheus about its decisions. */
+/** Tests the Prometheus metrics of a real node's rewiring decisions. */
 class RewireMetricsTest {
     private static final String NAME = "egoist_rewire_seconds_";
 

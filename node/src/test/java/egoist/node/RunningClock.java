@@ -5,12 +5,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Time without the standstills of this process, as a node's deadlines count it. The load of a machine does not tell of a
- * collector's pause, or of a host that takes the processors away.
+ * A clock that excludes stalls of this process, as a node's deadlines do. The load average does not reveal garbage
+ * collection pauses or CPU time taken by a hypervisor.
  */
 public final class RunningClock implements AutoCloseable {
     private static final long LOOK_MILLIS = 10;
-    /** The rest of a longer time between two looks is a standstill. */
+    /** The longest interval between two polls that counts in full; any excess is a stall. */
     private static final long MOST_NANOS = TimeUnit.MILLISECONDS.toNanos(2 * LOOK_MILLIS);
 
     private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor();
@@ -21,7 +21,7 @@ public final class RunningClock implements AutoCloseable {
         var unused = looks.scheduleWithFixedDelay(this::millis, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** How long the process has run since this clock was made. */
+    /** Returns the milliseconds for which the process has run since this clock was created. */
     public synchronized long millis() {
         long now = System.nanoTime();
         ranNanos += Math.min(now - lookedNanos, MOST_NANOS);

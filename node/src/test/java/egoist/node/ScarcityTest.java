@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node in a process of its own to which the system denies threads or descriptors for a while. */
+/** Tests a node process that temporarily runs out of threads or file descriptors. */
 @Timeout(120)
 @Tag("live")
 class ScarcityTest {
     private static final Path PIDS = Path.of("/sys/fs/cgroup/pids");
     private static final int NET = 83;
     private static final int CALLERS = 12;
-    /** The first Java on which a node's tasks are virtual threads. */
+    /** The first Java version on which a node's tasks use virtual threads. */
     private static final int VIRTUAL_VERSION = 24;
 
     @TempDir
@@ -63,7 +63,7 @@ class ScarcityTest {
         return socket;
     }
 
-    /** Whether a caller that speaks no TLS is hung up on at once, which takes a thread and a descriptor. */
+    /** Returns whether the node promptly closes a non-TLS connection, which requires a thread and a descriptor. */
     private static boolean servesCallers() {
         try (Socket socket = call()) {
             socket.setSoTimeout(2000);
@@ -72,11 +72,11 @@ class ScarcityTest {
         } catch (SocketTimeoutException e) {
             return false;
         } catch (IOException e) {
-            return true; // reset: hung up on as well
+            return true; // a reset counts as closed too
         }
     }
 
-    /** Callers that say nothing, for two seconds. */
+    /** Holds several silent connections open for two seconds. */
     private static void crowd() throws Exception {
         List<Socket> callers = new ArrayList<>();
         for (int i = 0; i < CALLERS; i++) {
@@ -104,7 +104,7 @@ class ScarcityTest {
                 .count();
     }
 
-    /** Hundredths of a second for which the thread that accepts readers of the pages has used a processor. */
+    /** Returns the CPU time of the API's accepting thread, in hundredths of a second. */
     private static long pageTicks() throws IOException {
         try (var threads = Files.list(Path.of("/proc/" + node.pid() + "/task"))) {
             Path thread =
@@ -119,7 +119,7 @@ class ScarcityTest {
         try {
             return Files.readString(thread.resolve("comm")).startsWith("HTTP-Dispatche");
         } catch (IOException e) {
-            return false; // it has ended
+            return false; // the thread has exited
         }
     }
 
@@ -168,7 +168,8 @@ class ScarcityTest {
             crowd();
             Files.writeString(group.resolve("pids.max"), "max");
             await("an answer", ScarcityTest::servesCallers);
-            int refused = Runtime.version().feature() < VIRTUAL_VERSION ? 1 : 0; // callers of virtual threads need none
+            // with virtual threads, a connection needs no system thread
+            int refused = Runtime.version().feature() < VIRTUAL_VERSION ? 1 : 0;
             assertEquals(refused, Math.min(1, counted("no-thread")), node.tail());
             assertEquals(refused, logged("no-thread"), node.tail());
             assertEquals("ok\n", node.text("/healthz"));

@@ -8,12 +8,15 @@ import java.util.function.BiPredicate;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingStream;
 
-/** What this process writes to TCP sockets, as the JDK's Flight Recorder sees it a second later: bytes above TCP, TLS and its handshakes included. */
+/**
+ * Counts the bytes that this process writes to TCP sockets, including TLS overhead, using the Flight Recorder. The
+ * counts lag by about a second.
+ */
 final class SentBytes implements AutoCloseable {
     private final RecordingStream events = new RecordingStream();
     private final Map<Writer, LongAdder> sums = new ConcurrentHashMap<>();
 
-    /** @param address at the other end */
+    /** A thread that writes to a remote address. */
     private record Writer(String thread, String address) {}
 
     SentBytes() {
@@ -30,7 +33,7 @@ final class SentBytes implements AutoCloseable {
                 .add(event.getLong("bytesWritten"));
     }
 
-    /** The sum so far of the writers that fit, by thread and address at the other end. */
+    /** Returns the total bytes of the writers whose thread name and remote address match. */
     long of(BiPredicate<String, String> fits) {
         return sums.entrySet().stream()
                 .filter(one -> fits.test(one.getKey().thread, one.getKey().address))

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes reached at several addresses, of which some do not work, or lead to another node. */
+/** Tests nodes that advertise several addresses, some of which are dead or lead to another node. */
 @Timeout(600)
 class SeveralAddressesTest {
     private static final Duration LONG = Await.DEADLINE;

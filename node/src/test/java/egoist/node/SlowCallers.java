@@ -5,11 +5,11 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Strangers that call every node and say one byte at a time. */
+/** Unauthenticated clients that connect to every node and send one byte at a time. */
 final class SlowCallers implements AutoCloseable {
     private static final int CALLS = 3;
     private static final long BYTE_MILLIS = 400;
-    /** How a TLS handshake begins. */
+    /** The first bytes of a TLS handshake. */
     private static final byte[] BEGINNING = {0x16, 0x03, 0x01, 0x02, 0x00, 0x01, 0x00};
 
     private final List<Endpoint> targets;
@@ -46,7 +46,7 @@ final class SlowCallers implements AutoCloseable {
                 try {
                     open.add(new Socket(target.host(), target.port()));
                 } catch (IOException e) {
-                    return; // that node takes no more: what it should do
+                    return; // the node refuses further connections, as it should
                 }
             }
         }
@@ -66,7 +66,7 @@ final class SlowCallers implements AutoCloseable {
             try {
                 socket.close();
             } catch (IOException e) {
-                // Gone either way.
+                // The socket is unusable either way.
             }
         }
         open.clear();

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Twenty nodes with the timers nodes really have, one of them leaving and coming back every half minute: what they hold stays
- * the same. {@code -Degoist.soak.minutes} long, 4 by default; a sample a minute goes to {@code target/soak.csv}.
+ * Checks that the resource use of twenty nodes with default timers stays constant while one restarts every 30 s. Runs
+ * for {@code -Degoist.soak.minutes} (4) and writes one sample a minute to {@code target/soak.csv}.
  */
 @Tag("live")
 class SoakTest {
@@ -23,7 +23,10 @@ class SoakTest {
     private static final int MINUTES = Integer.getInteger("egoist.soak.minutes", 4);
     private static final long SEED = Long.getLong("egoist.seed", 1);
     private static final int RESTARTS_A_MINUTE = 2;
-    /** What loads lazily is there by then, and in a long run each node has had connections to nearly all others. */
+    /**
+     * The warm-up in minutes, after which lazy initialisation is done and, in a long run, nearly all pairs have been
+     * connected.
+     */
     private static final int WARM = Math.max(2, MINUTES / 6);
 
     @TempDir

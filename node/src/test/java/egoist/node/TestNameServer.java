@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Answers the nodes of a test in the place of a name server, changes its mind, and keeps all who ask waiting while it is away. */
+/** A fake name server for in-process nodes. Its answers can change, and lookups block while it is down. */
 final class TestNameServer {
     private final Map<String, List<String>> addresses = new ConcurrentHashMap<>();
     private boolean away;
 
-    /** That host has these addresses from now on. */
+    /** Sets the addresses of a host. */
     void tell(String host, String... addresses) {
         this.addresses.put(host, List.of(addresses));
     }

@@ -8,14 +8,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A server of this test on loopback that does one thing with each connection, on a thread of its own. */
+/** A loopback test server that handles each connection on its own thread. */
 final class TestService implements AutoCloseable {
     private final ServerSocket server;
     private final Work work;
     final AtomicInteger served = new AtomicInteger();
     final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
-    /** What is done with a connection, which is closed afterwards. */
+    /** Handles one connection, which is closed afterwards. */
     interface Work {
         void serve(Socket socket) throws IOException;
 
@@ -56,7 +56,7 @@ final class TestService implements AutoCloseable {
                 start(() -> serve(socket));
             }
         } catch (IOException e) {
-            // Closed.
+            // The server socket was closed.
         }
     }
 
@@ -64,7 +64,7 @@ final class TestService implements AutoCloseable {
         try (socket) {
             work.serve(socket);
         } catch (IOException e) {
-            // The other end is gone.
+            // The client has disconnected.
         } finally {
             open.remove(socket);
         }

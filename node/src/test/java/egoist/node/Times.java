@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** How long things took a live overlay, against what they may take; printed as they come and kept in a CSV. */
+/** Records how long a live overlay took for each step and the allowed bound, on standard output and in a CSV file. */
 final class Times {
-    /** By how much bounds are stretched on a machine that has other things to do; {@code -Degoist.patience}. */
+    /** The factor that extends all bounds on a busy machine, set by {@code -Degoist.patience}. */
     static final int PATIENCE = Integer.getInteger("egoist.patience", 1);
 
-    /** What that many milliseconds on a machine with nothing else to do may be on this one, by the tasks that wait for each processor. */
+    /** Scales a time bound for an idle machine by this machine's load per processor. */
     static long here(long millis) {
         OperatingSystemMXBean machine = ManagementFactory.getOperatingSystemMXBean();
         double tasks = machine.getSystemLoadAverage() / machine.getAvailableProcessors();
@@ -30,7 +30,7 @@ final class Times {
         this.file = file;
     }
 
-    /** Notes one; the wait itself has failed where the bound was missed. */
+    /** Records a time. It does not check the bound, because the preceding wait has already done so. */
     void note(String what, long millis, int boundSeconds) throws IOException {
         rows.add(String.format(Locale.ROOT, "%s,%s,%.2f,%d", setting, what, millis / 1000.0, boundSeconds));
         System.out.println(rows.get(rows.size() - 1));

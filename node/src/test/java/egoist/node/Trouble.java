@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** What happens to machines that nobody looks after. Each trouble begins, lasts for some seconds, and is over. */
+/** The failures that can be injected into an unattended node. Each lasts for some seconds and then ends. */
 enum Trouble {
-    /** The process is killed; its service starts it again. */
+    /** The process is killed and then restarted, as a service manager would. */
     KILLED {
         @Override
         void begin(Scene scene) throws Exception {
@@ -26,7 +26,7 @@ enum Trouble {
             scene.victim().start();
         }
     },
-    /** It is told to end, as for an upgrade, and started again. */
+    /** The process is terminated gracefully and restarted, as for an upgrade. */
     RESTARTED {
         @Override
         void begin(Scene scene) throws Exception {
@@ -39,7 +39,7 @@ enum Trouble {
             scene.victim().start();
         }
     },
-    /** All its threads stand still while its clocks go on: a virtual machine without a processor. */
+    /** The process is stopped while its clocks keep running, like a virtual machine that gets no CPU time. */
     STOPPED {
         @Override
         void begin(Scene scene) throws Exception {
@@ -51,7 +51,7 @@ enum Trouble {
             scene.victim().signal("CONT");
         }
     },
-    /** The machine sleeps: its monotonic clock stands still as well. */
+    /** The machine is suspended, so its monotonic clock stops too. */
     SUSPENDED {
         @Override
         void begin(Scene scene) throws Exception {
@@ -64,7 +64,7 @@ enum Trouble {
             scene.victim().signal("CONT");
         }
     },
-    /** Somebody sets the clock wrong by an hour, and right again. */
+    /** The clock is set an hour ahead and later corrected. */
     CLOCK_SET {
         @Override
         void begin(Scene scene) throws Exception {
@@ -76,7 +76,7 @@ enum Trouble {
             scene.clocks(0, -3600);
         }
     },
-    /** Nothing gets to it or from it. */
+    /** All packets to and from the node are dropped. */
     CUT_OFF {
         @Override
         void begin(Scene scene) throws Exception {
@@ -93,7 +93,7 @@ enum Trouble {
             scene.restore();
         }
     },
-    /** One other does not hear it. */
+    /** The node's packets to one other node are dropped. */
     UNHEARD {
         @Override
         void begin(Scene scene) throws Exception {
@@ -105,7 +105,7 @@ enum Trouble {
             scene.restore();
         }
     },
-    /** A third of what it sends and is sent gets lost. */
+    /** 30% of the packets to and from the node are lost. */
     LOSSY {
         @Override
         void begin(Scene scene) throws Exception {
@@ -120,7 +120,7 @@ enum Trouble {
             scene.restore();
         }
     },
-    /** Half of the nodes do not reach the other half. */
+    /** The overlay is partitioned into two halves. */
     PARTITION {
         @Override
         void begin(Scene scene) throws Exception {
@@ -137,7 +137,7 @@ enum Trouble {
             scene.restore();
         }
     },
-    /** It may open no further file and no further connection. */
+    /** The process cannot open any more files or connections. */
     NO_DESCRIPTORS {
         @Override
         void begin(Scene scene) throws Exception {
@@ -152,7 +152,7 @@ enum Trouble {
             scene.limitDescriptors(4096);
         }
     },
-    /** The disk with its data is full. */
+    /** The disk with the node's data directory is full. */
     DISK_FULL {
         @Override
         void begin(Scene scene) throws Exception {
@@ -162,7 +162,7 @@ enum Trouble {
                     out.write(block);
                 }
             } catch (IOException e) {
-                return; // full
+                return; // the disk is now full
             }
         }
 
@@ -171,7 +171,7 @@ enum Trouble {
             Files.delete(scene.filler());
         }
     },
-    /** Its configuration is read again. */
+    /** The node reloads its configuration. */
     RELOADED {
         @Override
         void begin(Scene scene) throws Exception {
@@ -187,11 +187,11 @@ enum Trouble {
     abstract void end(Scene scene) throws Exception;
 
     /**
-     * Where a trouble happens.
+     * The setting of one injected failure.
      *
-     * @param number whom it hits
-     * @param other another node
-     * @param seconds how long it lasts
+     * @param number the affected node
+     * @param other a second node, for failures that involve two
+     * @param seconds the duration of the failure
      */
     record Scene(
             List<NodeProcess> all,
@@ -224,19 +224,22 @@ enum Trouble {
             return all.get(number);
         }
 
-        /** The clocks that {@code native/clocks.c} shows one process. */
+        /** Returns the file through which {@code native/clocks.c} controls a process's clocks. */
         static Path clocksOf(Path folder, int number) {
             return folder.resolve("clocks-" + number);
         }
 
-        /** Lets its monotonic clock have stood still for so long, and its wall clock be set ahead by so much, both more than before. */
+        /**
+         * Adds {@code slept} to the time for which the victim's monotonic clock has stopped, and {@code ahead} to the
+         * offset of its wall clock.
+         */
         void clocks(long slept, long ahead) throws IOException {
             Path file = clocksOf(folder, number);
             ByteBuffer now = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);
             now.putLong(0, now.getLong(0) + slept * 1_000_000_000L);
             now.putLong(8, now.getLong(8) + ahead * 1_000_000_000L);
             try (var channel = Files.newByteChannel(file, StandardOpenOption.WRITE)) {
-                channel.write(now.slice(0, 16)); // in place: it is mapped
+                channel.write(now.slice(0, 16)); // overwrite in place, because the file is memory-mapped
             }
         }
 

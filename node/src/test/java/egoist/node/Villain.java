@@ -17,9 +17,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 
 /**
- * The world of a node with good credentials that does everything at once, beside the lies of {@link Liar}: it passes on old
- * announcements again and again, floods its partners with requests and new announcements of its own, speaks in the name of others, and jumps
- * to huge numbers. It keeps doing so after it was shut out and let in again.
+ * The environment of a malicious node with valid credentials. In addition to the lies of {@link Liar}, it replays old
+ * announcements, floods its neighbours with requests and announcements, forges those of other nodes, and jumps to huge
+ * sequence numbers. It continues after a ban has expired.
  */
 final class Villain extends Liar {
     private static final int KEPT = 64;
@@ -32,7 +32,7 @@ final class Villain extends Liar {
     private final ArrayDeque<Announcement> old = new ArrayDeque<>();
     private final List<Integer> partners = new ArrayList<>();
     private long turns;
-    /** Bad messages sent so far, read by the test. */
+    /** The number of malicious messages sent so far. */
     final AtomicLong sins = new AtomicLong();
 
     Villain(Environment world) {
@@ -56,7 +56,7 @@ final class Villain extends Liar {
         super.send(to, message);
     }
 
-    /** With each wake-up one kind of misdeed, against all partners. */
+    /** Performs one kind of attack on all neighbours at each timer. */
     @Override
     public void wake(Timer timer, long delayMicros) {
         world.wake(timer, delayMicros);
@@ -85,7 +85,7 @@ final class Villain extends Liar {
         }
     }
 
-    /** Signed by its own key, as it has no other. */
+    /** Sends forged announcements of other nodes, signed with this node's own key. */
     private void forge(int to) {
         for (Announcement one : List.copyOf(heard.values())) {
             if (one.origin() != to) {

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One member with good credentials does everything bad at once, with slow strangers to help: the paths between the honest get longer by a
- * twentieth at most. The whole run writes {@code target/villain.csv}.
+ * Checks that paths between honest nodes lengthen by at most 5% when one admitted member runs every attack at once,
+ * helped by slow unauthenticated clients. The full run writes {@code target/malicious-node.csv}.
  */
 @Timeout(600)
 @Tag("live")
@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 class VillainTest {
     private static final double TOLERANCE = 1.05;
     /**
-     * Samples for which one honest node may be without in-links: an epoch. It waits so long if it is the villain's turn to link to
-     * it, or if the villain's invented link hides that it has none.
+     * The number of samples (one epoch) for which an honest node may lack incoming links. That happens when the
+     * malicious node is due to link to it, or hides the lack with an invented link.
      */
     private static final double ORPHANED_SAMPLES = 7;
 
@@ -119,7 +119,10 @@ class VillainTest {
         return sum;
     }
 
-    /** The honest whom no honest node links to: who announces a link to them, and for what the others hold them. */
+    /**
+     * Describes, for a failure message, each honest node without an honest incoming link: which nodes announce a link
+     * to it, and its state as others see it.
+     */
     private static String unlinked(List<Node> members, int honest) {
         StringBuilder text = new StringBuilder();
         for (Node lonely : members.subList(0, honest)) {
@@ -160,7 +163,7 @@ class VillainTest {
                 .orElse("?");
     }
 
-    /** Paths between all but the last node, in the mean. */
+    /** Returns the paths between all nodes but the last, averaged over several samples. */
     private static MeasuredDelays.Paths paths(LocalOverlay overlay, int nodes, int samples)
             throws InterruptedException {
         double micros = 0;

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The archive as somebody meets it who has nothing else of Egoist: unpacked, and started in a folder of their own. */
+/** Tests the release archive as a new user meets it: unpacked, and run from an unrelated folder. */
 class ArchiveIT {
     private static final Path ARCHIVES =
             Path.of("../../target").toAbsolutePath().normalize();
     private static final Pattern VERSIONED = Pattern.compile("^META-INF/versions/\\d+/");
 
-    /** What notices.txt says of libraries ends where the texts of licences begin. */
+    /** The line that separates the list of libraries in notices.txt from the licence texts. */
     private static final String TEXTS = "----";
 
     private static Path home = Path.of("");
@@ -42,7 +42,7 @@ class ArchiveIT {
     @BeforeAll
     static void unpack() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/bin/sh")), "the launcher is a shell script");
-        // Not in a temporary folder: the launcher goes on to speed up later starts after a command has ended.
+        // Not a temporary folder: the launcher keeps writing its start-up cache after a command has ended.
         Path parent = Files.createDirectories(Path.of("target/unpacked"));
         Path archive;
         try (Stream<Path> files = Files.list(ARCHIVES)) {
@@ -99,7 +99,7 @@ class ArchiveIT {
                 .contains("egoist"));
     }
 
-    /** Pages about the code itself lead into sources, which an archive has not. */
+    /** Links to source files are exempt, because the archive contains no sources. */
     @Test
     void pagesLeadToWhatIsThere() throws IOException {
         Pattern link = Pattern.compile("\\]\\((?!\\w+:)([^)#]+)[^)]*\\)");
@@ -121,7 +121,9 @@ class ArchiveIT {
         assertEquals(Set.of(), missing);
     }
 
-    /** Who builds it, where and when, is in no file: {@code .ci/twice} compares two builds whole. */
+    /**
+     * No file may reveal the build's user, path or time, because {@code .ci/twice} compares two builds byte for byte.
+     */
     @Test
     void modesAndTimesAreThoseOfAnyBuild() throws Exception {
         Pattern usual = Pattern.compile("(d|-)(rwxr-xr-x|rw-r--r--) +root/root +\\d+ 2026-01-01 00:00 .*");
@@ -149,7 +151,7 @@ class ArchiveIT {
         }
     }
 
-    /** A library that is added needs a line in notices.txt, with its licence. */
+    /** Every bundled library needs a line with its licence in notices.txt. */
     @Test
     void everyLibraryHasANotice() throws IOException {
         Set<String> notices = Files.readAllLines(home.resolve("notices.txt")).stream()

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a node announces on machines as they are found. */
+/** Tests which endpoints a node advertises on typical machine setups. */
 class OwnEndpointsTest {
     private static final Endpoint EVERYWHERE = new Endpoint("0.0.0.0", 61223);
 
-    /** A machine with these interfaces, the oldest first, and routes by the beginning of the address they lead to. */
+    /** A fake machine with interfaces, oldest first, and routes keyed by address prefix. */
     private static final class Machine implements LocalNetwork {
         private final Map<String, List<InetAddress>> cards = new LinkedHashMap<>();
         private final Map<String, String> routes = new LinkedHashMap<>();

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.helpers.NOPLogger;
 
-/** Rules from a file, on a node that reaches its own services. */
+/** Tests access rules from a configuration file, on a node that connects to its own services. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AccessTest implements NodeListener {
     private static final InetAddress HOST = InetAddress.getLoopbackAddress();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What operators hear of addresses that others cannot call. */
+/** Tests the warnings about addresses that other nodes cannot reach. */
 class AddressNotesTest {
     private static CommandRun check(String... arguments) {
         String[] all = new String[arguments.length + 3];

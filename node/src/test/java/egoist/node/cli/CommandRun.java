@@ -6,7 +6,7 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** One run of {@code egoist node}, within this process: its exit code and what it wrote. */
+/** The exit code and output of one in-process run of {@code egoist node}. */
 record CommandRun(int code, String out, String err) {
     static CommandRun of(String... arguments) {
         return with(Map.of(), arguments);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The first minute of {@code egoist node dev}. */
+/** Tests what a user sees in the first minute of {@code egoist node dev}. */
 @Tag("live")
 class DevCommandTest {
     private static final Pattern MAP = Pattern.compile("http://(127\\.0\\.0\\.1:[0-9]+)/");

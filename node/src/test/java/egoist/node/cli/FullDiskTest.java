@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A disk of its own, mounted where nobody else sees it, with room for nothing. */
+/** Runs a node on a full file system in a private mount namespace. */
 @Tag("live")
 class FullDiskTest {
     @TempDir

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code egoist node measurements}: the files it writes, and that an overlay answers it. */
+/** Tests the files that {@code egoist node measurements} writes, and the command against a real overlay. */
 class MeasurementsCommandTest {
     private static final Pattern PLACES = Pattern.compile("--api (127\\.0\\.0\\.1:[0-9]+) --token-file (\\S+)");
 
@@ -96,7 +96,7 @@ class MeasurementsCommandTest {
                 assertEquals("0.000", row[from]);
                 for (int to = 0; to < 4; to++) {
                     double trip = Double.parseDouble(row[to]);
-                    // Emulated are 30 to 250 ms; a busy machine adds to what is measured.
+                    // The emulated round trips are 30 to 250 ms; a busy machine adds to the measured ones.
                     assertTrue(from == to || (trip > 20 && trip < 2000), String.join("\n", rows));
                 }
             }

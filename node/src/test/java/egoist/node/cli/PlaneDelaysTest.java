@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The world of {@code egoist node dev} shows what an overlay is for. */
+/** Checks that the emulated delays of {@code egoist node dev} make some relayed paths faster than direct ones. */
 class PlaneDelaysTest {
     private final PlaneDelays delays = new PlaneDelays();
     /** The bootstrap and five nodes. */

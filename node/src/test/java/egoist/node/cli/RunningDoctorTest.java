@@ -18,12 +18,17 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code egoist node doctor} beside its node: the ports are that node's, and the line about relaying is of its round trips. */
+/**
+ * Tests {@code egoist node doctor} while the node is running: it must recognise the node's ports and report the gain
+ * from relaying.
+ */
 class RunningDoctorTest {
     @TempDir
     private Path folder;
 
-    /** Link costs in microseconds, half of the round trips: n0 to n1, n0 to n2, and n1 to n2. */
+    /**
+     * Runs the doctor with these link costs in microseconds (half the round trips): n0 to n1, n0 to n2, and n1 to n2.
+     */
     private String examined(long first, long second, long between) throws IOException {
         FakeNode node = new FakeNode(3);
         node.measured(new Measurements(
@@ -59,7 +64,7 @@ class RunningDoctorTest {
 
     @Test
     void orThatItWouldGainNothing() throws IOException {
-        String found = examined(22_000, 10_000, 10_000); // 3.5 ms would be too little
+        String found = examined(22_000, 10_000, 10_000); // a gain of 3.5 ms is below the threshold
         assertTrue(found.contains("nothing: the direct route is best to all 2 members"), found);
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node started as systemd starts it, with a tool in the place of systemd's that notes what it is told. */
+/** Starts a node as systemd does, with a fake {@code systemd-notify} that records its arguments. */
 @Timeout(600)
 class StartNoticeTest {
     @TempDir

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What keeps a node from starting is the same to a check, and ends with the code that keeps systemd from trying again. */
+/**
+ * A problem that prevents startup must also fail {@code config check}, and must exit with the code that stops systemd
+ * from retrying.
+ */
 @Timeout(600)
 class StartRefusalsTest {
     @TempDir
@@ -91,7 +94,7 @@ class StartRefusalsTest {
             while (trialFolders().isEmpty()) {
                 assertFalse(process.waitFor(5, TimeUnit.MILLISECONDS));
             }
-            process.toHandle().destroy(); // which leaves its output open
+            process.toHandle().destroy(); // unlike Process.destroy, this leaves the output stream open
             assertTrue(lines.lines().noneMatch(line -> line.contains("live map")));
             assertTrue(process.waitFor(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS));
         }

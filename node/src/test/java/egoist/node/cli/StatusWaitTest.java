@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** {@code status --wait}. */
+/** Tests {@code status --wait}. */
 class StatusWaitTest {
     private final StringWriter err = new StringWriter();
 
@@ -37,7 +37,7 @@ class StatusWaitTest {
                 err.toString());
     }
 
-    /** A node has room for some dozen connections: 150 looks in a minute once took all of them. */
+    /** The API accepts only a few dozen connections, so polling must reuse one. */
     @Test
     void whoWaitsForReadinessTakesOneConnection() throws Exception {
         AtomicInteger connections = new AtomicInteger();
@@ -54,7 +54,7 @@ class StatusWaitTest {
         assertEquals(1, connections.get());
     }
 
-    /** Answers each request on each connection, one connection after the other, that it is not ready. */
+    /** Answers every request with "not ready", serving one connection at a time. */
     private static void answerUnready(ServerSocket server, AtomicInteger connections, AtomicInteger requests) {
         String body = "{\"version\":1,\"ready\":false}";
         String answer = "HTTP/1.1 200 OK\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;

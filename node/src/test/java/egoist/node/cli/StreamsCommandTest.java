@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What people read about a stream that takes a detour. */
+/** Tests what the commands print about a relayed stream. */
 class StreamsCommandTest {
     @TempDir
     private Path folder;
@@ -78,7 +78,7 @@ class StreamsCommandTest {
                 why.toString());
     }
 
-    /** What WireGuard, HAProxy or {@code ip route} need to follow a change of way. */
+    /** Tools such as WireGuard, HAProxy or {@code ip route} need these addresses to follow a route change. */
     @Test
     void routesTellWhereEntryRelayAndExitAre() {
         assertTrue(told("routes").get(2).endsWith(" | by n4"), told("routes").toString());

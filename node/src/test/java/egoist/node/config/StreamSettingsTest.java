@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Streams are set in the file, by variables and by flags alike. */
+/** Stream rules can be set equally in the file, by environment variables and by flags. */
 class StreamSettingsTest {
     @TempDir
     private Path directory;

@@ -20,12 +20,12 @@ final class Clocks {
         this.file = file;
     }
 
-    /** Why clocks cannot be set here, or nothing if they can be. */
+    /** Returns the missing prerequisite for controlling clocks, if any. */
     static Optional<String> missing() {
         return Files.exists(SOURCE) ? Optional.empty() : Optional.of("there is no " + SOURCE);
     }
 
-    /** Gives a node that is not started yet clocks of its own. */
+    /** Gives a node controllable clocks. Must be called before the node is started. */
     static Clocks of(HostNode node, Path directory) throws IOException, InterruptedException {
         Path library = directory.resolve("clocks.so");
         if (!Files.exists(library)) {
@@ -37,10 +37,10 @@ final class Clocks {
     }
 
     /**
-     * Writes into the file its process has mapped.
+     * Sets the clocks through the file that the process has memory-mapped.
      *
-     * @param slept for how long the machine has slept in all
-     * @param ahead by how much its date is ahead of the true time
+     * @param slept the total time for which the machine has been suspended
+     * @param ahead the offset of its wall clock from the real time
      */
     void set(Duration slept, Duration ahead) throws IOException {
         ByteBuffer both = ByteBuffer.allocate(16).order(ByteOrder.LITTLE_ENDIAN);

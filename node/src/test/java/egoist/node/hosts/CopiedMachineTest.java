@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody copies a machine while its node runs, and starts the copy. */
+/** Starts a clone of a machine whose node is still running. */
 @Tag("live")
 @Timeout(300)
 class CopiedMachineTest {
     private static final int JOINING = 90;
     private static final int WATCHED = 40;
-    /** After 1, 2, 4, 8 and 16 s, and the first. */
+    /** The maximum number of dials: the first, and the retries after 1, 2, 4, 8 and 16 s, with one to spare. */
     private static final int MOST_CALLS = 7;
 
     @TempDir

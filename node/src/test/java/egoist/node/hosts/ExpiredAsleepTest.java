@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A machine sleeps for so long that its certificate ends. */
+/** Suspends a machine until its certificate has expired. */
 @Tag("live")
 @Timeout(300)
 class ExpiredAsleepTest {
     private static final int JOINING = 90;
     private static final int SOON = 30;
-    /** The test sleeps less than the clocks say. */
+    /** The suspension as the node's clocks show it. The real pause is much shorter. */
     private static final Duration DAYS = Duration.ofDays(3);
 
     private static final Duration SLEEP = Duration.ofSeconds(20);
@@ -58,7 +58,9 @@ class ExpiredAsleepTest {
                 .with("security.truststore", keys + "/ca.crt");
     }
 
-    /** Links with all come with the next epoch. */
+    /**
+     * Returns whether the node has a link with any of the others. The remaining links come only with the next epoch.
+     */
     private static boolean linked(HostNode node, List<HostNode> others) throws Exception {
         for (HostNode other : others) {
             if (node.linkedWith(other.name)) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A node in a process of its own on one of the {@link Hosts}, asked through its pages. */
+/** A node process on one of the {@link Hosts}, queried through its HTTP API. */
 final class HostNode implements AutoCloseable {
     private static final int DESCRIPTORS = 1024;
     private static final String PAGES = "127.0.0.1:61224";
@@ -38,7 +38,7 @@ final class HostNode implements AutoCloseable {
         with("data-dir", name);
     }
 
-    /** The beginning of a command that runs a program of this class path on that machine. */
+    /** Returns the start of a command that runs a class from this class path on a host. */
     static List<String> java(String host, Class<?> program) {
         return new ArrayList<>(List.of(
                 "ip",
@@ -62,7 +62,7 @@ final class HostNode implements AutoCloseable {
                         .toList());
     }
 
-    /** The same with a setting of its own; before it is started. */
+    /** Adds a setting. Must be called before the node is started. */
     HostNode with(String key, String value) {
         command.add("--set");
         command.add(key + "=" + value);
@@ -91,7 +91,10 @@ final class HostNode implements AutoCloseable {
         Hosts.run("kill", "-" + signal, Long.toString(process.pid()));
     }
 
-    /** It may have so many more files and connections open than now, or any number for a negative one. */
+    /**
+     * Limits the process to this many file descriptors beyond those now open. A negative number restores the normal
+     * limit.
+     */
     void limitDescriptors(int more) throws IOException, InterruptedException {
         try (Stream<Path> open = Files.list(Path.of("/proc/" + process.pid() + "/fd"))) {
             long most = more < 0 ? DESCRIPTORS : open.count() + more;
@@ -103,7 +106,7 @@ final class HostNode implements AutoCloseable {
         return Files.exists(log) ? Files.readString(log) : "";
     }
 
-    /** Its answer, or an empty document if it gives none. */
+    /** Returns a JSON document from the node's API, or an empty document if the node does not respond. */
     JsonNode get(String page) throws InterruptedException {
         try {
             return JsonMapper.shared().readTree(Hosts.in(host, "curl", "-s", "-m", "5", "http://" + pages + page));
@@ -112,7 +115,7 @@ final class HostNode implements AutoCloseable {
         }
     }
 
-    /** What its page for Prometheus says under that name and these labels; 0 where it has none of them. */
+    /** Returns the value of a Prometheus series, given by name and labels, or 0 if the node does not export it. */
     double metric(String series) throws IOException, InterruptedException {
         return Hosts.in(host, "curl", "-s", "-m", "5", "http://" + pages + "/metrics")
                 .lines()
@@ -125,12 +128,12 @@ final class HostNode implements AutoCloseable {
         return get("/v1/status").path("ready").asBoolean(false);
     }
 
-    /** The first address it tells others. */
+    /** Returns the node's first advertised address. */
     String address() throws InterruptedException {
         return get("/v1/status").path("advertise").asString("");
     }
 
-    /** How it reaches the members it holds for alive: {@code udp}, {@code tcp} or {@code none}, by their names. */
+    /** Returns how the node probes each live member, by name: {@code udp}, {@code tcp} or {@code none}. */
     Map<String, String> reached() throws InterruptedException {
         Map<String, String> reached = new TreeMap<>();
         for (JsonNode member : get("/v1/members").path("members")) {
@@ -143,7 +146,7 @@ final class HostNode implements AutoCloseable {
         return reached;
     }
 
-    /** The state in which it holds the node of that name; empty where it knows none. */
+    /** Returns the named member's state as this node sees it, or an empty string if the member is unknown. */
     String state(String other) throws InterruptedException {
         for (JsonNode member : get("/v1/members").path("members")) {
             if (member.path("name").asString().equals(other)) {
@@ -153,12 +156,12 @@ final class HostNode implements AutoCloseable {
         return "";
     }
 
-    /** Why it is not ready, with what others said who refuse it; empty where it is ready or does not answer. */
+    /** Returns the reason why the node is not ready, including refusals; empty if it is ready or does not respond. */
     String notReady() throws InterruptedException {
         return get("/v1/status").path("notReady").asString("");
     }
 
-    /** Whether it has a link to that node, in either direction. */
+    /** Returns whether the node has a link with the named node, in either direction. */
     boolean linkedWith(String other) throws InterruptedException {
         for (JsonNode neighbor : get("/v1/neighbors").path("neighbors")) {
             if (neighbor.path("name").asString().equals(other)) {

@@ -11,12 +11,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Machines of one network, each a namespace with an interface {@code eth0} on a common switch. The namespaces have fixed names, so there is
- * one such network at a time.
+ * Emulated hosts on one network: each is a namespace with an interface {@code eth0} on a shared switch. The namespaces
+ * have fixed names, so only one such network can exist at a time.
  */
 final class Hosts implements AutoCloseable {
     private static final String CARD = "eth0";
-    /** What machines behind a router call it. */
+    /** The router's address as seen from the hosts behind it. */
     private static final String ROUTER = "192.168.9.1";
 
     private static final String SWITCH = "egh-switch";
@@ -40,14 +40,14 @@ final class Hosts implements AutoCloseable {
         in(SWITCH, "ip", "link", "set", "br0", "up");
     }
 
-    /** Such a network, or the end of a test that cannot have one. */
+    /** Creates the network, or skips the test if a prerequisite is missing. */
     static Hosts begin(Path directory) throws IOException, InterruptedException {
         Optional<String> missing = missing();
         Assumptions.assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
         return new Hosts(directory);
     }
 
-    /** Why there can be none here, or nothing if there can be. */
+    /** Returns the missing prerequisite for such a network, if any. */
     static Optional<String> missing() {
         if (!"root".equals(System.getProperty("user.name"))) {
             return Optional.of("this needs root");
@@ -68,14 +68,14 @@ final class Hosts implements AutoCloseable {
         in(name, "ip", "link", "set", "lo", "up");
     }
 
-    /** A machine without a network. */
+    /** Creates a host without a network connection. */
     String host(String name) throws IOException, InterruptedException {
         String host = "egh-" + name;
         space(host);
         return host;
     }
 
-    /** A machine on the switch with these addresses, like {@code 10.2.0.1/24}. */
+    /** Creates a host on the switch with these addresses, such as {@code 10.2.0.1/24}. */
     String host(String name, String... addresses) throws IOException, InterruptedException {
         String host = host(name);
         plug(host);
@@ -85,7 +85,7 @@ final class Hosts implements AutoCloseable {
         return host;
     }
 
-    /** A machine behind a router that shows it to all others as another address, and forwards the port of nodes to it. */
+    /** Creates a host behind a NAT router that forwards the node's port to it. */
     String behindRouter(String name, String inside, String outside) throws IOException, InterruptedException {
         Assumptions.assumeTrue(succeeds("sh", "-c", "command -v nft"), "there is no program 'nft' here");
         String router = host(name + "-router", outside + "/24");
@@ -107,12 +107,12 @@ final class Hosts implements AutoCloseable {
         return host;
     }
 
-    /** Connects a machine with the switch. */
+    /** Connects a host to the switch. */
     void plug(String host) throws IOException, InterruptedException {
         plug(host, CARD);
     }
 
-    /** The same by an interface of that name. */
+    /** Connects a host to the switch through an interface with the given name. */
     void plug(String host, String card) throws IOException, InterruptedException {
         String end = "e" + ++ends;
         in(SWITCH, "ip", "link", "add", end, "type", "veth", "peer", "name", card, "netns", host);
@@ -136,7 +136,7 @@ final class Hosts implements AutoCloseable {
         in(host, "ip", "addr", "del", address, "dev", CARD);
     }
 
-    /** A machine with a disk of its own for the data of its node, of this size. */
+    /** Mounts a file system of the given size as a node's data directory. */
     Path disk(String name, String size) throws IOException, InterruptedException {
         Path disk = Files.createDirectory(directory.resolve(name));
         run("mount", "-t", "tmpfs", "-o", "size=" + size, "tmpfs", disk.toString());
@@ -144,7 +144,7 @@ final class Hosts implements AutoCloseable {
         return disk;
     }
 
-    /** What a container engine adds to a machine. */
+    /** Adds the bridge interface that a container engine would create. */
     void containers(String host) throws IOException, InterruptedException {
         in(host, "ip", "link", "add", "docker0", "type", "veth", "peer", "name", "container");
         in(host, "ip", "link", "set", "docker0", "up");
@@ -152,13 +152,13 @@ final class Hosts implements AutoCloseable {
         in(host, "ip", "addr", "add", "172.17.0.1/16", "dev", "docker0");
     }
 
-    /** Processes of that machine ask this name server from now on. */
+    /** Sets the name server of a host. */
     void nameServer(String host, String address) throws IOException {
         Path resolver = Files.createDirectories(RESOLVERS.resolve(host)).resolve("resolv.conf");
         Files.writeString(resolver, "nameserver " + address + "\n");
     }
 
-    /** Runs another program of these tests on a machine until all is closed. */
+    /** Runs a helper program on a host until the network is closed. */
     void serve(String host, Class<?> program, String... arguments) throws IOException {
         List<String> command = HostNode.java(host, program);
         command.addAll(List.of(arguments));
@@ -169,12 +169,12 @@ final class Hosts implements AutoCloseable {
                 .start());
     }
 
-    /** A node on that machine that is told nothing but its name, whom it joins through, and the key. */
+    /** Creates a node on a host, configured with only its name, its bootstrap address and the overlay key. */
     HostNode node(String host, String name, String bootstrap) {
         return stranger(host, name, bootstrap).with("security.overlay-key-file", "overlay.key");
     }
 
-    /** The same without the key. */
+    /** Creates a node on a host without the overlay key. */
     HostNode stranger(String host, String name, String bootstrap) {
         HostNode node = new HostNode(host, name, directory);
         nodes.add(node);

@@ -15,13 +15,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Machines get their addresses late, get others, and are known by names that lead elsewhere. Nobody restarts a node or tells it anything. */
+/**
+ * Tests hosts that get their addresses late, change them, or have host names that resolve elsewhere. No node is
+ * restarted or reconfigured.
+ */
 @Tag("live")
 @Timeout(300)
 class MovingTest {
     private static final Map<String, String> BOTH_BY_UDP = Map.of("n1", "udp", "n3", "udp");
     private static final int SOON = 30;
-    /** After this a link over an address that is gone has ended at both ends. */
+    /** The time after which both ends have closed a connection on a vanished address. */
     private static final int SILENCE_MILLIS = 18_000;
 
     @TempDir
@@ -41,7 +44,7 @@ class MovingTest {
         }
     }
 
-    /** n1, which the others join through, n2, to which something happens, and n3. */
+    /** Starts three nodes: n1, which the others join through, n2, whose network the test changes, and n3. */
     private List<HostNode> three(String second, String through) throws Exception {
         HostNode n1 = hosts.node(hosts.host("a", "10.2.0.1/24", "fd00:2::1/64"), "n1", "")
                 .start();

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A name server that answers every name with the IPv4 addresses in a file, one a line, and nothing while the file is missing. Runs in a
- * process of its own.
+ * A DNS server process that answers every query with the IPv4 addresses in a file, one per line, and stays silent
+ * while the file is missing.
  */
 final class NameServer {
     private static final int HEADER = 12;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node has no descriptor or no room on its disk just when something changes around it. */
+/** Tests changes in the overlay that happen while a node is out of file descriptors or disk space. */
 @Tag("live")
 @Timeout(300)
 class ScarceHostsTest {
@@ -57,7 +57,7 @@ class ScarceHostsTest {
         }
     }
 
-    /** A key that is copied to a full disk is an empty file there. */
+    /** Copying a key to a full disk leaves an empty file. */
     @Test
     void theOverlayKeyIsExchangedWhileOneDiskIsFull() throws Exception {
         try (Hosts hosts = Hosts.begin(directory)) {
@@ -71,7 +71,7 @@ class ScarceHostsTest {
             HostNode n3 = hosts.node(hosts.host("c", "10.2.0.3/24"), "n3", "10.2.0.1:61223")
                     .start();
             hosts.await("joining", JOINING, () -> n1.ready() && n2.ready() && n3.ready());
-            Files.writeString(own, ""); // its block is free for the filler
+            Files.writeString(own, ""); // frees a block, which the filler then takes
             Path filler = fill(disk);
             assertTrue(!writes(own, OLD + NEXT), "the disk is full");
             Files.writeString(shared, OLD + NEXT);

@@ -14,9 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Machines sleep, are paused, and have their clocks set, each for longer than clocks may differ. Takes eight minutes.
- */
+/** Suspends and pauses hosts and sets their clocks, each by more than the allowed clock skew. Takes eight minutes. */
 @Tag("live")
 @Timeout(900)
 class SleepingTest {
@@ -80,8 +78,7 @@ class SleepingTest {
                     awake,
                     List.of("laptop", "stopped"));
             paused.set(LONG, Duration.ZERO);
-            // Its links may be to the others alone: who refused it, or was refused, is asked for a link some epochs
-            // later.
+            // Require no links here: after a refusal, the two nodes link again only some epochs later.
             await("a paused machine whose clock was set", SOON_SECONDS, awake, List.of("paused"), 0);
             for (Sleeper one : asleep) {
                 awaitReady(one.node);
@@ -97,7 +94,7 @@ class SleepingTest {
         }
     }
 
-    /** Waits until the nodes that are awake have links with these, made after whatever happened. */
+    /** Waits until the nodes that stayed awake have new links with the named nodes. */
     private static void await(String what, int seconds, List<HostNode> awake, List<String> names) throws Exception {
         await(what, seconds, awake, names, awake.size());
     }
@@ -113,7 +110,11 @@ class SleepingTest {
         return linked >= links;
     }
 
-    /** @param links how many of those that are awake have a link with each of these; all reach it */
+    /**
+     * Waits until all awake nodes reach the named nodes.
+     *
+     * @param links how many awake nodes must have a link with each named node
+     */
     private static void await(String what, int seconds, List<HostNode> awake, List<String> names, int links)
             throws Exception {
         long began = System.nanoTime();

@@ -10,13 +10,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Some ways between machines end, or never were there; the overlay goes on over the others. */
+/**
+ * Checks that the overlay keeps working over the remaining routes when some routes between hosts fail or never
+ * existed.
+ */
 @Tag("live")
 @Timeout(300)
 class WaysTest {
     private static final int JOINING = 90;
     private static final int SOON = 30;
-    /** Longer than others hold a silent member for alive. */
+    /** Longer than the time after which others declare a silent member failed. */
     private static final int ASLEEP_MILLIS = 45_000;
 
     @TempDir
@@ -67,7 +70,7 @@ class WaysTest {
             HostNode n3 = hosts.node(hosts.host("c", "10.2.0.3/24", "10.3.0.3/24"), "n3", both)
                     .start();
             hosts.await("joining", JOINING, () -> n2.reached().equals(Map.of("n1", "udp", "n3", "udp")));
-            // Which of two equal ways comes first depends on who connected to whom.
+            // Which of two equal addresses comes first depends on which node dialled.
             boolean byFirst = n2.address().equals("10.2.0.2:61223");
             String other = byFirst ? "10.3.0.2:61223" : "10.2.0.2:61223";
             Hosts.in(host, "ip", "link", "set", byFirst ? "eth0" : "eth1", "down");
@@ -117,7 +120,7 @@ class WaysTest {
         }
     }
 
-    /** As at home: the machine does not know the address by which all others see it, and its port is forwarded. */
+    /** As on a home network, the host does not know its public address, and the router forwards its port. */
     @Test
     void anAddressThatARouterTranslatesIsAnnounced() throws Exception {
         try (Hosts hosts = Hosts.begin(directory)) {

@@ -1,2 +1,5 @@
-/** Nodes with default settings on emulated machines, to which happens what happens to machines. Profile {@code live}; needs root. */
+/**
+ * Tests of nodes with default settings on emulated hosts that sleep, move and run out of resources. They need the
+ * profile {@code live} and root.
+ */
 package egoist.node.hosts;

@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A headless Chromium, spoken to through its own debugging protocol. */
+/** A headless Chromium, controlled through the DevTools protocol. */
 final class Browser implements AutoCloseable, WebSocket.Listener {
     private static final long TIMEOUT_SECONDS = 60;
 
@@ -35,10 +35,10 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
     private final Map<Integer, CompletableFuture<JsonNode>> answers = new ConcurrentHashMap<>();
     private final StringBuilder text = new StringBuilder();
 
-    /** What the page complained of on its console. */
+    /** The errors that the page logged to its console. */
     final List<String> complaints = new CopyOnWriteArrayList<>();
 
-    /** Every address it asked for. */
+    /** The URLs that the page requested. */
     final List<String> requests = new CopyOnWriteArrayList<>();
 
     private Browser(Process process, URI page) {
@@ -49,7 +49,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
                 .join();
     }
 
-    /** Where a Chromium is installed. */
+    /** Returns the path of an installed Chromium, if any. */
     static Optional<Path> installed() {
         return List.of("/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome").stream()
                 .map(Path::of)
@@ -96,7 +96,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
         throw new IOException("Chromium has no page: " + body);
     }
 
-    /** Sends a command of the protocol, with parameters as JSON, and waits for its answer. */
+    /** Sends a DevTools command with JSON parameters and waits for its result. */
     JsonNode command(String method, String parameters) throws Exception {
         int id = number.incrementAndGet();
         CompletableFuture<JsonNode> answer = new CompletableFuture<>();
@@ -108,7 +108,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
         return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Opens a page in a window of that size, in light or dark. */
+    /** Opens a page with the given window size and colour scheme. */
     void open(String address, int width, int height, String scheme) throws Exception {
         command("Page.enable", "{}");
         command("Runtime.enable", "{}");
@@ -124,7 +124,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
         command("Page.navigate", "{\"url\":\"" + address + "\"}");
     }
 
-    /** The value of an expression of the page. */
+    /** Evaluates a JavaScript expression in the page. */
     JsonNode value(String expression) throws Exception {
         ObjectNode parameters = JsonMapper.shared()
                 .createObjectNode()
@@ -136,7 +136,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
                 .path("value");
     }
 
-    /** Waits until an expression of the page is true. */
+    /** Waits until a JavaScript expression in the page is true. */
     void await(String expression) throws Exception {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (!value(expression).asBoolean(false)) {
@@ -147,7 +147,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
         }
     }
 
-    /** Writes what is seen as a PNG file. */
+    /** Saves a screenshot as a PNG file. */
     void picture(Path file) throws Exception {
         String data = command("Page.captureScreenshot", "{\"format\":\"png\",\"captureBeyondViewport\":true}")
                 .path("result")

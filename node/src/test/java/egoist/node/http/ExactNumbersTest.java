@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Numbers on the pages as programs of all kinds read them. */
+/** Checks that all kinds of clients can read the API's numbers exactly. */
 class ExactNumbersTest {
     private static final long ROUNDED_BEYOND = 1L << 53;
 

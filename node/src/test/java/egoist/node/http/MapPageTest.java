@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The live map in a real browser; what it looks like is kept in target/map, for people. */
+/** Tests the live map in a real browser, and saves screenshots in {@code target/map} for inspection. */
 class MapPageTest {
     private static final Path PICTURES = Path.of("target", "map");
 
-    @TempDir(cleanup = CleanupMode.NEVER) // the browser may still write while it ends
+    @TempDir(cleanup = CleanupMode.NEVER) // the browser may still write to it while exiting
     private Path profile;
 
     @Test

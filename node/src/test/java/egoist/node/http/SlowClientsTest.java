@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients that take places and time of the pages. */
+/** Tests clients that tie up the API's connections and threads. */
 class SlowClientsTest {
     @TempDir
     private Path directory;

@@ -158,7 +158,10 @@ class StatusServerTest {
         assertEquals("path", estimated.get("how").asString());
     }
 
-    /** Over who is about to go leads no path where there is another, whatever that costs; to it and from it they do. */
+    /**
+     * Paths avoid a draining node whenever an alternative exists, at any cost. Paths to and from that node are
+     * unaffected.
+     */
     @Test
     void pathsLeadOverWhoDrainsOnlyWhereThereIsNoOtherWay() throws Exception {
         node.wire(1, List.of(2), 30_000);
@@ -325,7 +328,7 @@ class StatusServerTest {
                 "series of neighbours only, of which there are two");
     }
 
-    /** Of neighbours that are none any more no series is left, and meeting all again warns of nothing. */
+    /** The series of former neighbours are removed, and registering the current ones again logs no warning. */
     @Test
     void scrapesAgainAndAgainWithoutAWarning() throws Exception {
         Logger micrometer = (Logger) LoggerFactory.getLogger("io.micrometer");
@@ -378,7 +381,10 @@ class StatusServerTest {
         assertEquals(1, json("/v1/events?since=1").get("events").size());
     }
 
-    /** The first look at the overlay tells nothing, so that a node that starts does not announce everyone's wiring as new. */
+    /**
+     * Waits for the first poll of the overlay, which must produce no events; otherwise a starting node would report
+     * all wirings as new.
+     */
     private void awaitFirstLook() throws Exception {
         awaitLook();
         assertEquals(0, json("/v1/events").get("events").size());

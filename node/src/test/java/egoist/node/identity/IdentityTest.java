@@ -14,7 +14,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keys, certificates and shared keys: kept in files, read back, and worth what they say. */
+/** Tests storing, loading and verifying keys, certificates and overlay keys. */
 class IdentityTest {
     private static final Duration YEAR = Duration.ofDays(365);
 

@@ -19,14 +19,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Certificates end while nodes run: those nodes make themselves are made anew, those of an authority are read again. */
+/**
+ * Tests certificate expiry in running nodes: self-signed certificates are renewed, and those from an authority are
+ * reloaded.
+ */
 class RenewalTest {
     private static final Duration YEAR = Duration.ofDays(365);
 
     @TempDir
     private Path directory;
 
-    /** What a node of the first version asks of every certificate. */
+    /** Checks the validity dates, as nodes of the first release do for every certificate. */
     private static void checkDates(X509Certificate certificate, Instant now) throws CertificateException {
         certificate.checkValidity(Date.from(now));
     }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every alert that comes with the program can fire, on series as nodes have them. */
+/** Checks that every shipped alert can fire on the series that nodes export. */
 class AlertsTest {
     private static final Path RULES = Path.of("packaging", "alerts.yaml");
     private static final Path PROOFS = Path.of("packaging", "alerts-test.yaml");

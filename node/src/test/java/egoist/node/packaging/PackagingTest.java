@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The files that go with the program say nothing that the program does not keep. */
+/** Checks that the packaged unit, configuration, alerts and dashboard agree with the program. */
 class PackagingTest {
     private static final Path PACKAGING = Path.of("packaging");
     private static final Path SYSTEMD = Path.of("/usr/bin/systemd-analyze");
@@ -48,7 +48,7 @@ class PackagingTest {
     @Test
     void systemdAcceptsTheUnit() throws Exception {
         assumeTrue(Files.isExecutable(SYSTEMD), "no systemd-analyze on this machine");
-        // The program and its jar are where packages put them; here stands what this machine has.
+        // The unit names the packaged paths of Java and the jar; substitute this machine's Java.
         String unit = Files.readString(PACKAGING.resolve("egoist-node.service"))
                 .replace(
                         "/usr/bin/java",

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The names on the pages of a node that programs go by: paths, fields of documents, metrics and their labels. */
+/** Collects the names in a node's API that programs depend on: paths, JSON fields, metrics and their labels. */
 final class PageNames {
-    /** With the parameters they take; node 0 is the one that answers, and links to the others. */
+    /** The paths with their query parameters. Node 0 serves them and has links to the others. */
     private static final List<String> PAGES = List.of(
             "/",
             "/map.js",
@@ -46,7 +46,9 @@ final class PageNames {
     private static final List<String> ORDERS =
             List.of("/v1/reload", "/v1/forget?name=n2", "/v1/loglevel?level=info", "/v1/leave?restart=true");
 
-    /** Values of labels that come from small sets which the program defines; others are names of peers, versions and the like. */
+    /**
+     * Matches the labels whose values vary, such as peer ids and versions, as opposed to those from small fixed sets.
+     */
     private static final Pattern OTHER_LABEL =
             Pattern.compile("\\b(?!(class|dir|kind|le|level|reason|result|role|state|way)=)(\\w+)=\"[^\"]*\"");
 
@@ -55,12 +57,12 @@ final class PageNames {
     private final HttpClient client = HttpClient.newHttpClient();
     private final Set<String> names = new TreeSet<>();
 
-    /** Everything found so far. */
+    /** Returns all names collected so far. */
     Set<String> names() {
         return names;
     }
 
-    /** Reads all pages once. */
+    /** Requests every read-only path once. */
     void read(int port) throws IOException, InterruptedException {
         for (String page : PAGES) {
             URI address = URI.create("http://127.0.0.1:" + port + page);
@@ -78,7 +80,7 @@ final class PageNames {
         }
     }
 
-    /** Gives all orders, with the node's token. */
+    /** Sends every state-changing request, with the node's token. */
     void order(int port, String authorization) throws IOException, InterruptedException {
         for (String order : ORDERS) {
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + order))
@@ -100,7 +102,7 @@ final class PageNames {
                         names.add("/metrics " + OTHER_LABEL.matcher(series).replaceAll("$2")));
     }
 
-    /** Adds the fields of a document, and the words of those that say one of a few. */
+    /** Adds the field names of a document, and the values of its enumerated fields. */
     void addFields(String path, JsonNode node) {
         names.add(path);
         if (node.isString() && CHOICES.contains(path.substring(path.lastIndexOf(' ') + 1))) {

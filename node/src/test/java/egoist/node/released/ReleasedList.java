@@ -10,11 +10,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A list of what released versions offer, a line each in {@code src/test/resources/released}. It only grows, by hand: every test
- * writes the list of today into {@code target/released}, and a release takes it over.
+ * A list of the names that released versions offer, one per line in {@code src/test/resources/released}. The list only
+ * grows. Each test writes the current names to {@code target/released}, from where they are copied manually at a
+ * release.
  */
 record ReleasedList(String name, Set<String> lines) {
-    /** Reads the list and writes that of today beside it. */
+    /** Reads the released list, and writes the current names to {@code target/released}. */
     static ReleasedList of(String name, Set<String> today) throws IOException {
         Files.write(Files.createDirectories(Path.of("target/released")).resolve(name), new TreeSet<>(today));
         return new ReleasedList(
@@ -24,14 +25,14 @@ record ReleasedList(String name, Set<String> lines) {
                         .collect(Collectors.toSet()));
     }
 
-    /** Additions are free. */
+    /** Asserts that every released name still exists. Additions are allowed. */
     void assertAllIn(Set<String> today, String advice) {
         Set<String> gone = new TreeSet<>(lines);
         gone.removeAll(today);
         assertEquals("", String.join("\n", gone), name + ": released versions have these; " + advice + "\n");
     }
 
-    /** Removals are free. */
+    /** Asserts that no name was added since the release. Removals are allowed. */
     void assertNoMore(Set<String> today, String advice) {
         Set<String> added = new TreeSet<>(today);
         added.removeAll(lines);

@@ -48,15 +48,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Command lines, configurations, and programs that read a node's pages go on working when they were written for a released version. */
+/** Checks that command lines, configurations and API clients written for a released version keep working. */
 class ReleasedNamesTest {
     private static final int OVERLAYS = 10;
-    /** Whether one node sees these kinds of messages while an overlay forms is a matter of chance. */
+    /** Matches the message kinds that a given node may or may not see while an overlay forms. */
     private static final Pattern BY_CHANCE = Pattern.compile("(class=\"|Bytes )(introduction|records)");
 
     private static final Pattern PORT = Pattern.compile("http://127\\.0\\.0\\.1:([0-9]+)/");
 
-    /** Reads its configuration again, and has no other level for its log. */
+    /** Accepts reloads and rejects changes of the log level. */
     private static final Orders OBEDIENT = new Orders() {
         @Override
         public Outcome reload() {
@@ -241,7 +241,7 @@ class ReleasedNamesTest {
         }
     }
 
-    /** What nodes of another version send is read by these numbers. */
+    /** Field numbers must not change, because nodes of other versions decode messages by them. */
     @Test
     void fieldsOfMessages() throws IOException {
         Set<String> fields = new TreeSet<>();

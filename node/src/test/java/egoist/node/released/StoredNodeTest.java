@@ -143,7 +143,7 @@ class StoredNodeTest {
                                             .statusCode()
                                     == 204;
                         } catch (IOException e) {
-                            return false; // the entry does not know yet that the exit carries streams
+                            return false; // the entry node has not yet learned that the exit accepts streams
                         }
                     },
                     () -> forward);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A name means one member, whatever others call themselves. */
+/** A name must refer to one member, whatever names other members claim. */
 class MemberNamesTest {
     private static final GlobalId FIRST = new GlobalId(0x1111_0000_0000_0000L, 1);
     private static final GlobalId SECOND = new GlobalId(0x2222_0000_0000_0000L, 2);

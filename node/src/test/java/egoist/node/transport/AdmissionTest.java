@@ -10,7 +10,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** How many newcomers are served and when the others are to come again, on a clock that the test sets. */
+/** Tests the rate limit on join requests and the assigned retry times, on a virtual clock. */
 class AdmissionTest {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1000 * MILLI;
@@ -24,7 +24,7 @@ class AdmissionTest {
         }
     }
 
-    /** A thousand at once: sixty are served, and each of the others when it was told to come, ten in a second. */
+    /** Of 1,000 simultaneous requests, 60 are served at once and the rest at their retry times, ten per second. */
     @Test
     void aFloodOfNewcomersIsServedOneByOne() {
         Admission admission = new Admission(10, () -> nanos);
@@ -53,7 +53,7 @@ class AdmissionTest {
         assertTrue(asked < 3000, asked + " requests");
     }
 
-    /** Who asks without end gets no more than its share, and does not make others wait longer. */
+    /** A node that retries continuously gets no more than its share and does not delay others. */
     @Test
     void askingOftenIsOfNoUse() {
         Admission admission = new Admission(10, () -> nanos);

@@ -25,7 +25,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A peer with good credentials and bad manners: it shakes hands like a node, then sends whatever a test wants.
+ * A malicious peer with valid credentials: it completes the handshake like a node, then sends whatever the test
+ * specifies.
  */
 final class BadPeer implements AutoCloseable {
     final LinkContext context;
@@ -58,7 +59,7 @@ final class BadPeer implements AutoCloseable {
                 clock.micros());
     }
 
-    /** From now on its record says that it carries that. */
+    /** Sets the stream roles in this peer's record. */
     BadPeer carrying(int streams) {
         KnownNode self = context.directory().self();
         context.verifier().carries(streams);
@@ -67,7 +68,7 @@ final class BadPeer implements AutoCloseable {
         return this;
     }
 
-    /** The record with which a leg to the node at the other end begins. */
+    /** Returns the record that opens a stream connection to the target node. */
     byte[] leg(GlobalId to, byte type, GlobalId about, long nonce) {
         KnownNode node = context.directory().record(to);
         byte[] key = node == null ? null : keys.with(node);
@@ -79,7 +80,7 @@ final class BadPeer implements AutoCloseable {
                 .encode(ProbeRecord.tag(context.settings().overlay()), key);
     }
 
-    /** Dials and shakes hands. */
+    /** Dials the target and performs the handshake. */
     BadPeer connect() throws IOException {
         Socket plain = new Socket();
         plain.connect(target.resolve(), 5000);
@@ -99,7 +100,7 @@ final class BadPeer implements AutoCloseable {
         return secured;
     }
 
-    /** The socket below TLS. */
+    /** Returns the TCP socket underneath TLS. */
     Socket plain() {
         return open().plain();
     }
@@ -114,7 +115,7 @@ final class BadPeer implements AutoCloseable {
         raw(Frames.of(body));
     }
 
-    /** Sends a message, announcements signed by this peer's own key whatever their origin. */
+    /** Sends a message. Announcements are signed with this peer's key, whatever their origin. */
     void send(Message message) throws IOException {
         body(codec().encode(message));
     }
@@ -144,7 +145,7 @@ final class BadPeer implements AutoCloseable {
         return new Announcement(0, epoch(), sequence, false, neighbours, costs, new boolean[neighbours.length]);
     }
 
-    /** The next frame that comes in. */
+    /** Reads the next frame. */
     byte[] frame() throws IOException {
         byte[] body = Frames.read(open().tls().getInputStream(), 65536, () -> {});
         if (body == null) {
@@ -153,7 +154,7 @@ final class BadPeer implements AutoCloseable {
         return body;
     }
 
-    /** Reads and drops what comes in until the other end closes; false if it does not within that time. */
+    /** Discards input until the other end closes. Returns false if it does not close in time. */
     boolean closedWithin(int millis) throws IOException {
         open().plain().setSoTimeout(millis);
         long end = System.nanoTime() + millis * 1_000_000L;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node does when more want something of it at once than it has room for. */
+/** Tests a node under more concurrent requests than its limits allow. */
 @Timeout(600)
 class CrowdedNodeTest {
     private static final String OVERLAY = "test";
@@ -58,7 +58,7 @@ class CrowdedNodeTest {
         Await.until(what, condition, node::traffic);
     }
 
-    /** At 64 kbit/s the copies of all six would take a while; four are sent, two are told to come back, and come. */
+    /** At 64 kbit/s the six transfers would overlap. Four start at once; two are deferred and then retry. */
     @Test
     void fourCopiesOfTheDatabaseAreSentAtOnce() throws Exception {
         NodeLimits slow = NodeLimits.DEFAULT.withControl(64_000, 1000);
@@ -97,7 +97,7 @@ class CrowdedNodeTest {
         }
     }
 
-    /** Before their MAC is computed, and so whoever sent them. */
+    /** The rate limit applies before the MAC is checked, and therefore to any sender. */
     @Test
     void datagramsBeyondTheRateAreDroppedUnread() throws Exception {
         try (Node node = Node.start(settings());

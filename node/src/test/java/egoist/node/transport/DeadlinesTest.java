@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The watchdog on a clock that the test sets. */
+/** Tests the watchdog on a virtual clock. */
 @Timeout(600)
 class DeadlinesTest {
     private static final long MILLI = 1_000_000;

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Small ids are few and nodes are many. */
+/** Tests the reuse of local ids and the saving of records. */
 class DirectoryTest {
     @TempDir
     private Path directory;

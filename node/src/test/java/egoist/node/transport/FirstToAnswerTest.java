@@ -44,7 +44,7 @@ class FirstToAnswerTest {
                 });
                 reader.start();
                 Thread.sleep(50);
-                socket.getOutputStream().write(2); // while the other thread waits to read
+                socket.getOutputStream().write(2); // writes while the other thread is blocked reading
                 assertEquals(2, accepted.getInputStream().read());
                 accepted.getOutputStream().write(1);
                 reader.join(Await.DEADLINE_MILLIS);

@@ -36,15 +36,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * No input makes a parser do anything but parse or refuse, nor reserve memory beyond what it was given. The normal run feeds
- * the corpus in {@code src/test/resources/fuzz} and mutations of good inputs; with {@code -Plive} Jazzer looks for new ones,
- * {@code -Degoist.fuzz.seconds} long, and leaves them in {@code target/fuzz}.
+ * Checks that each parser either parses or rejects any input, and allocates memory only in proportion to it. The
+ * default run uses the corpus in {@code src/test/resources/fuzz} and mutations of valid inputs. With {@code -Plive},
+ * Jazzer searches for {@code -Degoist.fuzz.seconds} and leaves new inputs in {@code target/fuzz}.
  */
 class FuzzTest {
     private static final Path CORPUS = Path.of("src/test/resources/fuzz");
     private static final long MOST_BYTES = 1 << 20;
     private static final int MUTATIONS = 4000;
-    /** Inputs Jazzer has to try in a second for its run to be worth something. */
+    /** The minimum number of inputs per second for a Jazzer run to be meaningful. */
     private static final int LEAST_A_SECOND = 20;
 
     private static final class Ids implements IdMap {
@@ -59,7 +59,7 @@ class FuzzTest {
         }
     }
 
-    /** Inputs that are as they should be, one or more for each parser. */
+    /** Returns valid inputs, at least one for each parser. */
     private static List<byte[]> good() throws IOException {
         int[] links = {3, 5, 9};
         Announcement announcement = new Announcement(
@@ -105,7 +105,7 @@ class FuzzTest {
         assertTrue(text || taken <= MOST_BYTES + 64L * input.length, which + " took " + taken + " bytes");
     }
 
-    /** Classes load once; what that takes is not the inputs' doing. */
+    /** Loads the classes in advance, so that their allocations are not attributed to an input. */
     @BeforeAll
     static void warmUp() throws IOException {
         good().forEach(FuzzedParsers::fuzzerTestOneInput);
@@ -153,8 +153,8 @@ class FuzzTest {
     }
 
     /**
-     * Jazzer, led by what code its inputs reach; in a process of its own, as it loads itself into the JVM. It instruments the
-     * parsers only: its checks for other kinds of bugs, laid over every class there is, cost a hundred times what the parsers do.
+     * Runs coverage-guided Jazzer in a separate process, because it instruments its JVM. Only the parsers are
+     * instrumented: Jazzer's other bug detectors would slow the run a hundredfold.
      */
     @ParameterizedTest
     @EnumSource(Parser.class)

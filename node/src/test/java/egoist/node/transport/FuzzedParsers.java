@@ -26,14 +26,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Everything that parses what others wrote, as a fuzzer calls it: the first byte of its input says which parser gets the rest, or
- * {@code -Degoist.fuzz.parser} does, so that one of them can be fuzzed alone.
- * A parser may refuse with its own exceptions; anything else is a finding. {@link FuzzTest} feeds it.
+ * The fuzz target for all parsers of untrusted input, used by {@link FuzzTest}. The first input byte selects the
+ * parser, unless {@code -Degoist.fuzz.parser} fixes one. A parser may throw its declared exceptions; anything else is
+ * a finding.
  */
 public final class FuzzedParsers {
     static final String OVERLAY = "fuzzed";
 
-    /** The parsers, by the first byte of an input modulo their number. */
+    /** The parsers, selected by the first input byte modulo their count. */
     enum Parser {
         FRAME,
         MESSAGE,
@@ -73,7 +73,7 @@ public final class FuzzedParsers {
         }
     }
 
-    /** Small ids for whoever is named, up to the limit nodes have. */
+    /** Assigns local ids on demand, up to a node's limit. */
     private static final class Ids implements IdMap {
         private final Map<GlobalId, Integer> locals = new HashMap<>();
 
@@ -94,7 +94,7 @@ public final class FuzzedParsers {
         }
     }
 
-    /** What a fuzzer calls. */
+    /** The fuzzer's entry point. */
     public static void fuzzerTestOneInput(byte[] input) {
         if (input.length > 0) {
             Parser parser =
@@ -113,11 +113,11 @@ public final class FuzzedParsers {
                 case CONFIG -> config(bytes);
             }
         } catch (IOException e) {
-            // How a reader refuses a frame; the connection is closed then.
+            // Expected for an invalid frame; a node would close the connection.
         } catch (MalformedMessageException e) {
-            // How the codec refuses a message; its bringer loses points.
+            // Expected for an invalid message; a node would penalise the sender.
         } catch (NodeRecords.BadRecord e) {
-            // How a record is refused.
+            // Expected for an invalid record.
         }
     }
 

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node does with input that no honest node sends: it refuses, counts, and goes on serving the honest. */
+/** Checks that a node rejects and counts input that no honest node sends, and keeps serving honest nodes. */
 @Timeout(600)
 class HostileInputTest {
     private static final String OVERLAY = "test";
@@ -128,7 +128,7 @@ class HostileInputTest {
         await("a refusal of each", () -> rejected("not-tls") == strangers.length);
     }
 
-    /** How many bytes come back until the other end closes or resets. */
+    /** Returns the number of bytes received until the other end closes or resets the connection. */
     private static int answer(Socket socket) throws IOException {
         socket.setSoTimeout(Await.DEADLINE_MILLIS);
         int count = 0;
@@ -139,7 +139,7 @@ class HostileInputTest {
         } catch (SocketTimeoutException e) {
             throw e;
         } catch (SocketException e) {
-            return count; // reset: what was not read when it was closed
+            return count; // closing a socket with unread input causes a reset
         }
         return count;
     }
@@ -344,7 +344,8 @@ class HostileInputTest {
                     directory.resolve("denied"),
                     stolen.context.directory().self().id() + " # stolen\n");
             Files.setLastModifiedTime(
-                    directory.resolve("denied"), FileTime.fromMillis(0)); // differs on any file system
+                    // ensures a new modification time on any file system
+                    directory.resolve("denied"), FileTime.fromMillis(0));
             assertTrue(stolen.closedWithin(Await.DEADLINE_MILLIS));
             assertThrows(IOException.class, stolen::connect);
         }

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node does with members that were let in and then misbehave: {@link HostileInputTest} has the strangers. */
+/** Tests admitted members that misbehave. {@link HostileInputTest} covers unauthenticated and malformed input. */
 @Timeout(600)
 class HostileMembersTest {
     private static final String OVERLAY = "test";
@@ -214,7 +214,8 @@ class HostileMembersTest {
     void signaturesAreVerifiedAtALimitedRate() throws Exception {
         try (BadPeer flooder = member(2).connect()) {
             KnownNode self = flooder.context.directory().self();
-            List<KnownNode> copies = LongStream.range(0, 100) // only the newest is known and need not be verified again
+            // only the newest record is stored, so the older ones are verified each time
+            List<KnownNode> copies = LongStream.range(0, 100)
                     .mapToObj(i -> flooder.context
                             .verifier()
                             .own(self.probeKey(), self.endpoint(), false, self.issuedMicros() + i))
@@ -224,7 +225,7 @@ class HostileMembersTest {
                     flooder.raw(LinkFrames.records(copies).get(0).frame());
                 }
             } catch (IOException e) {
-                // It was closed for it: also an answer.
+                // The node may close the connection in response, which is acceptable too.
             }
             await("a limit", () -> rejected("verification-rate") > 0);
         }
@@ -234,7 +235,7 @@ class HostileMembersTest {
         }
     }
 
-    /** What all members would have to verify and to pass on is let in at the rate of an honest origin's announcements. */
+    /** All members must verify and forward an announcement, so an origin is limited to about an honest node's rate. */
     @Test
     void whoAnnouncesWithoutEndIsHeardNowAndThen() throws Exception {
         try (BadPeer flooder = member(2).connect()) {
@@ -270,7 +271,10 @@ class HostileMembersTest {
         }
     }
 
-    /** Its own key must have been stolen: it speaks above what the thief said, and raises an alarm. */
+    /**
+     * An announcement with the node's own signature that it did not create means a stolen key. The node supersedes it
+     * and warns.
+     */
     @Test
     void whatIsSaidInItsOwnNameIsSuperseded() throws Exception {
         try (BadPeer thief = member(2).connect()) {

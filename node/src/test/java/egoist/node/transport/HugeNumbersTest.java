@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The greatest numbers an announcement may have, said by their owner or by a thief of its key: nobody is moved beyond what others
- * take, so no owner is ever locked out of its own announcements (as in OSPF, CVE-2017-3224).
+ * Tests the largest epochs and sequence numbers, announced by their owner or with a stolen key. The owner must always
+ * be able to supersede them with numbers that others accept, unlike in OSPF (CVE-2017-3224).
  */
 @Timeout(600)
 class HugeNumbersTest {
@@ -92,7 +92,7 @@ class HugeNumbersTest {
                 .isPresent();
     }
 
-    /** Says something in the victim's name, signed with its key. */
+    /** Sends an announcement in the victim's name, signed with the victim's key. */
     private void steal(BadPeer thief, long epoch, long sequence) throws IOException {
         MessageCodec stolen = new MessageCodec(thief.context.directory(), new Signatures() {
             @Override
@@ -119,7 +119,7 @@ class HugeNumbersTest {
             origin.send(origin.own(Limits.SEQUENCES, new int[] {1}, 6000));
             await("a refusal", () -> rejected("announcement-sequence") == 1);
             assertTrue(holds(id, origin.epoch(), LAST), "what is refused changes nothing");
-            Thread.sleep(1500); // so that it does not announce too often
+            Thread.sleep(1500); // stay within the rate limit on announcements
             long next = origin.epoch() + 1;
             origin.send(new Announcement(0, next, 1, false, new int[] {1}, new int[] {7000}, new boolean[1]));
             await("a new epoch", () -> holds(id, next, 1));
@@ -138,7 +138,9 @@ class HugeNumbersTest {
         }
     }
 
-    /** A thief says the greatest that others take; the owner goes on above it, in numbers that others take too. */
+    /**
+     * A thief announces the largest accepted numbers. The owner supersedes them with numbers that others also accept.
+     */
     @Test
     void anOwnerIsNotLockedOutByTheGreatestNumbers() throws Exception {
         try (BadPeer thief = member(2).connect()) {
@@ -153,7 +155,7 @@ class HugeNumbersTest {
         }
     }
 
-    /** Its next life remembers nothing of that, hears of it, and goes on above it. */
+    /** After a restart the owner has forgotten the thief's announcement, receives it again, and supersedes it. */
     @Test
     void aNewLifeIsNotLockedOutEither() throws Exception {
         long greatest;
@@ -175,7 +177,10 @@ class HugeNumbersTest {
         }
     }
 
-    /** Lives that follow upon each other within a moment, the clock set back an hour in between: each is newer than the last. */
+    /**
+     * Restarts in quick succession, with the clock set back an hour each time. Each incarnation must be newer than the
+     * last.
+     */
     @Test
     void theTimeKeptOnDiskOutlivesAClockThatIsSetBack() throws Exception {
         long before = 0;

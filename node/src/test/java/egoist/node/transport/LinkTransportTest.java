@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The order of events at the start and the end of a connection. */
+/** Tests the order of events when a connection opens and closes. */
 class LinkTransportTest {
     @TempDir
     private Path directory;

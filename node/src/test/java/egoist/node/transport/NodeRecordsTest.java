@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Records whose signature is right are still refused for what they say. */
+/** Checks that correctly signed records are still rejected if their contents are invalid. */
 class NodeRecordsTest {
     private static final String OVERLAY = "test";
     private static final long NOW_MICROS = 1_700_000_000_000_000L;
@@ -44,7 +44,7 @@ class NodeRecordsTest {
                 verifier("reader").check(record.signed(), NOW_MICROS).name());
     }
 
-    /** It would end up on terminals. */
+    /** Names are printed on terminals, where control characters are dangerous. */
     @ParameterizedTest
     @ValueSource(strings = {"a\u001b[2Jb", "two\nlines", "\u0000", "bell\u0007", "\u009b31m"})
     void aNameWithControlCharactersIsRefused(String name) throws Exception {
@@ -81,7 +81,10 @@ class NodeRecordsTest {
         assertEquals("4800" + "5002" + "5a047f000001" + "60ac02", HexFormat.of().formatHex(hello.toByteArray()));
     }
 
-    /** Released versions pass it on unread; a node that carries nothing says what it always said. */
+    /**
+     * Released versions forward the field without reading it. The record of a node without stream roles is unchanged
+     * from theirs.
+     */
     @Test
     void aRecordSaysWhatItsNodeCarriesForOthers() throws Exception {
         NodeRecords verifier = verifier("n");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Probes and frames as bytes, and what a chirp says about bandwidth. */
+/** Tests the encoding of probes and frames, and the bandwidth estimate from chirps. */
 class ProbeRecordTest {
     private static final int TAG = ProbeRecord.tag("test");
 

@@ -15,7 +15,7 @@ class RefusalsTest {
     private long seconds;
     private final Refusals refusals = new Refusals(() -> seconds * 1_000_000_000L);
 
-    /** Is refused again and again, each time as soon as it may ask; the pauses in seconds. */
+    /** Records repeated refusals, each as soon as a retry is allowed, and returns the pauses in seconds. */
     private List<Long> pauses(int times) {
         List<Long> pauses = new ArrayList<>();
         for (int i = 0; i < times; i++) {
@@ -47,7 +47,7 @@ class RefusalsTest {
         assertTrue(refusals.all().isEmpty());
     }
 
-    /** It is let in, and found to run twice a moment later. */
+    /** The clone passes the handshake, and is refused as a duplicate a moment later. */
     @Test
     void aCopyThatIsLetInForAMomentAsksEverLessOften() {
         List<Long> pauses = new ArrayList<>();

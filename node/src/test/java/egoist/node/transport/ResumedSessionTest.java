@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A resumed TLS session does not show its certificate again: who is denied meanwhile is met by the handshake of nodes. */
+/** A resumed TLS session skips certificate verification, so the node's own handshake must enforce the deny list. */
 @Timeout(600)
 class ResumedSessionTest {
     private static final String OVERLAY = "test";
@@ -48,7 +48,7 @@ class ResumedSessionTest {
             denied.reload();
             IOException refused = assertThrows(IOException.class, guest::connect);
             assertTrue(String.valueOf(refused.getMessage()).contains("is on the deny list"), refused::toString);
-            // The node counts once it has told the guest.
+            // The node counts the refusal only after sending it.
             while (!node.traffic().rejected().containsKey("admission")) {
                 Thread.sleep(10);
             }

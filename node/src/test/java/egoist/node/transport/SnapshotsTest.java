@@ -28,7 +28,7 @@ class SnapshotsTest {
         assertFalse(snapshots.mayAsk(3, true));
     }
 
-    /** Answers go out in the order of the requests, so the last one's end is the end of the copy. */
+    /** Replies are sent in request order, so the transfer is complete only when the last reply has been sent. */
     @Test
     void whoAsksForSomethingElseMeanwhileIsNotDoneBeforeItsCopy() {
         assertTrue(snapshots.mayAsk(1, false));

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of the time of a node when its machine sleeps, and when somebody sets the clock. */
+/** Tests a node's time when its machine is suspended or its clock is set. */
 class WallClockTest {
     private static final long START = Instant.parse("2026-03-01T12:00:00Z").toEpochMilli();
 

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A node in memory, of an overlay of a few nodes whose links a test sets as it likes. Node 0 is the one that looks. */
+/** An in-memory {@link NodeView} of a small overlay whose links the test controls. Node 0 is the observing node. */
 public final class FakeNode implements NodeView {
     private final int nodes;
     private final List<NodeListener> listeners = new CopyOnWriteArrayList<>();
@@ -33,17 +33,17 @@ public final class FakeNode implements NodeView {
     private volatile Carried carried = Carried.NOTHING;
     private final List<Measurements> measurements = new CopyOnWriteArrayList<>();
 
-    /** From now on that node calls itself so. */
+    /** Sets the name of a node. */
     public void call(int number, String name) {
         names.put(number, name);
     }
 
-    /** From now on its operator holds this of others. */
+    /** Sets the operator's link rules. */
     public void rules(LinkRules held) {
         rules = held;
     }
 
-    /** From now on it carries a stream to that node over that relay, in 61 ms instead of 96. */
+    /** Adds a stream to a node through a relay, with a round trip of 61 ms instead of 96 ms directly. */
     public void carry(int to, int relay) {
         long began = System.currentTimeMillis() - 250_000;
         carried = new Carried(
@@ -54,7 +54,7 @@ public final class FakeNode implements NodeView {
                 new Carried.Sums(Map.of(), Map.of("not-exposed", 1L), Map.of(), Map.of(), 0, 0));
     }
 
-    /** Sets its rules for streams. */
+    /** Sets the stream rules. */
     public void streamRules(StreamRules rules) {
         streamRules = rules;
     }
@@ -73,7 +73,7 @@ public final class FakeNode implements NodeView {
         this.nodes = nodes;
     }
 
-    /** A ring of {@code nodes} with a chord across; delays of 10 ms a hop. */
+    /** Creates a ring in which each node also links to the opposite one, with 10 ms per link. */
     public static FakeNode ring(int nodes) {
         FakeNode node = new FakeNode(nodes);
         for (int i = 0; i < nodes; i++) {
@@ -82,7 +82,7 @@ public final class FakeNode implements NodeView {
         return node;
     }
 
-    /** Id of a node: 32 hexadecimal digits that begin with its number. */
+    /** Returns a node's id: 32 hexadecimal digits derived from its number. */
     public static String id(int node) {
         return String.format("%04x", node + 1).repeat(8);
     }
@@ -94,7 +94,7 @@ public final class FakeNode implements NodeView {
         return this;
     }
 
-    /** That node announces that it is about to go. */
+    /** Makes a node announce that it is about to leave. */
     public void drain(int origin) {
         draining.add(id(origin));
     }
@@ -111,7 +111,7 @@ public final class FakeNode implements NodeView {
         notReady = why;
     }
 
-    /** That thread has died. */
+    /** Reports the named thread as dead. */
     public void lose(String thread) {
         missing = List.of(thread);
     }
@@ -133,7 +133,7 @@ public final class FakeNode implements NodeView {
         return left;
     }
 
-    /** Whether it was told to leave for a moment only. */
+    /** Returns whether the request to leave announced a restart. */
     public boolean comesBack() {
         return comesBack;
     }
@@ -233,7 +233,7 @@ public final class FakeNode implements NodeView {
         return database;
     }
 
-    /** What it tells at each look, the last for good. */
+    /** Sets the results of successive calls to {@code measurements}. The last one is repeated. */
     public void measured(Measurements... looks) {
         measurements.addAll(List.of(looks));
     }

@@ -13,7 +13,10 @@ class FormulasTest {
         assertEquals(252, ControlTraffic.paperBits(50, 5, 60, 20), 1);
     }
 
-    /** 49 pings and pongs in 35 s, a sign of life each way on ten links in 5 s, and 7.5 copies of 50 announcements in 300 s. */
+    /**
+     * 49 pings and pongs per 35 s, a keep-alive in each direction on ten links per 5 s, and 7.5 copies of 50
+     * announcements per 300 s.
+     */
     @Test
     void oursCountsAnswersAndWhatIsPassedOn() {
         PeerRecipe recipe = PeerRecipe.bestResponse(5)
@@ -27,7 +30,7 @@ class FormulasTest {
         assertEquals(probes + keepAlives + announcements, ControlTraffic.expectedBits(recipe.config(), 50), 1e-9);
     }
 
-    /** Three links pinged, three of others answered. */
+    /** The node pings its three outgoing links and answers the pings on three incoming ones. */
     @Test
     void linksWatchedCost() {
         PeerRecipe recipe = PeerRecipe.bestResponse(3);
@@ -36,7 +39,10 @@ class FormulasTest {
         assertEquals(2 * 3 * 736 / 3.0, with - without, 1e-9);
     }
 
-    /** Of 27 peers with three links each one is three links away: three probes and three echoes each ten seconds. */
+    /**
+     * With 27 peers and three links each, a path has three links, so there are three probes and three echoes every ten
+     * seconds.
+     */
     @Test
     void pathsTriedCost() {
         PeerRecipe recipe = PeerRecipe.bestResponse(3).with("path-probe", "0s");

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who asks in a loop has nothing computed twice. */
+/** Checks that repeated requests do not recompute the snapshot or its paths. */
 class LastPictureTest {
     private static final int NODES = 50;
 

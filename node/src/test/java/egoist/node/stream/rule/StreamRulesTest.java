@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What operators write about streams, and what they are told where it is wrong. */
+/** Tests the parsing of stream rules and its error messages. */
 class StreamRulesTest {
     private static final String ID = "2778a83c1d830151a505bde27f64485d";
 
