@@ -21,7 +21,7 @@ public final class NodeThreads {
 
     private static final String FAILED = "thread-failed";
     private static final long FIRST_PAUSE_MILLIS = 5;
-    private static final long LONGEST_PAUSE_MILLIS = 1000;
+    private static final long MAX_PAUSE_MILLIS = 1000;
     private static final long ENDING_MILLIS = 1000;
 
     private final String name;
@@ -75,7 +75,7 @@ public final class NodeThreads {
                     pauseMillis = 0;
                 } else if (!ended) {
                     tryToReport(error);
-                    pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, Math.max(FIRST_PAUSE_MILLIS, 2 * pauseMillis));
+                    pauseMillis = Math.min(MAX_PAUSE_MILLIS, Math.max(FIRST_PAUSE_MILLIS, 2 * pauseMillis));
                     pause(pauseMillis);
                 }
             }

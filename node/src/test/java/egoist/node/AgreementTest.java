@@ -40,7 +40,7 @@ class AgreementTest {
     private Path directory;
 
     @Test
-    void liveOverlaysCostWhatTheSimulatorSays() throws Exception {
+    void liveCostMatchesTheSimulator() throws Exception {
         int[][] delays = MeasuredDelays.oneWayMicros(NODES + 1);
         List<Double> simulated = simulated(delays);
         double live = live(delays);

@@ -18,7 +18,7 @@ class ChangedRecordTest {
     private Path directory;
 
     @Test
-    void allMembersLearnIt() throws Exception {
+    void allMembersLearnTheNewRecord() throws Exception {
         try (LocalOverlay overlay =
                 new LocalOverlay(directory, LocalOverlay.fast(2).with("ping", "10m"))) {
             overlay.bootstrap();

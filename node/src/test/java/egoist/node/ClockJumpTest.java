@@ -43,7 +43,7 @@ class ClockJumpTest {
     }
 
     @Test
-    void clocksThatAreSetChangeNothingForNodesThatRun() throws Exception {
+    void clockJumpsDoNotAffectRunningNodes() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.bootstrap();
             for (int i = 1; i <= NODES; i++) {

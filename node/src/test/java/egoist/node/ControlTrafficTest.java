@@ -35,7 +35,7 @@ class ControlTrafficTest {
      * The factor by which traffic may exceed the formula for a stable overlay. {@link ControlTraffic} counts headers;
      * the nodes do not.
      */
-    private static final double MOST = 4;
+    private static final double MAX_FACTOR = 4;
 
     @TempDir
     private Path directory;
@@ -61,7 +61,7 @@ class ControlTrafficTest {
     }
 
     @Test
-    void sentByNodesBesideTheFormulas() throws Exception {
+    void measuredTrafficIsCloseToTheFormulas() throws Exception {
         List<String> csv = new ArrayList<>();
         csv.add(
                 "nodes,k,threshold,sent_bit_s,probes,keep_alives,announcements,paths,other,links_changed_per_epoch,ours_bit_s,paper_bit_s");
@@ -98,7 +98,9 @@ class ControlTrafficTest {
                     group(kind), (bytes - before.getOrDefault(kind, 0L)) * 8.0 / WINDOW_SECONDS / nodes, Double::sum));
             double all = bits.values().stream().mapToDouble(Double::doubleValue).sum();
             double ours = ControlTraffic.expectedBits(config, nodes);
-            assertTrue(all > 0 && all < MOST * ours, all + " bit/s of each of " + nodes + " nodes, expected " + ours);
+            assertTrue(
+                    all > 0 && all < MAX_FACTOR * ours,
+                    all + " bit/s of each of " + nodes + " nodes, expected " + ours);
             return String.format(
                     Locale.ROOT,
                     "%d,%d,%s,%.0f,%.0f,%.0f,%.0f,%.0f,%.0f,%.2f,%.0f,%.0f",

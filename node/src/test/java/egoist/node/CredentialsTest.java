@@ -74,7 +74,7 @@ class CredentialsTest {
 
     /** A clone joins a part of the overlay that cannot reach the original, and later stops. */
     @Test
-    void aCopyThatIsGoneLeavesNothingBehind() throws Exception {
+    void theOverlayRecoversAfterACloneStops() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(1))) {
             overlay.bootstrap();
             for (int i = 1; i <= 3; i++) {
@@ -99,7 +99,7 @@ class CredentialsTest {
 
     /** Denied and excluded members must not delay a node's readiness. */
     @Test
-    void whoIsDeniedOrExcludedIsNotWaitedFor() throws Exception {
+    void readinessIgnoresDeniedAndExcludedMembers() throws Exception {
         Path list = directory.resolve("denied");
         write(list, "# nobody yet\n");
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(3))) {

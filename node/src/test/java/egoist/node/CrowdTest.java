@@ -45,7 +45,7 @@ class CrowdTest {
     private long began;
 
     @Test
-    void allBecomeReadyAndHoldLittle() throws Exception {
+    void allNodesBecomeReadyWithFewResources() throws Exception {
         PeerRecipe recipe = LocalOverlay.usual(DEGREE);
         try (LocalOverlay overlay = new LocalOverlay(directory, 54, recipe)) {
             for (int i = 0; i <= NODES; i++) {

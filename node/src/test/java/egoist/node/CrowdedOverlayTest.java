@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 @Tag("live")
 class CrowdedOverlayTest {
-    private static final int MOST = 8;
+    private static final int MAX_CONNECTIONS = 8;
     private static final int NODES = 14;
 
     @TempDir
@@ -23,10 +23,10 @@ class CrowdedOverlayTest {
 
     /** With UDP blocked, probing needs a connection to each member in turn. Overlay links must take priority. */
     @Test
-    void linksFindRoomAmongProbesAndNobodyExceedsItsCap() throws Exception {
+    void linksTakePriorityAndNoNodeExceedsItsLimit() throws Exception {
         Duration silence = Duration.ofSeconds(1);
         NodeLimits few = NodeLimits.DEFAULT
-                .withConnections(MOST, 64, 64)
+                .withConnections(MAX_CONNECTIONS, 64, 64)
                 .withTimes(Duration.ofSeconds(5), Duration.ofSeconds(10), silence, Duration.ofSeconds(10));
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.datagrams = false;
@@ -49,7 +49,7 @@ class CrowdedOverlayTest {
                 most[0] = Math.max(most[0], mostConnections(overlay));
                 return LocalOverlay.reachable(overlay.members()) == NODES;
             });
-            assertTrue(most[0] <= MOST, most[0] + " connections at a node that may have " + MOST);
+            assertTrue(most[0] <= MAX_CONNECTIONS, most[0] + " connections at a node that may have " + MAX_CONNECTIONS);
         }
     }
 

@@ -31,7 +31,7 @@ class DamagedFilesTest {
     private Path directory;
 
     @Test
-    void aNodeStartsWithEmptyAndTornFilesAndSaysSo() throws Exception {
+    void aNodeStartsWithDamagedFilesAndReportsThem() throws Exception {
         Path data = Files.createDirectory(directory.resolve("data"));
         long writtenMicros = System.currentTimeMillis() * 1000 + HOUR_MICROS;
         Path life = Files.writeString(data.resolve("life"), "17976");
@@ -61,7 +61,7 @@ class DamagedFilesTest {
     }
 
     @Test
-    void anEmptyTokenIsMadeAnew() throws IOException {
+    void anEmptyTokenIsRegenerated() throws IOException {
         Path file = Files.write(directory.resolve("api.token"), new byte[33]);
         String header = Token.keptIn(file).header();
         assertEquals(header, Token.keptIn(file).header());

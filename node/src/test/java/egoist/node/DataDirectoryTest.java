@@ -20,7 +20,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void oneNodeAtATimeHasIt() throws Exception {
+    void onlyOneNodeCanLockIt() throws Exception {
         Path data = directory.resolve("deep/down");
         try (DataDirectory first = DataDirectory.open(data)) {
             assertEquals(data, first.path());
@@ -32,7 +32,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void whatCannotBeADirectoryIsToldSo() throws Exception {
+    void anUnusablePathIsReported() throws Exception {
         Path file = Files.writeString(directory.resolve("file"), "");
         assertEquals("the data directory " + file + " cannot be created: it is not a directory", mistake(file));
         String below = mistake(file.resolve("below"));

@@ -36,7 +36,7 @@ class DependencyRulesTest {
      * and streams, which block only themselves.
      */
     @Test
-    void namesAreLookedUpByThreadsOfTheirOwn() {
+    void dnsLookupsRunOnDedicatedThreads() {
         check(noClasses()
                 .that()
                 .resideOutsideOfPackages("egoist.node.address..", "egoist.node.cli..", "egoist.node.stream..")
@@ -68,7 +68,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void numbersAreSecretOrDrawnByOurOwnGenerator() {
+    void randomNumbersAreSecureOrFromTheProjectsGenerator() {
         check(noClasses()
                 .should()
                 .callConstructorWhere(JavaCall.Predicates.target(HasOwner.Predicates.With.owner(

@@ -50,7 +50,7 @@ class EmulatedNetworkTest {
     }
 
     @Test
-    void whatNetworksDoIsBorne() throws Exception {
+    void theOverlaySurvivesNetworkFailures() throws Exception {
         Optional<String> missing = EmulatedNetwork.missing();
         assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
         millis = Arrays.stream(MeasuredDelays.oneWayMicros(NODES + 1))
@@ -80,12 +80,12 @@ class EmulatedNetworkTest {
         int seconds = 60;
         Thread.sleep(100_000); // by now every node has pinged every other twice and made one decision
         long before = sent(network);
-        Map<String, Long> told = told("traffic", "sentBytes");
-        Map<String, Long> counted = told("counts");
+        Map<String, Long> reported = reported("traffic", "sentBytes");
+        Map<String, Long> counted = reported("counts");
         Thread.sleep(seconds * 1000L);
-        Map<String, Long> kinds = told("traffic", "sentBytes");
-        kinds.replaceAll((kind, bytes) -> (bytes - told.getOrDefault(kind, 0L)) * 8 / seconds / NODES);
-        Map<String, Long> counts = told("counts");
+        Map<String, Long> kinds = reported("traffic", "sentBytes");
+        kinds.replaceAll((kind, bytes) -> (bytes - reported.getOrDefault(kind, 0L)) * 8 / seconds / NODES);
+        Map<String, Long> counts = reported("counts");
         counts.replaceAll((kind, count) -> count - counted.getOrDefault(kind, 0L));
         double bits = (sent(network) - before) * 8.0 / seconds / NODES;
         double expected = ControlTraffic.expectedBits(LocalOverlay.usual(DEGREE).config(), NODES);
@@ -106,8 +106,8 @@ class EmulatedNetworkTest {
     }
 
     /** Returns the numbers in one object of the nodes' status documents, summed over all nodes. */
-    private Map<String, Long> told(String... names) {
-        Map<String, Long> told = new TreeMap<>();
+    private Map<String, Long> reported(String... names) {
+        Map<String, Long> reported = new TreeMap<>();
         for (NodeProcess member : processes.members) {
             JsonNode status = member.get("/v1/status");
             assertTrue(status != null, member.tail());
@@ -115,9 +115,9 @@ class EmulatedNetworkTest {
                 status = status.path(name);
             }
             status.properties()
-                    .forEach(one -> told.merge(one.getKey(), one.getValue().asLong(), Long::sum));
+                    .forEach(one -> reported.merge(one.getKey(), one.getValue().asLong(), Long::sum));
         }
-        return told;
+        return reported;
     }
 
     private long sent(EmulatedNetwork network) throws Exception {

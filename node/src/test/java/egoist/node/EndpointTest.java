@@ -18,7 +18,7 @@ class EndpointTest {
         "fe80::1%eth0, fe80::1%eth0, 61223",
         "::ffff:192.0.2.1, ::ffff:192.0.2.1, 61223",
     })
-    void readsWhatPeopleWrite(String text, String host, int port) {
+    void parsesCommonFormats(String text, String host, int port) {
         assertEquals(new Endpoint(host, port), Endpoint.parse(text));
     }
 
@@ -26,12 +26,12 @@ class EndpointTest {
     @ValueSource(
             strings = {"127.0.0.1:7001:3", "node:7001:3", "host:", ":7001", "[::1", "a b:1", "host:70000", "[host:1]:2"
             })
-    void refusesWhatIsNoAddress(String text) {
+    void rejectsInvalidAddresses(String text) {
         assertThrows(IllegalArgumentException.class, () -> Endpoint.parse(text));
     }
 
     @Test
-    void anotherPortMayBeMeantWhereNoneIsGiven() {
+    void usesTheGivenDefaultPort() {
         assertEquals(61224, Endpoint.parse("localhost", 61224).port());
     }
 }

@@ -64,7 +64,7 @@ class HangUpTest {
             signal(process, "TERM");
             assertTrue(
                     process.waitFor(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS),
-                    "it goes on after a termination: " + said());
+                    "it goes on after a termination: " + output());
             assertEquals(TERMINATED, process.exitValue());
         } finally {
             process.destroyForcibly();
@@ -72,7 +72,7 @@ class HangUpTest {
     }
 
     @Test
-    void theReloadCommandTellsWhatAHangUpWouldLog() throws Exception {
+    void theReloadCommandPrintsWhatAHangUpWouldLog() throws Exception {
         Process process = start(line("ExecStart="));
         try {
             String api = URI.create(awaitMap(process)).getAuthority();
@@ -118,15 +118,15 @@ class HangUpTest {
         Process process = start(line("ExecStart=") + " --protocol.drain 1h --protocol.boot-delay 100ms");
         try (Node partner = Node.start(partner())) {
             String map = awaitMap(process);
-            Await.until("a link to the partner", () -> partner.status().peer().inLinks().length > 0, this::said);
+            Await.until("a link to the partner", () -> partner.status().peer().inLinks().length > 0, this::output);
             signal(process, "TERM");
-            Await.until("draining", () -> answer(map + "readyz").contains("leaving"), this::said);
+            Await.until("draining", () -> answer(map + "readyz").contains("leaving"), this::output);
             assertEquals("not ready: it is leaving\n", answer(map + "readyz"));
-            assertTrue(process.isAlive(), this::said);
+            assertTrue(process.isAlive(), this::output);
             signal(process, "TERM");
             assertTrue(
                     process.waitFor(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS),
-                    "it drains after a second termination: " + said());
+                    "it drains after a second termination: " + output());
             assertEquals(TERMINATED, process.exitValue());
         } finally {
             process.destroyForcibly();
@@ -136,13 +136,13 @@ class HangUpTest {
     /** Sends the signal as soon as the JVM reaches the node's code, long before the node listens. */
     @Test
     @Tag("live")
-    void aHangUpAtTheBeginningIsObeyedLater() throws Exception {
+    void aHangUpDuringStartupIsHandledLater() throws Exception {
         Process process = start(line("ExecStart="));
         try {
             while (process.isAlive() && !hasThreadOfItsOwn(process)) {
                 Thread.sleep(5);
             }
-            assertTrue(!said().contains("http://"), "it is up already, this tries nothing: " + said());
+            assertTrue(!output().contains("http://"), "it is up already, this tries nothing: " + output());
             for (int i = 0; i < 3; i++) {
                 signal(process, "HUP");
             }
@@ -151,7 +151,7 @@ class HangUpTest {
             signal(process, "TERM");
             assertTrue(
                     process.waitFor(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS),
-                    "it goes on after a termination: " + said());
+                    "it goes on after a termination: " + output());
             assertEquals(TERMINATED, process.exitValue());
         } finally {
             process.destroyForcibly();
@@ -168,9 +168,9 @@ class HangUpTest {
             signal(process, "TERM");
             assertTrue(
                     process.waitFor(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS),
-                    "it goes on after a termination: " + said());
-            assertEquals(TERMINATED, process.exitValue(), said());
-            assertFalse(said().contains("xception") || said().contains("bug in Egoist"), said());
+                    "it goes on after a termination: " + output());
+            assertEquals(TERMINATED, process.exitValue(), output());
+            assertFalse(output().contains("xception") || output().contains("bug in Egoist"), output());
         } finally {
             process.destroyForcibly();
         }
@@ -208,7 +208,7 @@ class HangUpTest {
     }
 
     private void await(String line) throws Exception {
-        Await.until("'" + line + "'", () -> said().contains(line), this::said);
+        Await.until("'" + line + "'", () -> output().contains(line), this::output);
     }
 
     /** Returns the value of a key in the systemd unit, joined into one line. */
@@ -257,7 +257,7 @@ class HangUpTest {
         return directory.resolve("log");
     }
 
-    private String said() {
+    private String output() {
         try {
             return Files.readString(log());
         } catch (IOException e) {
@@ -268,15 +268,15 @@ class HangUpTest {
     /** Waits until the node prints the address of its map, which shows that it is running. */
     private String awaitMap(Process process) throws InterruptedException {
         for (int i = 0; i < 900 && process.isAlive(); i++) {
-            String said = said();
-            int from = said.indexOf("http://");
-            int end = from < 0 ? -1 : said.indexOf('\n', from);
+            String output = output();
+            int from = output.indexOf("http://");
+            int end = from < 0 ? -1 : output.indexOf('\n', from);
             if (end > 0) {
-                return said.substring(from, end);
+                return output.substring(from, end);
             }
             Thread.sleep(100);
         }
-        throw new AssertionError("it did not start: " + said());
+        throw new AssertionError("it did not start: " + output());
     }
 
     private static void signal(Process process, String signal) throws IOException, InterruptedException {

@@ -25,7 +25,7 @@ class JournalFileTest {
     }
 
     @Test
-    void itTurnsOverAndHasAGreatestSize() throws Exception {
+    void rotatesAndStaysWithinItsSizeLimit() throws Exception {
         Path file = directory.resolve("node.journal");
         List<String> before = List.of("egoist-journal 1", "the life before");
         try (JournalFile journal = new JournalFile(file, 400, why -> {})) {

@@ -63,7 +63,7 @@ class LeftAloneTest {
     }
 
     @Test
-    void allAreWellAfterwards() throws Exception {
+    void allNodesRecoverUnattended() throws Exception {
         Optional<String> missing = EmulatedNetwork.missing();
         assumeTrue(missing.isEmpty() && Files.exists(CLOCKS), () -> missing.orElse("there is no " + CLOCKS));
         double[][] millis = Arrays.stream(MeasuredDelays.oneWayMicros(NODES + 1))

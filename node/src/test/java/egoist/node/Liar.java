@@ -18,13 +18,13 @@ import java.util.TreeMap;
 class Liar implements Environment {
     private static final int SHARE = 10;
     private static final int INVENTED_MICROS = 1000;
-    private static final int MOST_LINKS = 40;
+    private static final int MAX_LINKS = 40;
 
     /** The real environment. */
     final Environment world;
 
     private final Map<Integer, Boolean> known = new TreeMap<>();
-    private final Map<Long, Announcement> told = new HashMap<>();
+    private final Map<Long, Announcement> announced = new HashMap<>();
 
     Liar(Environment world) {
         this.world = world;
@@ -35,12 +35,12 @@ class Liar implements Environment {
             known.put(truth.origin(), true);
             return truth;
         }
-        return truth.departed() ? truth : told.computeIfAbsent(truth.sequence(), sequence -> invented(truth));
+        return truth.departed() ? truth : announced.computeIfAbsent(truth.sequence(), sequence -> invented(truth));
     }
 
     private Announcement invented(Announcement truth) {
         Map<Integer, Integer> links = new TreeMap<>();
-        known.keySet().stream().limit(MOST_LINKS).forEach(id -> links.put(id, INVENTED_MICROS));
+        known.keySet().stream().limit(MAX_LINKS).forEach(id -> links.put(id, INVENTED_MICROS));
         for (int i = 0; i < truth.degree(); i++) {
             links.put(truth.neighbour(i), Math.max(1, truth.cost(i) / SHARE));
         }

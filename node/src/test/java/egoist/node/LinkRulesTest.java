@@ -16,7 +16,7 @@ class LinkRulesTest {
     private static final String ID = "0123456789abcdef0123456789abcdef";
 
     @Test
-    void nodesAreMeantByNameOrByTheirFirstDigits() {
+    void rulesMatchByNameOrIdPrefix() {
         LinkRules rules = LinkRules.of("n7, 0123", " n3 = +20ms,n5=x1.5, n6=-5ms");
         assertEquals(LinkBias.EXCLUDED, rules.to("ffff", "n7"));
         assertEquals(LinkBias.EXCLUDED, rules.to(ID, "n3"), "the first rule about it holds");
@@ -32,7 +32,7 @@ class LinkRulesTest {
     }
 
     @Test
-    void rulesAboutNobodyNameTheNearest() {
+    void unmatchedRulesSuggestTheNearestName() {
         Member member = new Member(ID, "berlin", "", Member.State.ALIVE, false, -1, -1, "none");
         assertEquals(
                 List.of("'berlim' (+20ms) is not a member; did you mean 'berlin'?"),
@@ -50,7 +50,7 @@ class LinkRulesTest {
             n3=x101       | x0.01 to x100
             n3=x-1        | is not a bias
             """)
-    void mistakesSayWhatIsAllowed(String bias, String told) {
+    void errorsStateWhatIsAllowed(String bias, String told) {
         String message = assertThrows(IllegalArgumentException.class, () -> LinkRules.of("", bias))
                 .getMessage();
         assertTrue(message.contains(told), message);

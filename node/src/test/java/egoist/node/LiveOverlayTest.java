@@ -120,7 +120,7 @@ class LiveOverlayTest {
     }
 
     @Test
-    void restartNeedsNoBootstrapAndANewLifeSupersedesTheOld() throws Exception {
+    void aRestartNeedsNoBootstrapAndSupersedesTheOldIncarnation() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             Node bootstrap = overlay.bootstrap();
             for (int i = 1; i <= 4; i++) {

@@ -33,7 +33,7 @@ class LoneProcessTest {
     /** The targets on an idle machine, in seconds, KiB and shares of a processor. */
     private static final double JOIN_MEDIAN = 2;
 
-    private static final double JOIN_MOST = 5;
+    private static final double JOIN_MAX = 5;
     private static final double RSS_KIB = 96 * 1024;
     private static final double IDLE_SHARE = 0.01;
     private static final double DECISION_SECONDS = 0.25;
@@ -78,7 +78,7 @@ class LoneProcessTest {
             }
             Collections.sort(seconds);
             note("join p50 s", seconds.get((JOINS - 1) / 2), JOIN_MEDIAN, FAR);
-            note("join greatest s", seconds.get(JOINS - 1), JOIN_MOST, 2 * FAR);
+            note("join greatest s", seconds.get(JOINS - 1), JOIN_MAX, 2 * FAR);
             assertEquals(List.of(), beyond, csv::toString);
         }
     }

@@ -52,7 +52,7 @@ class NamedNodesTest {
     }
 
     @Test
-    void theyFindEachOtherWhateverTheNameServerDoes() throws Exception {
+    void nodesFindEachOtherDespiteDnsFailures() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             TestNameServer server = overlay.nameServer;
             server.tell("boot.example", overlay.endpoint(0).host());
@@ -75,7 +75,7 @@ class NamedNodesTest {
                     "the second of three addresses", LONG, () -> byDatagram(first, three) && byDatagram(second, three));
 
             server.away(true);
-            nobodyWaitsForIt(overlay);
+            anUnresolvableNameBlocksNoNode(overlay);
             restartsWithoutIt(overlay, second);
         }
     }
@@ -108,7 +108,7 @@ class NamedNodesTest {
      * Adds a member whose name does not resolve, which the others retry with each ping, and checks that this blocks no
      * node.
      */
-    private static void nobodyWaitsForIt(LocalOverlay overlay) throws Exception {
+    private static void anUnresolvableNameBlocksNoNode(LocalOverlay overlay) throws Exception {
         Node unknown =
                 overlay.start(overlay.settings(4).withAdvertised(List.of(named("four.example", overlay.endpoint(4)))));
         overlay.await("pings over the links with it", LONG, () -> {

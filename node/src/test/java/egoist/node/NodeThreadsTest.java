@@ -25,7 +25,7 @@ class NodeThreadsTest {
     }
 
     @Test
-    void noErrorEndsAStandingThreadNorKeepsAProcessorBusy() throws Exception {
+    void aStandingThreadSurvivesErrorsAndBacksOff() throws Exception {
         AtomicInteger rounds = new AtomicInteger();
         CountDownLatch well = new CountDownLatch(1);
         NodeThreads.Standing standing = threads.standing("accept", "accept-failed", () -> {
@@ -65,7 +65,7 @@ class NodeThreadsTest {
 
     /** Checks the thread's class name, because Java 17 has no {@code Thread.isVirtual}. */
     @Test
-    void tasksHaveVirtualThreadsWhereThoseHoldUpNobody() throws Exception {
+    void tasksUseVirtualThreadsFromJava24() throws Exception {
         CompletableFuture<String> ranOn = new CompletableFuture<>();
         assertTrue(threads.begin("dial 1", () -> {
             Thread current = Thread.currentThread();

@@ -74,7 +74,7 @@ class OwnPolicyTest {
     }
 
     @Test
-    void mistakesAreThoseOfTheFile() throws IOException {
+    void errorsReferToThePolicyFile() throws IOException {
         Checked<NodeConfig> unknown = read("{policy: Own.java, tolt: live}");
         assertFalse(unknown.ok());
         assertTrue(InvalidConfigException.text(unknown.problems()).contains("did you mean 'told'?"));

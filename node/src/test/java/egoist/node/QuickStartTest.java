@@ -20,7 +20,7 @@ class QuickStartTest {
 
     @Test
     @Tag("live")
-    void nodesStartFromTheArchiveOfARehearsal() throws Exception {
+    void nodesStartFromTheArchiveOfATrainingRun() throws Exception {
         QuickStart quick = QuickStart.make(directory, NodeProcess.java(), NodeProcess.OPTIONS);
         List<String> command = new ArrayList<>(List.of(NodeProcess.java()));
         command.addAll(quick.options());
@@ -36,7 +36,7 @@ class QuickStartTest {
     }
 
     @Test
-    void aRehearsalThatFailsSaysSoAndLeavesNothing() throws Exception {
+    void aFailedTrainingRunIsReportedAndLeavesNoArchive() throws Exception {
         Path archive = directory.resolve("none.jsa");
         Path temporary = Files.createDirectory(directory.resolve("temporary"));
         ProcessBuilder builder = new ProcessBuilder(

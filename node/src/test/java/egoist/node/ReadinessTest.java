@@ -39,7 +39,7 @@ class ReadinessTest {
     }
 
     @Test
-    void aNewcomerHasItsLinksAndMeasuredEverybody() {
+    void aNewNodeIsReadyWithAllLinksAndMeasurements() {
         assertEquals("it has not found a member yet", after(0, 0, 0, 0));
         assertEquals("it has 1 of 3 links", after(1, 1, 0, 5));
         assertEquals("it has measured 3 of 5 members", after(1, 3, 3, 5));
@@ -54,7 +54,7 @@ class ReadinessTest {
     }
 
     @Test
-    void whoWasReadyStaysSoWhileOneOtherSleepsRestartsOrIsGone() {
+    void aReadyNodeStaysReadyWhileAnotherFails() {
         assertEquals("", after(1, 3, 3, 3));
         assertEquals("", after(60, 2, 3, 3));
         assertEquals("", after(600, 2, 2, 3));
@@ -63,7 +63,7 @@ class ReadinessTest {
     }
 
     @Test
-    void aNodeThatIsCutOffSaysSo() {
+    void aDisconnectedNodeIsNotReady() {
         assertEquals("", after(1, 3, 4, 4));
         assertEquals("", after(5, 0, 4, 4));
         assertEquals("it has lost all its links", after(6, 0, 4, 4));
@@ -73,7 +73,7 @@ class ReadinessTest {
     }
 
     @Test
-    void theLastOfTwoIsNotToBlame() {
+    void theSurvivorOfTwoStaysReady() {
         assertEquals("", after(1, 1, 1, 1));
         assertEquals("", after(1, 0, 0, 0));
         assertEquals("", after(3600, 0, 0, 0));

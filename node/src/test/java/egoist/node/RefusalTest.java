@@ -48,7 +48,7 @@ class RefusalTest {
     }
 
     @Test
-    void itsStatusSaysWhatTheOtherSideSaid() throws Exception {
+    void theStatusReportsTheReasonForTheRefusal() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.bootstrap();
             overlay.member(1);

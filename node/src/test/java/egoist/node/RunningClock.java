@@ -9,28 +9,28 @@ import java.util.concurrent.TimeUnit;
  * collection pauses or CPU time taken by a hypervisor.
  */
 public final class RunningClock implements AutoCloseable {
-    private static final long LOOK_MILLIS = 10;
+    private static final long POLL_MILLIS = 10;
     /** The longest interval between two polls that counts in full; any excess is a stall. */
-    private static final long MOST_NANOS = TimeUnit.MILLISECONDS.toNanos(2 * LOOK_MILLIS);
+    private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(2 * POLL_MILLIS);
 
-    private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor();
-    private long lookedNanos = System.nanoTime();
+    private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor();
+    private long polledNanos = System.nanoTime();
     private long ranNanos;
 
     public RunningClock() {
-        var unused = looks.scheduleWithFixedDelay(this::millis, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        var unused = poller.scheduleWithFixedDelay(this::millis, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the milliseconds for which the process has run since this clock was created. */
     public synchronized long millis() {
         long now = System.nanoTime();
-        ranNanos += Math.min(now - lookedNanos, MOST_NANOS);
-        lookedNanos = now;
+        ranNanos += Math.min(now - polledNanos, MAX_NANOS);
+        polledNanos = now;
         return TimeUnit.NANOSECONDS.toMillis(ranNanos);
     }
 
     @Override
     public void close() {
-        looks.shutdownNow();
+        poller.shutdownNow();
     }
 }

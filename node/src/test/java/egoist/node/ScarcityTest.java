@@ -131,7 +131,7 @@ class ScarcityTest {
     }
 
     @Test
-    void withoutDescriptorsItWaitsAndGoesOn() throws Exception {
+    void recoversAfterRunningOutOfDescriptors() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/prlimit")), "no prlimit on this machine");
         int open;
         try (var descriptors = Files.list(Path.of("/proc/" + node.pid() + "/fd"))) {
@@ -157,7 +157,7 @@ class ScarcityTest {
     }
 
     @Test
-    void withoutThreadsItTurnsCallersAwayAndGoesOn() throws Exception {
+    void rejectsConnectionsWithoutThreadsAndRecovers() throws Exception {
         assumeTrue(Files.isWritable(PIDS), "no control group for the number of threads");
         Path group = Files.createDirectory(PIDS.resolve("egoist-test-" + node.pid()));
         try {

@@ -28,7 +28,7 @@ class SeveralAddressesTest {
     }
 
     @Test
-    void theOneThatWorksIsFoundAndUsed() throws Exception {
+    void theWorkingAddressIsFoundAndUsed() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
             overlay.bootstrap();
             Node plain = overlay.member(1);

@@ -30,7 +30,7 @@ final class SlowCallers implements AutoCloseable {
                     dial(open);
                 }
                 byte next = BEGINNING[i % BEGINNING.length];
-                open.removeIf(socket -> !says(socket, next));
+                open.removeIf(socket -> !sends(socket, next));
                 Thread.sleep(BYTE_MILLIS);
             }
         } catch (InterruptedException e) {
@@ -52,7 +52,7 @@ final class SlowCallers implements AutoCloseable {
         }
     }
 
-    private static boolean says(Socket socket, byte next) {
+    private static boolean sends(Socket socket, byte next) {
         try {
             socket.getOutputStream().write(next);
             return true;

@@ -33,7 +33,7 @@ class SoakTest {
     private Path directory;
 
     @Test
-    void whatTwentyNodesHoldStaysTheSame() throws Exception {
+    void resourceUseStaysConstant() throws Exception {
         SplittableRandom random = new SplittableRandom(SEED);
         System.out.println("seed " + SEED);
         List<String> csv = new ArrayList<>(List.of("minute,heap_kib,threads,descriptors,rejected,links_lost"));

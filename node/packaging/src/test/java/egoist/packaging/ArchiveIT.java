@@ -90,7 +90,7 @@ class ArchiveIT {
     }
 
     @Test
-    void manualsAndCompletionAreThere() throws Exception {
+    void includesManualsAndCompletion() throws Exception {
         for (String page : List.of("egoist", "egoist-sim-run", "egoist-node-start")) {
             assertTrue(Files.isRegularFile(home.resolve("man/man1/" + page + ".1")), page);
         }
@@ -101,7 +101,7 @@ class ArchiveIT {
 
     /** Links to source files are exempt, because the archive contains no sources. */
     @Test
-    void pagesLeadToWhatIsThere() throws IOException {
+    void documentationLinksResolve() throws IOException {
         Pattern link = Pattern.compile("\\]\\((?!\\w+:)([^)#]+)[^)]*\\)");
         Pattern code = Pattern.compile(".*(src/main/java|src/test|/?\\.github)/.*");
         List<Path> pages;
@@ -125,7 +125,7 @@ class ArchiveIT {
      * No file may reveal the build's user, path or time, because {@code .ci/twice} compares two builds byte for byte.
      */
     @Test
-    void modesAndTimesAreThoseOfAnyBuild() throws Exception {
+    void fileModesAndTimesAreReproducible() throws Exception {
         Pattern usual = Pattern.compile("(d|-)(rwxr-xr-x|rw-r--r--) +root/root +\\d+ 2026-01-01 00:00 .*");
         String archive = ARCHIVES.resolve(home.getFileName() + ".tar.gz").toString();
         assertEquals(

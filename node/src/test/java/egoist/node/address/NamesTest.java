@@ -48,7 +48,7 @@ class NamesTest {
     }
 
     @Test
-    void theLastGoodAnswerServesWhileTheNameServerIsAway() throws Exception {
+    void theLastResultIsKeptWhileTheNameServerIsDown() throws Exception {
         try (Names names = new Names(this::lookUp, nanos::get)) {
             answer = addresses("192.0.2.1", "2001:db8::1");
             assertEquals(answer, names.await("n1.example", LONG), "all addresses");
@@ -67,7 +67,7 @@ class NamesTest {
     }
 
     @Test
-    void aSilentNameServerIsNotWaitedForLongerThanSaid() throws Exception {
+    void waitingForASilentNameServerTimesOut() throws Exception {
         try (Names names = new Names(this::lookUp, System::nanoTime)) {
             silent = true;
             assertEquals(List.of(), names.await("n2.example", SHORT));
@@ -79,7 +79,7 @@ class NamesTest {
     }
 
     @Test
-    void namesAreAskedForAgainSoonWhereNobodyAnswers() throws Exception {
+    void unreachableHostsAreResolvedAgainSoon() throws Exception {
         try (Names names = new Names(this::lookUp, nanos::get)) {
             answer = addresses("192.0.2.1");
             names.await("n1.example", LONG);

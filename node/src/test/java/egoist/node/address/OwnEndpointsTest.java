@@ -67,7 +67,7 @@ class OwnEndpointsTest {
     }
 
     @Test
-    void aContainerBridgeIsNotWhereOthersAre() {
+    void aContainerBridgeIsNotAdvertised() {
         Machine host = new Machine()
                 .card("lo", "127.0.0.1", "::1")
                 .card("eth0", "10.2.0.2", "fe80::2")
@@ -80,7 +80,7 @@ class OwnEndpointsTest {
     }
 
     @Test
-    void theWayToTheBootstrapComesBeforeTheDefaultRoute() {
+    void theRouteToTheBootstrapComesBeforeTheDefaultRoute() {
         Machine office = new Machine()
                 .card("eth0", "198.51.100.4")
                 .card("eth1", "10.0.0.4")
@@ -102,7 +102,7 @@ class OwnEndpointsTest {
     }
 
     @Test
-    void whatOthersSeeComesFirstWhereMostSeeIt() {
+    void theAddressThatMostObserversReportComesFirst() {
         Machine cloud = new Machine().card("eth0", "10.0.0.5").route("", "10.0.0.5");
         OwnEndpoints own = found(cloud);
         own.seen("a", at("10.0.0.5", 40000), false);
@@ -120,7 +120,7 @@ class OwnEndpointsTest {
     }
 
     @Test
-    void anAddressThatTheMachineLostIsNotToldThoughOthersSawIt() {
+    void aLostAddressIsNotAdvertisedDespiteOldReports() {
         Machine host = new Machine().card("eth0", "10.0.0.5", "fd00::5");
         OwnEndpoints own = found(host);
         assertEquals("10.0.0.5:61223 [fd00::5]:61223", now(own));
@@ -131,7 +131,7 @@ class OwnEndpointsTest {
     }
 
     @Test
-    void aTranslatedAddressStaysBehindInItsNetwork() {
+    void aNatAddressIsDroppedAfterChangingNetworks() {
         Machine laptop = new Machine().card("eth0", "192.168.1.5", "fd00::5");
         OwnEndpoints own = found(laptop);
         own.seen("a", at("203.0.113.7", 40000), false);
@@ -145,7 +145,7 @@ class OwnEndpointsTest {
     }
 
     @Test
-    void aForwardedPortIsSeenByThoseWhoCalledThere() {
+    void aForwardedPortIsLearnedFromIncomingConnections() {
         Machine home = new Machine().card("eth0", "192.168.1.5").route("", "192.168.1.5");
         OwnEndpoints own = found(home);
         own.seen("a", at("203.0.113.7", 7000), true);
@@ -165,7 +165,7 @@ class OwnEndpointsTest {
     }
 
     @Test
-    void whatIsConfiguredHolds() {
+    void configuredEndpointsTakePrecedence() {
         Machine host = new Machine().card("eth0", "10.0.0.5");
         List<Endpoint> both = List.of(Endpoint.parse("n1.example:7000"), Endpoint.parse("10.0.0.5:0"));
         OwnEndpoints own = new OwnEndpoints(EVERYWHERE, both, host);

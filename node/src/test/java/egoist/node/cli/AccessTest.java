@@ -94,7 +94,7 @@ class AccessTest implements NodeListener {
     }
 
     @Test
-    void theServiceAndTheLogLearnWhoConnected() throws Exception {
+    void theServiceAndTheLogIdentifyTheMember() throws Exception {
         try (ServerSocket service = new ServerSocket(0, 1, HOST)) {
             start("expose: 80=" + service.getLocalPort() + " proxy-protocol to ZÜRICH\nforward: " + port
                     + " -> zürich:80");
@@ -158,7 +158,7 @@ class AccessTest implements NodeListener {
     }
 
     @Test
-    void configCheckPrintsWhoMayReachWhatAndWarns() throws Exception {
+    void configCheckPrintsTheAccessRulesAndWarnings() throws Exception {
         NodeRecord known = NodeRecord.newBuilder().setName("admin").build();
         Files.write(
                 Files.createDirectory(directory.resolve("data")).resolve("nodes"),

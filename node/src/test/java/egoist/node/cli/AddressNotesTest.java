@@ -23,7 +23,7 @@ class AddressNotesTest {
 
     @ParameterizedTest
     @CsvSource({"0.0.0.0:7001", "[::]:7001", "'10.0.0.5:7001, 0.0.0.0:7001'"})
-    void everyAddressIsNone(String advertise) {
+    void aWildcardCannotBeAdvertised(String advertise) {
         CommandRun run = check("--advertise", advertise);
         assertEquals(ExitCodes.USAGE, run.code());
         assertTrue(run.err().contains("other nodes would connect to themselves"), run.err());
@@ -37,7 +37,7 @@ class AddressNotesTest {
                 "[fe80::1%eth0]:7001 | names an interface of this machine",
                 "10.0.0.5:7001 | nodes outside can reach this one only if its port 61223 is forwarded"
             })
-    void whatCannotWorkIsNoted(String advertise, String note) {
+    void unusableAddressesCauseAWarning(String advertise, String note) {
         CommandRun run = check("--advertise", advertise, "--overlay.bootstrap", "198.51.100.7:61223");
         assertEquals(0, run.code(), run.err());
         assertTrue(run.out().contains("announces: " + advertise), run.out());
@@ -55,7 +55,7 @@ class AddressNotesTest {
     }
 
     @Test
-    void theDoctorSaysTheSame(@TempDir Path directory) {
+    void doctorReportsTheSameAddresses(@TempDir Path directory) {
         CommandRun run = CommandRun.of(
                 "doctor",
                 "--security.insecure",

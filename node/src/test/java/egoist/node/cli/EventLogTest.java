@@ -40,7 +40,7 @@ class EventLogTest {
     }
 
     @Test
-    void readinessThatReturnsTooSoonIsToldWhenItsMinuteIsOver() {
+    void aRepeatedReadinessChangeIsDeferred() {
         log.happened(new NodeEvent(NodeEvent.Kind.READY, "", "", ""));
         loseAndRegainReadiness("it has 2 of 3 links");
         nowMicros = 59_000_000;
@@ -53,7 +53,7 @@ class EventLogTest {
     }
 
     @Test
-    void readinessThatComesAndGoesIsCountedAndItsLastLineHolds() {
+    void flappingReadinessIsCountedAndEndsWithTheCurrentState() {
         for (int i = 0; i < 10; i++) {
             loseAndRegainReadiness(i + " links are missing");
         }
@@ -66,7 +66,7 @@ class EventLogTest {
     }
 
     @Test
-    void linksThatComeAndGoFillNoLog() {
+    void flappingLinksDoNotFloodTheLog() {
         for (int i = 0; i < 10; i++) {
             log.happened(new NodeEvent(NodeEvent.Kind.LINK_OPENED, "ab", "", ""));
             log.happened(new NodeEvent(NodeEvent.Kind.LINK_LOST, "ab", "", ""));
@@ -75,7 +75,7 @@ class EventLogTest {
     }
 
     @Test
-    void tellsTheSameRefusalOnceInAWhileWithTheNumberLeftOut() {
+    void repeatedRefusalsAreSuppressedAndCounted() {
         for (int i = 0; i < 1000; i++) {
             log.happened(new NodeEvent(NodeEvent.Kind.REJECTED, "ab", "bad-frame", "900000\nbytes"));
         }
@@ -91,7 +91,7 @@ class EventLogTest {
     }
 
     @Test
-    void aStrangerThatCallsFromEverNewPortsIsToldOfOnce() {
+    void aClientIsLoggedOnceWhateverItsPort() {
         for (int port = 40_000; port < 41_000; port++) {
             log.happened(new NodeEvent(NodeEvent.Kind.REJECTED, "192.0.2.7:" + port, "not-tls", ""));
         }
@@ -99,7 +99,7 @@ class EventLogTest {
     }
 
     @Test
-    void eachFileInTroubleIsToldOf() {
+    void eachFailingFileIsLogged() {
         for (int i = 0; i < 10; i++) {
             log.happened(new NodeEvent(NodeEvent.Kind.REJECTED, "", "file", "/data/nodes: No space left on device"));
             log.happened(new NodeEvent(NodeEvent.Kind.REJECTED, "", "file", "/data/key must hold one or two lines"));
@@ -108,7 +108,7 @@ class EventLogTest {
     }
 
     @Test
-    void nodesAreCalledByTheirNamesOnceThoseAreKnown() {
+    void linesIncludeNodeNamesOnceKnown() {
         log.names(id -> id.equals("ab") ? "n7" : "");
         log.happened(new NodeEvent(NodeEvent.Kind.LINK_OPENED, "ab", "", ""));
         log.happened(new NodeEvent(NodeEvent.Kind.LINK_OPENED, "cd", "", ""));

@@ -113,7 +113,7 @@ class NodeCommandTest {
     }
 
     @Test
-    void withoutAnythingItSaysWhatItIs() {
+    void withoutArgumentsItPrintsAnIntroduction() {
         assertEquals(0, run());
         assertTrue(out.toString().lines().count() <= 12 && out.toString().contains("egoist node dev"), out.toString());
     }
@@ -124,7 +124,7 @@ class NodeCommandTest {
         members --format jsno     | --format: 'jsno' is not one of table, json | json
         members --stat failed     | there is no option '--stat'             | --state
         """)
-    void aMistypedCommandLineIsToldInThreeLines(String line, String told, String meant) {
+    void aMistypedCommandIsReportedInThreeLines(String line, String told, String meant) {
         assertEquals(ExitCodes.USAGE, run(line.split(" ")));
         assertTrue(err.toString().contains(told), err.toString());
         assertTrue(err.toString().contains("did you mean '" + meant + "'"), err.toString());
@@ -144,7 +144,7 @@ class NodeCommandTest {
     }
 
     @Test
-    void aMistakeInTheConfigurationNamesItsExplanation() {
+    void aConfigurationErrorPointsToItsExplanation() {
         assertEquals(ExitCodes.USAGE, run("config", "check", "--set", "k=0"));
         assertTrue((out + "" + err).contains("E014"), out + "" + err);
         assertEquals(ExitCodes.USAGE, run("config", "show", "--set", "k=0"));
@@ -163,7 +163,7 @@ class NodeCommandTest {
     }
 
     @Test
-    void printsWhatPeopleAskFor() {
+    void printsTheRequestedInformation() {
         run("rtt", "n3");
         assertEquals("n0 to n3: 46.0 ms, measured by this node\n", out.toString());
         run("routes");
@@ -196,7 +196,7 @@ class NodeCommandTest {
     }
 
     @Test
-    void exitsWithWhatIsWrong() throws IOException {
+    void exitCodesIdentifyTheFailure() throws IOException {
         assertEquals(ExitCodes.OK, run("status"));
         node.notReady("no links yet");
         assertEquals(NodeExitCodes.NOT_READY, run("status"));
@@ -214,7 +214,7 @@ class NodeCommandTest {
     }
 
     @Test
-    void lookingLeavesNothingBehind() {
+    void readOnlyCommandsCreateNoFiles() {
         Path fresh = directory.resolve("not").resolve("yet");
         run("doctor", "--data-dir", fresh.toString());
         assertTrue(out.toString().contains("can be created"), out.toString());
@@ -377,7 +377,7 @@ class NodeCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"config keys", "config check", "config show", "doctor --listen 127.0.0.1:0"})
-    void whatNeedsNoNodeIsToldToProgramsToo(String command) throws Exception {
+    void offlineCommandsSupportJson(String command) throws Exception {
         List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
         arguments.addAll(List.of("--format", "json"));
         int code = run(Map.of(), arguments.toArray(String[]::new));
@@ -386,7 +386,7 @@ class NodeCommandTest {
     }
 
     @Test
-    void mistakesOfAConfigurationAreToldToProgramsToo() {
+    void configurationErrorsAreReportedAsJson() {
         assertEquals(2, run(Map.of(), "config", "check", "--k", "many", "--format", "json"));
         JsonNode document = JsonMapper.shared().readTree(out.toString());
         assertFalse(document.path("ok").asBoolean());
@@ -395,7 +395,7 @@ class NodeCommandTest {
     }
 
     @Test
-    void aReaderThatHasSeenEnoughEndsFollowing() {
+    void followingEndsWhenTheOutputIsClosed() {
         PrintWriter closed = new PrintWriter(new Writer() {
             @Override
             public void write(char[] text, int from, int length) throws IOException {

@@ -55,7 +55,7 @@ class RunningDoctorTest {
     }
 
     @Test
-    void itSaysWhatRelayingWouldGain() throws IOException {
+    void reportsTheGainFromRelaying() throws IOException {
         String found = examined(40_000, 10_000, 10_000);
         assertTrue(
                 found.contains("1 of 2 members would be faster to reach through a relay, by 39.5 ms on average"),
@@ -63,7 +63,7 @@ class RunningDoctorTest {
     }
 
     @Test
-    void orThatItWouldGainNothing() throws IOException {
+    void reportsWhenRelayingGainsNothing() throws IOException {
         String found = examined(22_000, 10_000, 10_000); // a gain of 3.5 ms is below the threshold
         assertTrue(found.contains("nothing: the direct route is best to all 2 members"), found);
     }

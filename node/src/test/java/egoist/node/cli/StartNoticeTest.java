@@ -23,9 +23,10 @@ class StartNoticeTest {
     private Path directory;
 
     @Test
-    void systemdHearsOfTheStartOnceItListens() throws Exception {
-        Path told = directory.resolve("told");
-        Path tool = Files.writeString(directory.resolve("systemd-notify"), "#!/bin/sh\necho \"$@\" >>" + told + "\n");
+    void systemdIsNotifiedOnceTheNodeListens() throws Exception {
+        Path notified = directory.resolve("told");
+        Path tool =
+                Files.writeString(directory.resolve("systemd-notify"), "#!/bin/sh\necho \"$@\" >>" + notified + "\n");
         Files.setPosixFilePermissions(tool, PosixFilePermissions.fromString("rwx------"));
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -46,7 +47,7 @@ class StartNoticeTest {
         Process process = builder.redirectErrorStream(true).start();
         StringBuilder said = new StringBuilder();
         try (BufferedReader lines = process.inputReader()) {
-            while (Files.notExists(told) || Files.size(told) == 0 || said.indexOf("map      ") < 0) {
+            while (Files.notExists(notified) || Files.size(notified) == 0 || said.indexOf("map      ") < 0) {
                 boolean alive = process.isAlive();
                 while (lines.ready()) {
                     said.append(lines.readLine()).append('\n');
@@ -57,7 +58,7 @@ class StartNoticeTest {
         } finally {
             process.destroy();
         }
-        assertEquals("--ready\n", Files.readString(told));
+        assertEquals("--ready\n", Files.readString(notified));
         assertTrue(said.toString().contains("map      http://[::1]:"), said::toString);
         assertTrue(process.waitFor(Await.DEADLINE_MILLIS, TimeUnit.MILLISECONDS));
     }

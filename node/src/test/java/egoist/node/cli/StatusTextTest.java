@@ -15,7 +15,7 @@ class StatusTextTest {
     }
 
     @Test
-    void saysWhoRefusesThisNodeAndWhy() {
+    void printsRefusalsWithTheirReasons() {
         String text = text("""
                 {"ready": false, "notReady": "it has found nobody to join yet; n3 refused this node: another overlay key",
                  "refusals": [{"address": "192.0.2.3:61223", "reason": "refused-overlay-key",

@@ -30,7 +30,7 @@ class StatusWaitTest {
     }
 
     @Test
-    void aNumberThatIsNoneIsToldSo() {
+    void anInvalidNumberIsReported() {
         assertEquals(ExitCodes.USAGE, run("status", "--wait", "soon"));
         assertTrue(
                 err.toString().startsWith("egoist node status: --wait: 'soon' is not a valid whole number"),
@@ -39,7 +39,7 @@ class StatusWaitTest {
 
     /** The API accepts only a few dozen connections, so polling must reuse one. */
     @Test
-    void whoWaitsForReadinessTakesOneConnection() throws Exception {
+    void waitingUsesOneConnection() throws Exception {
         AtomicInteger connections = new AtomicInteger();
         AtomicInteger requests = new AtomicInteger();
         try (ServerSocket unready = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {

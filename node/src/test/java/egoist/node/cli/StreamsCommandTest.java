@@ -44,7 +44,7 @@ class StreamsCommandTest {
         pages.close();
     }
 
-    private List<String> told(String... command) {
+    private List<String> run(String... command) {
         CommandRun run = CommandRun.with(Map.of("EGOIST_API", "127.0.0.1:" + pages.port()), command);
         assertEquals(0, run.code(), run.err());
         return run.out()
@@ -54,23 +54,23 @@ class StreamsCommandTest {
     }
 
     @Test
-    void aStreamIsALineWithItsWay() {
+    void eachStreamIsListedWithItsRoute() {
         assertEquals(
                 List.of(
                         "stream | role | from | to | way | since | sent | received | rtt | instead of",
                         "17 | entry | 127.0.0.1:40122 | n2:5432 | by n4 | 4 min | 1.2 MiB | 340 MiB | 61.0 ms | 96.0 ms direct"),
-                told("streams"));
+                run("streams"));
     }
 
     @Test
-    void aFailureSaysWhy() {
-        List<String> failed = told("streams", "--failed");
+    void aFailureIsListedWithItsReason() {
+        List<String> failed = run("streams", "--failed");
         assertTrue(failed.get(0).endsWith("127.0.0.1:40120 -> n2:80 | n2 does not expose 80"), failed.toString());
     }
 
     @Test
-    void whyTellsTheWayOfStreamsToo() {
-        List<String> why = told("why", "n2");
+    void whyAlsoPrintsTheRouteOfStreams() {
+        List<String> why = run("why", "n2");
         assertTrue(
                 why.contains(
                         "streams go by n4: 61.0 ms round trip, measured on this route; the direct route takes 96.0 ms;"
@@ -80,9 +80,9 @@ class StreamsCommandTest {
 
     /** Tools such as WireGuard, HAProxy or {@code ip route} need these addresses to follow a route change. */
     @Test
-    void routesTellWhereEntryRelayAndExitAre() {
-        assertTrue(told("routes").get(2).endsWith(" | by n4"), told("routes").toString());
-        JsonNode document = JsonMapper.shared().readTree(String.join("", told("routes", "--format", "json")));
+    void routesIncludeTheAddressesOfEntryRelayAndExit() {
+        assertTrue(run("routes").get(2).endsWith(" | by n4"), run("routes").toString());
+        JsonNode document = JsonMapper.shared().readTree(String.join("", run("routes", "--format", "json")));
         assertEquals("127.0.0.1:61223", address(document.path("from")), "entry");
         JsonNode route = document.path("routes").path(1);
         assertEquals("n2", route.path("to").path("name").asString());
@@ -98,10 +98,10 @@ class StreamsCommandTest {
 
     @Test
     void statusWarnsOfTwoMembersOfOneName() {
-        assertTrue(told("status").stream().noneMatch(line -> line.startsWith("warning")));
+        assertTrue(run("status").stream().noneMatch(line -> line.startsWith("warning")));
         node.call(5, "n2");
         String warning = "warning | 2 members are called n2: 00030003 at 127.0.0.3:61223, 00060006 at 127.0.0.6:61223";
-        assertTrue(told("status").contains(warning), told("status").toString());
+        assertTrue(run("status").contains(warning), run("status").toString());
     }
 
     @Test

@@ -63,7 +63,7 @@ class NodeConfigReaderTest {
     }
 
     @Test
-    void aFlagGoesOverTheEnvironmentOverTheFile() throws IOException {
+    void flagsOverrideTheEnvironmentWhichOverridesTheFile() throws IOException {
         String yaml = "k: 2\nlisten: 127.0.0.1:1\nprotocol: {ping: 7s, epoch: 9s}\n";
         NodeConfig config = read(
                         yaml, Map.of("EGOIST_K", "3", "EGOIST_PROTOCOL_PING", "8s"), GivenSetting.flag("--k", "k", "4"))
@@ -148,7 +148,7 @@ class NodeConfigReaderTest {
                 "log: {format: xml} | E013 log.format | text, json",
                 "name: \"a\\nb\" | E021 name | one line"
             })
-    void tellsWhatIsWrongAndWhatIsAllowed(String yaml, String what, String allowed) throws IOException {
+    void errorsStateWhatIsWrongAndWhatIsAllowed(String yaml, String what, String allowed) throws IOException {
         String told = told(read(yaml, Map.of()));
         assertTrue(told.contains(what), told);
         assertTrue(allowed == null || told.contains(allowed), told);
@@ -166,7 +166,7 @@ class NodeConfigReaderTest {
     }
 
     @Test
-    void tellsMistakesInVariablesByTheirName() throws IOException {
+    void errorsInVariablesNameTheVariable() throws IOException {
         String told = told(read("k: 2", Map.of("EGOIST_LIMITS_JOINS", "many")));
         assertTrue(told.contains("$EGOIST_LIMITS_JOINS: E012 limits.joins"), told);
         NodeConfigReader reader = new NodeConfigReader(

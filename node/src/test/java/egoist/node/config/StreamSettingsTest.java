@@ -30,7 +30,7 @@ class StreamSettingsTest {
     private Path directory;
 
     @Test
-    void allThreeSayTheSame() throws IOException {
+    void fileVariablesAndFlagsAreEquivalent() throws IOException {
         String expose = "5432 to n1 n2, 80=8080 to all";
         String forward = "127.0.0.1:5433 -> db1:5432";
         Path file = Files.writeString(
@@ -65,7 +65,7 @@ class StreamSettingsTest {
     }
 
     @Test
-    void theManualShowsWhatAFileMaySay() throws IOException {
+    void theManualsExampleIsValid() throws IOException {
         String manual = Files.readString(Path.of("README.md"));
         List<StreamRules> examples = new ArrayList<>();
         Matcher blocks = Pattern.compile("(?s)```yaml\n(.*?)```").matcher(manual);
@@ -142,13 +142,13 @@ class StreamSettingsTest {
                 "expose: 22|names no members",
                 "expose: [22 to n1, n2]|'n2' names no members"
             })
-    void mistakesInListsAndDottedKeysAreExplained(String text, String expected) throws IOException {
+    void errorsInListsAndDottedKeysAreExplained(String text, String expected) throws IOException {
         String message = InvalidConfigException.text(read(text).problems());
         assertTrue(message.contains(expected), message);
     }
 
     @Test
-    void aBarePortIsOneOfLoopback() throws IOException {
+    void aBarePortMeansLoopback() throws IOException {
         Path file = Files.writeString(directory.resolve("node.yaml"), "socks: 1080\n");
         NodeConfigReader reader = new NodeConfigReader(Map.of("EGOIST_SOCKS", "1081"));
         assertEquals(
@@ -168,14 +168,14 @@ class StreamSettingsTest {
     }
 
     @Test
-    void withoutThemThereIsNothing() {
+    void thereAreNoRulesByDefault() {
         assertEquals(
                 StreamRules.NONE,
                 new NodeConfigReader(Map.of()).read(null, List.of()).orThrow().streams());
     }
 
     @Test
-    void aMistakeNamesItsKey() {
+    void anErrorNamesItsKey() {
         Checked<NodeConfig> read =
                 new NodeConfigReader(Map.of()).read(null, List.of(GivenSetting.flag("--expose", "expose", "5432")));
         assertFalse(read.ok());

@@ -29,7 +29,7 @@ class DurableFilesTest {
     }
 
     @Test
-    void anOpenFileIsClosedToOthersWhenItIsWrittenAnew() throws Exception {
+    void rewritingAWorldReadableFileMakesItPrivate() throws Exception {
         Path file = Files.writeString(directory.resolve("ca.password"), "old");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));
         Files.writeString(directory.resolve("ca.password.new"), "of a process that was killed");
@@ -43,7 +43,7 @@ class DurableFilesTest {
     }
 
     @Test
-    void aLinkGoesOnLeadingToTheFile() throws Exception {
+    void aSymbolicLinkIsPreserved() throws Exception {
         Path real = Files.writeString(directory.resolve("real"), "old");
         Path link = Files.createSymbolicLink(directory.resolve("link"), real);
         DurableFiles.write(link, TEXT, DurableFiles.Readers.EVERYONE);

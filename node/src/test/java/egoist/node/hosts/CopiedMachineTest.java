@@ -17,7 +17,7 @@ class CopiedMachineTest {
     private static final int JOINING = 90;
     private static final int WATCHED = 40;
     /** The maximum number of dials: the first, and the retries after 1, 2, 4, 8 and 16 s, with one to spare. */
-    private static final int MOST_CALLS = 7;
+    private static final int MAX_DIALS = 7;
 
     @TempDir
     private Path directory;
@@ -46,7 +46,7 @@ class CopiedMachineTest {
                 Thread.sleep(1000);
             }
             double calls = n1.metric("egoist_tls_handshakes_total{result=\"duplicate-id\"}");
-            assertTrue(calls >= 1 && calls <= MOST_CALLS, "refused " + calls + " times");
+            assertTrue(calls >= 1 && calls <= MAX_DIALS, "refused " + calls + " times");
             assertTrue(copy.log().lines().count() < WATCHED, copy.log());
             n2.close();
             hosts.await("the copy takes its place", 2 * JOINING, copy::ready);

@@ -71,7 +71,7 @@ class ExpiredAsleepTest {
     }
 
     @Test
-    void itIsLetInAsSoonAsTheCertificateIsRenewed() throws Exception {
+    void theNodeIsAdmittedOnceItsCertificateIsRenewed() throws Exception {
         assumeTrue(Clocks.missing().isEmpty(), () -> Clocks.missing().orElse(""));
         try (Hosts hosts = Hosts.begin(directory)) {
             Map<HostNode, Clocks> clocks = new HashMap<>();

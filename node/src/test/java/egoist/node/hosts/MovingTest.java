@@ -114,7 +114,7 @@ class MovingTest {
     }
 
     @Test
-    void whereIpv4GoesAwayIpv6GoesOn() throws Exception {
+    void ipv6TakesOverWhenIpv4IsLost() throws Exception {
         String both = hosts.host("b", "10.2.0.2/24", "fd00:2::2/64");
         List<HostNode> nodes = three(both, "10.2.0.1:61223, [fd00:2::1]:61223");
         hosts.await("joining", 60, () -> nodes.get(1).reached().equals(BOTH_BY_UDP));
@@ -128,7 +128,7 @@ class MovingTest {
     }
 
     @Test
-    void aNameServerThatIsAwayStopsNobody() throws Exception {
+    void aNameServerOutageBlocksNoNode() throws Exception {
         Path answers = directory.resolve("answers");
         for (String name : List.of("a", "b", "c")) {
             hosts.nameServer("egh-" + name, "10.2.0.9");

@@ -38,7 +38,7 @@ class SleepingTest {
     }
 
     @Test
-    void theyAreBackWithinSecondsAndNobodyElseMinds() throws Exception {
+    void nodesRejoinWithinSecondsWithoutDisturbingOthers() throws Exception {
         Optional<String> missing = Hosts.missing().or(Clocks::missing);
         assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
         try (Hosts hosts = new Hosts(directory)) {

@@ -64,7 +64,7 @@ class ExactNumbersTest {
     }
 
     @Test
-    void whatJavaScriptRoundsStandsAsTextBeside() throws Exception {
+    void largeNumbersAreRepeatedAsText() throws Exception {
         int large = 0;
         for (String page : List.of("status", "members", "neighbors", "lsdb", "graph", "routes", "events")) {
             large += check(JsonMapper.shared().readTree(get("/v1/" + page)));
@@ -73,7 +73,7 @@ class ExactNumbersTest {
     }
 
     @Test
-    void theProcessHasTheNamesOfPrometheusBesideTheOldOnes() throws Exception {
+    void processMetricsHaveBothStandardAndReleasedNames() throws Exception {
         String metrics = get("/metrics");
         for (String name : List.of(
                 "process_cpu_seconds_total",

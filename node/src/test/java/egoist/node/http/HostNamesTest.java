@@ -24,14 +24,14 @@ class HostNamesTest {
                 "[::1]:61224",
                 "[fe80::1%eth0]"
             })
-    void scrapersFindItByNamesOfTheMachine(String header) {
+    void configuredHostNamesAreAccepted(String header) {
         assertTrue(names.allow(header), header);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"evil.example", "n1.lan.evil.example:61224", "lan", "", "127.0.0.1.evil.example", "example.net"})
-    void aSiteWhoseNameLeadsHereReadsNothing(String header) {
+    void dnsRebindingIsRejected(String header) {
         assertFalse(names.allow(header), header);
     }
 

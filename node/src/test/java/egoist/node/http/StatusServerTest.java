@@ -87,7 +87,7 @@ class StatusServerTest {
     }
 
     @Test
-    void tellsHealthAndReadiness() throws Exception {
+    void reportsHealthAndReadiness() throws Exception {
         assertEquals(200, get("/healthz").statusCode());
         assertEquals(200, get("/readyz").statusCode());
         node.lose("accept");
@@ -101,7 +101,7 @@ class StatusServerTest {
     }
 
     @Test
-    void tellsTheOverlayAsDocuments() throws Exception {
+    void servesTheOverlayAsJson() throws Exception {
         JsonNode status = json("/v1/status");
         assertEquals("n0", status.get("name").asString());
         assertEquals(6, status.get("members").asInt());
@@ -119,7 +119,7 @@ class StatusServerTest {
     }
 
     @Test
-    void saysWhatTheOperatorHoldsOfWhom() throws Exception {
+    void reportsTheOperatorsLinkRules() throws Exception {
         node.rules(LinkRules.of("n5", "n3=+20ms"));
         JsonNode members = json("/v1/members").get("members");
         assertEquals("excluded", members.get(5).get("rule").asString());
@@ -163,7 +163,7 @@ class StatusServerTest {
      * unaffected.
      */
     @Test
-    void pathsLeadOverWhoDrainsOnlyWhereThereIsNoOtherWay() throws Exception {
+    void pathsAvoidDrainingNodesIfPossible() throws Exception {
         node.wire(1, List.of(2), 30_000);
         node.drain(4);
         assertEquals(List.of("n1", "n2", "n5"), hops("/v1/path?to=n5"));
@@ -208,7 +208,7 @@ class StatusServerTest {
     }
 
     @Test
-    void namesTheNearest() throws Exception {
+    void suggestsTheNearestName() throws Exception {
         assertTrue(get("/v1/statu").body().contains("/v1/status"));
         assertTrue(
                 get("/v1/path?to=m1").body().contains("did you mean 'n1'"),
@@ -280,7 +280,7 @@ class StatusServerTest {
     }
 
     @Test
-    void theTokenIsItsOwnersAlone() throws Exception {
+    void theTokenFileIsPrivate() throws Exception {
         Path file = directory.resolve("api.token");
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
         assertEquals(token.header(), Token.keptIn(file).header(), "kept from start to start");
@@ -351,11 +351,11 @@ class StatusServerTest {
 
     @Test
     void countsPathsThatChange() throws Exception {
-        awaitFirstLook();
+        awaitFirstPoll();
         String since = json("/v1/why?to=n5").get("since").asString();
         assertTrue(get("/metrics").body().contains("egoist_path_changes_total 0.0"));
         node.wire(0, List.of(1, 2), 9_000);
-        awaitLook();
+        awaitPoll();
         double changed = get("/metrics")
                 .body()
                 .lines()
@@ -370,7 +370,7 @@ class StatusServerTest {
 
     @Test
     void streamsRewiringsAsTheyHappenAndWhatWasMissed() throws Exception {
-        awaitFirstLook();
+        awaitFirstPoll();
         node.wire(2, List.of(0, 5), 9_000);
         String first = firstEvent("wiring", "0");
         assertTrue(first.contains("n2 links to n0, drops n3"), first);
@@ -385,12 +385,12 @@ class StatusServerTest {
      * Waits for the first poll of the overlay, which must produce no events; otherwise a starting node would report
      * all wirings as new.
      */
-    private void awaitFirstLook() throws Exception {
-        awaitLook();
+    private void awaitFirstPoll() throws Exception {
+        awaitPoll();
         assertEquals(0, json("/v1/events").get("events").size());
     }
 
-    private static void awaitLook() throws InterruptedException {
+    private static void awaitPoll() throws InterruptedException {
         Thread.sleep(2500);
     }
 

@@ -33,7 +33,7 @@ class IdentityTest {
     }
 
     @Test
-    void keyStoresComeBackAndWantTheirPassword() throws Exception {
+    void keyStoresRoundTripAndRequireTheirPassword() throws Exception {
         CertificateAuthority authority = CertificateAuthority.create("o", YEAR);
         Path kept = directory.resolve("ca.p12");
         authority.store(kept, "secret".toCharArray());

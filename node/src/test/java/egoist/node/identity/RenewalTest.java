@@ -35,7 +35,7 @@ class RenewalTest {
     }
 
     @Test
-    void aNodeThatRunsForYearsAlwaysShowsAGoodCertificate() throws Exception {
+    void aLongRunningNodeAlwaysHasAValidCertificate() throws Exception {
         Instant start = Instant.now();
         AtomicReference<Instant> now = new AtomicReference<>(start);
         Credentials own = Credentials.sharedKey(
@@ -96,7 +96,7 @@ class RenewalTest {
     }
 
     @Test
-    void severalAuthoritiesCountAtOnce() throws Exception {
+    void severalAuthoritiesAreTrustedAtOnce() throws Exception {
         CertificateAuthority old = CertificateAuthority.create("o", YEAR);
         CertificateAuthority next = CertificateAuthority.create("o", YEAR);
         Path trusted = directory.resolve("ca.crt");

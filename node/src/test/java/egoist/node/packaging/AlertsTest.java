@@ -68,7 +68,7 @@ class AlertsTest {
     }
 
     @Test
-    void theSeriesOfTheProofsAreThoseOfANode() throws Exception {
+    void theAlertTestsUseSeriesThatANodeExports() throws Exception {
         FakeNode node = FakeNode.ring(4);
         Map<String, Long> bytes = Map.of("ping", 1L, "announcement", 1L);
         node.count(new Traffic(Map.of("not-tls", 1L), bytes, bytes, Map.of(), 1));

@@ -67,7 +67,7 @@ class PackagingTest {
     }
 
     @Test
-    void theExampleConfigurationIsSound() throws Exception {
+    void theExampleConfigurationIsValid() throws Exception {
         Path file = Files.copy(PACKAGING.resolve("node.yaml"), directory.resolve("node.yaml"));
         Files.writeString(directory.resolve("overlay.key"), "the secret that the example names\n");
         Checked<NodeConfig> config = new NodeConfigReader(Map.of()).read(file, List.of());
@@ -76,7 +76,7 @@ class PackagingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"alerts.yaml", "grafana-dashboard.json"})
-    void everyMetricNamedIsToldByANode(String file) throws Exception {
+    void everyReferencedMetricIsExported(String file) throws Exception {
         Set<String> named = new TreeSet<>();
         Matcher matcher = METRIC.matcher(Files.readString(PACKAGING.resolve(file)));
         while (matcher.find()) {

@@ -191,7 +191,7 @@ class StoredNodeTest {
     }
 
     @Test
-    void theAuthorityGoesOnIssuing() throws IOException {
+    void aStoredAuthorityStillIssuesCertificates() throws IOException {
         StoredNode.copy("915b121", folder);
         run(
                 "ca",

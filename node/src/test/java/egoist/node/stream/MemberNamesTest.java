@@ -42,7 +42,7 @@ class MemberNamesTest {
     }
 
     @Test
-    void whoTakesANameIsRefusedUntilItIsForgotten() throws IOException {
+    void aPinnedNameCannotBeTakenOverUntilItIsUnpinned() throws IOException {
         member(FIRST, "db1", Member.State.ALIVE);
         assertEquals(FIRST, names().find("db1"));
         member(FIRST, "db1", Member.State.LEFT);
@@ -59,7 +59,7 @@ class MemberNamesTest {
     }
 
     @Test
-    void aNameThatTwoBearMeansTheOneItMeantBefore() throws IOException {
+    void aSharedNameRefersToThePinnedMember() throws IOException {
         member(FIRST, "db1", Member.State.ALIVE);
         member(SECOND, "db1", Member.State.ALIVE);
         assertEquals(
@@ -73,7 +73,7 @@ class MemberNamesTest {
     }
 
     @Test
-    void anAuthorityKnowsBetterThanTheMembers() throws IOException {
+    void certifiedNamesOverrideClaimedNames() throws IOException {
         member(FIRST, "db1", Member.State.ALIVE);
         member(SECOND, "db1", Member.State.ALIVE);
         Map<GlobalId, String> certified = Map.of(FIRST, "web1", SECOND, "db1");
@@ -138,7 +138,7 @@ class MemberNamesTest {
     }
 
     @Test
-    void aShortPinnedPrefixMeansNobodyOnceAMemberHasThatName() {
+    void aShortPinnedPrefixIsAmbiguousOnceAMemberHasThatName() {
         member(FIRST, "guest", Member.State.ALIVE);
         assertTrue(names().isCalled(FIRST, "1111"));
         member(SECOND, "1111", Member.State.ALIVE);
@@ -176,7 +176,7 @@ class MemberNamesTest {
     }
 
     @Test
-    void aMistypedNameIsToldWithTheNearest() {
+    void aMistypedNameSuggestsTheNearest() {
         member(FIRST, "db1", Member.State.ALIVE);
         assertEquals(
                 "no member is called db7; did you mean 'db1'?",

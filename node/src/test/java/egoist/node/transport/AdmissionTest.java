@@ -55,7 +55,7 @@ class AdmissionTest {
 
     /** A node that retries continuously gets no more than its share and does not delay others. */
     @Test
-    void askingOftenIsOfNoUse() {
+    void retryingEarlyBringsNoAdvantage() {
         Admission admission = new Admission(10, () -> nanos);
         int served = 0;
         for (int i = 0; i < 1000; i++) {
@@ -67,7 +67,7 @@ class AdmissionTest {
     }
 
     @Test
-    void nobodyIsToldToWaitForMoreThanFiveMinutes() {
+    void theWaitIsAtMostFiveMinutes() {
         Admission admission = new Admission(1, () -> nanos);
         Set<Integer> waits = new HashSet<>();
         for (int node = 0; node < 6000; node++) {
@@ -77,7 +77,7 @@ class AdmissionTest {
     }
 
     @Test
-    void whoRefusedIsLeftAloneForLongerAndLonger() {
+    void theBackoffAfterRefusalsGrows() {
         Refusals refusals = new Refusals(() -> nanos);
         Endpoint there = new Endpoint("192.0.2.1", 61223);
         assertFalse(refusals.tooEarly(there));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ConnectionQuotaTest {
     @Test
-    void anEighthIsKeptForLinksOfOnesOwn() {
+    void anEighthIsReservedForOverlayLinks() {
         ConnectionQuota places = new ConnectionQuota(16, 16);
         for (int i = 0; i < 14; i++) {
             assertTrue(places.take(false));
@@ -25,7 +25,7 @@ class ConnectionQuotaTest {
     }
 
     @Test
-    void theSmallestNumberLeavesOneForLinks() {
+    void theSmallestLimitReservesOneConnection() {
         ConnectionQuota places = new ConnectionQuota(4, 4);
         for (int i = 0; i < 3; i++) {
             assertTrue(places.take(false));
@@ -35,7 +35,7 @@ class ConnectionQuotaTest {
     }
 
     @Test
-    void oneAddressHasOnlyItsOwn() throws Exception {
+    void eachAddressHasItsOwnLimit() throws Exception {
         InetAddress here = InetAddress.getByName("192.0.2.1");
         InetAddress there = InetAddress.getByName("192.0.2.2");
         ConnectionQuota places = new ConnectionQuota(100, 2);

@@ -17,7 +17,7 @@ class DeadlinesTest {
     private static final long MILLI = 1_000_000;
 
     @Test
-    void nobodyIsBlamedForTheTimeThisProcessStoodStill() throws InterruptedException {
+    void aStallOfThisProcessExtendsDeadlines() throws InterruptedException {
         AtomicLong nanos = new AtomicLong(-3 * MILLI);
         AtomicInteger late = new AtomicInteger();
         NodeThreads threads = new NodeThreads("test", new NodeCounters(), event -> {});

@@ -33,7 +33,7 @@ class DirectoryTest {
     }
 
     @Test
-    void aSmallIdIsGivenOutAgainOnceNobodyMissesItAndWhoeverKeepsSomethingUnderItIsTold() {
+    void anUnusedLocalIdIsReassignedAndTheListenerIsNotified() {
         Directory known = new Directory(node(1), 3);
         List<String> told = new ArrayList<>();
         known.onReuse((local, before) -> told.add(local + " was " + before));
@@ -52,7 +52,7 @@ class DirectoryTest {
     }
 
     @Test
-    void whatCouldNotBeWrittenIsWrittenLater() throws IOException {
+    void aFailedSaveIsRetried() throws IOException {
         Directory known = new Directory(node(1), 8);
         known.accept(node(2));
         Path occupied = Files.createFile(directory.resolve("occupied"));

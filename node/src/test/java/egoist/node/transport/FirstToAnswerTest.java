@@ -26,7 +26,7 @@ class FirstToAnswerTest {
     }
 
     @Test
-    void whoeverAnswersIsTakenAndTheOthersStayToBeTried() throws Exception {
+    void theFirstToAnswerWinsAndUntriedAddressesRemain() throws Exception {
         try (ServerSocket good = new ServerSocket(0, 5, HOST)) {
             InetSocketAddress there = (InetSocketAddress) good.getLocalSocketAddress();
             InetSocketAddress last = closed();
@@ -54,7 +54,7 @@ class FirstToAnswerTest {
     }
 
     @Test
-    void whereNobodyAnswersTheFirstReasonIsGiven() throws Exception {
+    void theFirstFailureIsThrownIfAllFail() throws Exception {
         List<InetSocketAddress> addresses = new ArrayList<>(List.of(closed(), closed()));
         IOException why = assertThrows(IOException.class, () -> caller.call(addresses));
         assertEquals("connect-refused", HandshakeFailures.reason(why));

@@ -42,10 +42,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class FuzzTest {
     private static final Path CORPUS = Path.of("src/test/resources/fuzz");
-    private static final long MOST_BYTES = 1 << 20;
+    private static final long MAX_BYTES = 1 << 20;
     private static final int MUTATIONS = 4000;
     /** The minimum number of inputs per second for a Jazzer run to be meaningful. */
-    private static final int LEAST_A_SECOND = 20;
+    private static final int MIN_PER_SECOND = 20;
 
     private static final class Ids implements IdMap {
         @Override
@@ -102,7 +102,7 @@ class FuzzTest {
         }
         long taken = threads.getCurrentThreadAllocatedBytes() - before;
         boolean text = input.length > 0 && (input[0] & 0xff) % Parser.values().length == Parser.CONFIG.ordinal();
-        assertTrue(text || taken <= MOST_BYTES + 64L * input.length, which + " took " + taken + " bytes");
+        assertTrue(text || taken <= MAX_BYTES + 64L * input.length, which + " took " + taken + " bytes");
     }
 
     /** Loads the classes in advance, so that their allocations are not attributed to an input. */
@@ -184,7 +184,7 @@ class FuzzTest {
         assertTrue(ended, "the fuzzer does not end");
         String end = String.join("\n", lines.subList(Math.max(0, lines.size() - 40), lines.size()));
         assertEquals(0, process.exitValue(), end);
-        assertTrue(executions(lines) >= LEAST_A_SECOND * seconds, "only " + executions(lines) + " inputs were tried");
+        assertTrue(executions(lines) >= MIN_PER_SECOND * seconds, "only " + executions(lines) + " inputs were tried");
     }
 
     private static long executions(List<String> lines) {

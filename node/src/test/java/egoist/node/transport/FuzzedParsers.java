@@ -43,7 +43,7 @@ public final class FuzzedParsers {
     }
 
     private static final String ONLY = System.getProperty("egoist.fuzz.parser", "");
-    private static final int MOST_IDS = 4096;
+    private static final int MAX_IDS = 4096;
     private static final NodeRecords OFFICE = verifier();
     private static final Path FILE = file();
     private static final NodeConfigReader READER = new NodeConfigReader(Map.of());
@@ -86,7 +86,7 @@ public final class FuzzedParsers {
         public int localId(byte[] globalId) {
             GlobalId id = GlobalId.of(globalId);
             Integer known = locals.get(id);
-            if (known == null && locals.size() < MOST_IDS) {
+            if (known == null && locals.size() < MAX_IDS) {
                 locals.put(id, locals.size());
                 return locals.size() - 1;
             }

@@ -116,7 +116,7 @@ class HostileInputTest {
     }
 
     @Test
-    void bytesThatAreNoTlsAreNotAnswered() throws Exception {
+    void nonTlsInputGetsNoResponse() throws Exception {
         byte[] http = "GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
         byte[][] strangers = {http, {0}, {0x16, 2}, {0x16, 3, 9}, {0x16, 3, 1, 0, 0x40, 2}, {0x15, 3, 1, 0, 2, 2, 40}};
         for (byte[] bytes : strangers) {
@@ -145,7 +145,7 @@ class HostileInputTest {
     }
 
     @Test
-    void tlsThatIsNoneAfterItsBeginningGetsAnAlertAtMost() throws Exception {
+    void malformedTlsGetsAtMostAnAlert() throws Exception {
         try (Socket socket = new Socket(VICTIM.host(), VICTIM.port())) {
             socket.getOutputStream().write(new byte[] {0x16, 3, 1, 0, 8, 1, 9, 9, 9, 9, 9, 9, 9});
             assertTrue(answer(socket) <= 7);
@@ -171,7 +171,7 @@ class HostileInputTest {
     }
 
     @Test
-    void whoDoesNotKnowTheKeyIsNotLetIn() throws Exception {
+    void aNodeWithoutTheKeyIsRefused() throws Exception {
         try (BadPeer stranger = attacker(OverlayKeys.of("some other key, guessed badly"))) {
             assertThrows(IOException.class, stranger::connect);
             awaitRejected("admission");
@@ -179,7 +179,7 @@ class HostileInputTest {
     }
 
     @Test
-    void whoIsOfAnotherOverlayIsNotLetIn() throws Exception {
+    void aNodeOfAnotherOverlayIsRefused() throws Exception {
         Identity identity = Identity.selfSigned("lost", "elsewhere");
         Credentials credentials = Credentials.sharedKey(identity, KEY, DenyList.empty());
         try (BadPeer lost = new BadPeer(credentials, "elsewhere", ATTACKER, VICTIM)) {
@@ -190,7 +190,7 @@ class HostileInputTest {
     }
 
     @Test
-    void anotherMajorVersionIsToldWhichOneIsSpoken() throws Exception {
+    void aVersionRefusalStatesTheSupportedVersion() throws Exception {
         try (BadPeer future = attacker(KEY)) {
             Socket plain = new Socket(VICTIM.host(), VICTIM.port());
             Sockets.Secured secured = Sockets.secure(plain, future.context.tls(), true);
@@ -267,7 +267,7 @@ class HostileInputTest {
     }
 
     @Test
-    void nobodyCanAnnounceForAnother() throws Exception {
+    void forgedAnnouncementsAreRejected() throws Exception {
         try (BadPeer victim = attacker(KEY).connect();
                 BadPeer forger = attacker(KEY).connect()) {
             victim.send(victim.own(1, new int[] {1}, 5000));
@@ -284,7 +284,7 @@ class HostileInputTest {
     }
 
     @Test
-    void announcementsThatMakeNoSenseAreRefused() throws Exception {
+    void invalidAnnouncementsAreRejected() throws Exception {
         try (BadPeer liar = attacker(KEY).connect()) {
             liar.send(liar.own(1, new int[] {1}, 0));
             awaitRejected("announcement-cost");

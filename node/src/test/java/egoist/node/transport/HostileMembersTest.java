@@ -106,7 +106,7 @@ class HostileMembersTest {
     }
 
     @Test
-    void clocksFarApartAreToldSo() throws Exception {
+    void clockSkewIsReported() throws Exception {
         try (BadPeer late = member(2)) {
             Socket plain = new Socket(VICTIM.host(), VICTIM.port());
             Sockets.Secured secured = Sockets.secure(plain, late.context.tls(), true);
@@ -131,7 +131,7 @@ class HostileMembersTest {
     }
 
     @Test
-    void aCopyOfARunningNodeIsRefusedAndANewLifeOfADeadOneIsNot() throws Exception {
+    void aCloneIsRefusedButARestartedNodeIsAdmitted() throws Exception {
         Identity copied = Identity.selfSigned("copied", OVERLAY);
         AtomicBoolean talking = new AtomicBoolean(true);
         try (BadPeer first = member(copied).connect();
@@ -164,7 +164,7 @@ class HostileMembersTest {
     }
 
     @Test
-    void whoDoesNotReadIsDroppedBeforeMuchIsHeldForIt() throws Exception {
+    void aNodeThatStopsReadingIsDisconnected() throws Exception {
         try (BadPeer talker = member(2).connect();
                 BadPeer deaf = member(3).connect()) {
             int[] many = new int[60];
@@ -201,7 +201,7 @@ class HostileMembersTest {
     }
 
     @Test
-    void copiesOfTheDatabaseAreHandedOutAtALimitedRate() throws Exception {
+    void databaseTransfersAreRateLimited() throws Exception {
         try (BadPeer greedy = member(2).connect()) {
             for (int i = 0; i < 100; i++) {
                 greedy.send(new SyncRequest(new int[0]));
@@ -237,7 +237,7 @@ class HostileMembersTest {
 
     /** All members must verify and forward an announcement, so an origin is limited to about an honest node's rate. */
     @Test
-    void whoAnnouncesWithoutEndIsHeardNowAndThen() throws Exception {
+    void announcementsAreRateLimitedPerOrigin() throws Exception {
         try (BadPeer flooder = member(2).connect()) {
             for (int i = 1; i <= 500; i++) {
                 flooder.send(flooder.own(i, new int[] {1}, 5000 + i));
@@ -276,7 +276,7 @@ class HostileMembersTest {
      * and warns.
      */
     @Test
-    void whatIsSaidInItsOwnNameIsSuperseded() throws Exception {
+    void anAnnouncementWithAStolenKeyIsSuperseded() throws Exception {
         try (BadPeer thief = member(2).connect()) {
             thief.send(new LinkOpen(false, 0));
             int victim = thief.context.directory().local(identity.id());
@@ -305,7 +305,7 @@ class HostileMembersTest {
     }
 
     @Test
-    void whoFallsSilentIsClosed() throws Exception {
+    void aSilentConnectionIsClosed() throws Exception {
         node.close();
         start(Duration.ofSeconds(3));
         try (BadPeer silent = member(2).connect()) {

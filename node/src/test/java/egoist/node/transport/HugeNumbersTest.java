@@ -157,7 +157,7 @@ class HugeNumbersTest {
 
     /** After a restart the owner has forgotten the thief's announcement, receives it again, and supersedes it. */
     @Test
-    void aNewLifeIsNotLockedOutEither() throws Exception {
+    void aNewIncarnationIsNotLockedOutEither() throws Exception {
         long greatest;
         try (BadPeer thief = member(2).connect()) {
             thief.send(new LinkOpen(false, 0));
@@ -184,13 +184,13 @@ class HugeNumbersTest {
     @Test
     void theTimeKeptOnDiskOutlivesAClockThatIsSetBack() throws Exception {
         long before = 0;
-        for (int life = 0; life < 3; life++) {
+        for (int incarnation = 0; incarnation < 3; incarnation++) {
             WallClock clock = new WallClock(
                     () -> System.currentTimeMillis() - 3_600_000,
                     Long.parseLong(
                             Files.readString(directory.resolve("data/life")).strip()));
             assertTrue(clock.startMicros() > System.currentTimeMillis() * 1000, "the file holds the later time");
-            try (BadPeer witness = member(4 + life).connect()) {
+            try (BadPeer witness = member(4 + incarnation).connect()) {
                 witness.send(new LinkOpen(false, 0));
                 await("its own", () -> announced(identity.id()).isPresent());
                 long epoch = announced(identity.id()).orElseThrow().epoch();

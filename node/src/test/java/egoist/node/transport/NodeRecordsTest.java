@@ -37,7 +37,7 @@ class NodeRecordsTest {
     }
 
     @Test
-    void whatIsInOrderIsTaken() throws Exception {
+    void aValidRecordIsAccepted() throws Exception {
         KnownNode record = made(verifier("Zoë's node"), NOW_MICROS + DAY_MICROS);
         assertEquals(
                 "Zoë's node",
@@ -52,7 +52,7 @@ class NodeRecordsTest {
     }
 
     @Test
-    void theFutureIsRefused() throws Exception {
+    void aRecordFromTheFutureIsRejected() throws Exception {
         refused(made(verifier("n"), NOW_MICROS + DAY_MICROS + 1));
         refused(made(verifier("n"), -1));
     }
@@ -86,7 +86,7 @@ class NodeRecordsTest {
      * from theirs.
      */
     @Test
-    void aRecordSaysWhatItsNodeCarriesForOthers() throws Exception {
+    void aRecordAdvertisesTheNodesStreamRoles() throws Exception {
         NodeRecords verifier = verifier("n");
         KnownNode silent = made(verifier, NOW_MICROS);
         verifier.carries(Legs.EXITS | Legs.RELAYS);

@@ -11,7 +11,7 @@ class OutboxTest {
     private static final int ORIGIN = 7;
 
     @Test
-    void anAnnouncementIsNotSentToWhoSentItMeanwhile() {
+    void anAnnouncementIsNotSentBackToItsSender() {
         Outbox outbox = new Outbox(1000);
         outbox.offer(Outgoing.flood(new byte[] {1, 2}, "announcement", ORIGIN));
         outbox.has(ORIGIN, new byte[] {1, 1});

@@ -22,7 +22,7 @@ class ProbeRecordTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void probesComeBackAsTheyWereAndAnyFlippedBitIsNoticed(long seed) {
+    void probesRoundTripAndAnyFlippedBitIsDetected(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         byte[] key = new byte[32];
         random.nextBytes(key);
@@ -98,7 +98,7 @@ class ProbeRecordTest {
     }
 
     @Test
-    void aTrainTakesAtMostAFiftiethOfWhatThePathHasLeft() {
+    void aTrainUsesAtMostTwoPercentOfTheAvailableBandwidth() {
         for (int kbps : new int[] {20, 100, 1_000, 10_000, 1_000_000}) {
             for (long seconds : new long[] {1, 5, 35, 120}) {
                 int bytes = Chirper.packetBytes(kbps, seconds * 1_000_000_000L);

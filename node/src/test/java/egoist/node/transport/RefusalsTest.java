@@ -30,7 +30,7 @@ class RefusalsTest {
     }
 
     @Test
-    void whoIsRefusedAsksEverLessOften() {
+    void theBackoffGrowsWithEachRefusal() {
         assertEquals(List.of(1L, 2L, 4L, 8L, 16L, 32L, 64L, 128L, 256L, 300L, 300L), pauses(11));
         assertFalse(refusals.tooEarly(new Endpoint("192.0.2.2", 1)), "another node is called");
         assertEquals(1, refusals.all().size());
@@ -40,7 +40,7 @@ class RefusalsTest {
     }
 
     @Test
-    void whoIsCalledNoMoreIsForgotten() {
+    void aRefusalExpiresWithoutRetries() {
         pauses(3);
         assertEquals(1, refusals.all().size());
         seconds += 301;
@@ -49,7 +49,7 @@ class RefusalsTest {
 
     /** The clone passes the handshake, and is refused as a duplicate a moment later. */
     @Test
-    void aCopyThatIsLetInForAMomentAsksEverLessOften() {
+    void aBriefAdmissionDoesNotResetTheBackoff() {
         List<Long> pauses = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             refusals.accepted(THERE);
@@ -60,7 +60,7 @@ class RefusalsTest {
     }
 
     @Test
-    void whoWasLetInForAWhileOrHasOtherCredentialsBeginsAnew() {
+    void aLastingAdmissionOrNewCredentialsResetTheBackoff() {
         pauses(4);
         refusals.accepted(THERE);
         assertTrue(refusals.all().isEmpty());

@@ -32,7 +32,7 @@ class ResumedSessionTest {
     private Path directory;
 
     @Test
-    void theDenyListCountsForItToo() throws Exception {
+    void theDenyListAppliesToResumedSessions() throws Exception {
         Path file = Files.createFile(directory.resolve("denied"));
         DenyList denied = DenyList.from(file);
         Credentials credentials = Credentials.sharedKey(Identity.selfSigned("n1", OVERLAY), KEY, denied);

@@ -30,7 +30,7 @@ class SnapshotsTest {
 
     /** Replies are sent in request order, so the transfer is complete only when the last reply has been sent. */
     @Test
-    void whoAsksForSomethingElseMeanwhileIsNotDoneBeforeItsCopy() {
+    void aSmallReplyDoesNotEndAPendingTransfer() {
         assertTrue(snapshots.mayAsk(1, false));
         assertTrue(snapshots.mayAsk(1, true));
         snapshots.sent(1);
@@ -40,7 +40,7 @@ class SnapshotsTest {
     }
 
     @Test
-    void brokenLinksAndAnswersThatNeverComeHoldNoPlace() {
+    void brokenConnectionsAndLostRepliesFreeTheirSlots() {
         for (int node = 1; node <= Snapshots.AT_ONCE; node++) {
             assertTrue(snapshots.mayAsk(node, true));
         }

@@ -35,7 +35,7 @@ class WallClockTest {
     }
 
     @Test
-    void aClockThatIsSetWronglyIsNotFollowedWhereOthersSayOtherwise() {
+    void aWrongClockIsIgnoredIfOtherNodesDisagree() {
         wallMillis -= 3_600_000;
         assertNotNull(watch.poll());
         clock.compare(START + 30);

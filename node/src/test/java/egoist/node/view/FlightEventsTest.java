@@ -19,7 +19,7 @@ class FlightEventsTest {
     private Path directory;
 
     @Test
-    void whatHappensIsInARecording() throws Exception {
+    void eventsAppearInARecording() throws Exception {
         Path file = directory.resolve("node.jfr");
         FlightEvents events = new FlightEvents();
         try (Recording recording = new Recording()) {

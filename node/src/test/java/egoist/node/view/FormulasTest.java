@@ -18,7 +18,7 @@ class FormulasTest {
      * announcements per 300 s.
      */
     @Test
-    void oursCountsAnswersAndWhatIsPassedOn() {
+    void theExpectedTrafficIncludesRepliesAndForwarding() {
         PeerRecipe recipe = PeerRecipe.bestResponse(5)
                 .with("ping", "35s")
                 .with("keep-alive", "5s")
@@ -32,7 +32,7 @@ class FormulasTest {
 
     /** The node pings its three outgoing links and answers the pings on three incoming ones. */
     @Test
-    void linksWatchedCost() {
+    void lossDetectionAddsTraffic() {
         PeerRecipe recipe = PeerRecipe.bestResponse(3);
         double without = ControlTraffic.expectedBits(recipe.config(), 27);
         double with = ControlTraffic.expectedBits(recipe.with("link-ping", "3s").config(), 27);
@@ -44,7 +44,7 @@ class FormulasTest {
      * seconds.
      */
     @Test
-    void pathsTriedCost() {
+    void pathProbesAddTraffic() {
         PeerRecipe recipe = PeerRecipe.bestResponse(3).with("path-probe", "0s");
         double without = ControlTraffic.expectedBits(recipe.config(), 27);
         double with =

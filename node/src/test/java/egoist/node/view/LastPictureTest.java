@@ -12,7 +12,7 @@ class LastPictureTest {
     private static final int NODES = 50;
 
     @Test
-    void aPictureAndItsPathsAreMadeOnceAsLongAsNothingIsNew() {
+    void anUnchangedSnapshotIsComputedOnce() {
         FakeNode node = FakeNode.ring(NODES);
         LastPicture overlay = new LastPicture(node);
         OverlayPicture first = overlay.now();
@@ -31,7 +31,7 @@ class LastPictureTest {
     }
 
     @Test
-    void whatIsKeptIsBounded() {
+    void thePathCacheIsBounded() {
         OverlayPicture picture = new LastPicture(FakeNode.ring(NODES)).now();
         for (int from = 0; from < NODES; from++) {
             for (int avoided = 0; avoided < NODES; avoided++) {

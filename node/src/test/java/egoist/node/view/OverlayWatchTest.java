@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class OverlayWatchTest {
     @Test
-    void addressesOfStrangersAreWhole() {
+    void addressesOfUnknownClientsAreNotShortened() {
         FakeNode node = FakeNode.ring(3);
         Feed feed = new Feed(10);
         OverlayWatch watch = new OverlayWatch(node, feed);

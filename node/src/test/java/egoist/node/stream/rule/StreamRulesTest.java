@@ -22,7 +22,7 @@ class StreamRulesTest {
     }
 
     @Test
-    void aPortAloneIsOneOfLoopback() {
+    void aBarePortMeansLoopback() {
         assertEquals(
                 List.of(
                         new Exposure(5432, new Endpoint("127.0.0.1", 5432), new Audience(false, List.of("n1", "n2"))),
@@ -40,7 +40,7 @@ class StreamRulesTest {
 
     @Test
     @SuppressWarnings("deprecation") // released programs use this method
-    void onlyWhomItIsForReachesAService() {
+    void onlyListedMembersReachAService() {
         StreamRules rules = rules("5432 to n1 2778a, 80 to all, 81 to nobody", "", "", "");
         assertTrue(rules.exposed(5432, "00", "n1"::equals).isPresent());
         assertTrue(rules.exposed(5432, ID, "n3"::equals).isPresent(), "by the digits of its id");
@@ -52,7 +52,7 @@ class StreamRulesTest {
     }
 
     @Test
-    void whoUsesTheOverlayRelaysForOthers() {
+    void aNodeThatOpensStreamsRelaysByDefault() {
         assertEquals(Audience.ALL, rules("", "1 -> n1:1", "", "").relay());
         assertEquals(Audience.ALL, rules("", "", "1080", "").relay());
         assertEquals(Audience.NOBODY, rules("1 to all", "", "", "").relay());
@@ -85,7 +85,7 @@ class StreamRulesTest {
                 "80 to n1 proxy-protocol|before 'to'",
                 "80 to n1, 80 to n2|exposed twice"
             })
-    void mistakesInServicesAreTold(String text, String told) {
+    void errorsInServicesAreReported(String text, String told) {
         String message = assertThrows(IllegalArgumentException.class, () -> StreamRules.exposed(text))
                 .getMessage();
         assertTrue(message.contains(told), message);
@@ -104,7 +104,7 @@ class StreamRulesTest {
                 "1 -> a:1 dircet|the only one is 'direct'",
                 "1 -> a:1, 1 -> b:1|127.0.0.1:1 leads to two services"
             })
-    void mistakesInForwardsAreTold(String text, String told) {
+    void errorsInForwardsAreReported(String text, String told) {
         String message = assertThrows(IllegalArgumentException.class, () -> StreamRules.forwards(text))
                 .getMessage();
         assertTrue(message.contains(told), message);

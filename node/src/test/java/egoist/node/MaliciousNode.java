@@ -21,7 +21,7 @@ import java.util.function.IntConsumer;
  * announcements, floods its neighbours with requests and announcements, forges those of other nodes, and jumps to huge
  * sequence numbers. It continues after a ban has expired.
  */
-final class Villain extends Liar {
+final class MaliciousNode extends Liar {
     private static final int KEPT = 64;
     private static final int REPLAYS = 20;
     private static final int REQUESTS = 10;
@@ -33,9 +33,9 @@ final class Villain extends Liar {
     private final List<Integer> partners = new ArrayList<>();
     private long turns;
     /** The number of malicious messages sent so far. */
-    final AtomicLong sins = new AtomicLong();
+    final AtomicLong attacks = new AtomicLong();
 
-    Villain(Environment world) {
+    MaliciousNode(Environment world) {
         super(world);
     }
 
@@ -60,18 +60,18 @@ final class Villain extends Liar {
     @Override
     public void wake(Timer timer, long delayMicros) {
         world.wake(timer, delayMicros);
-        IntConsumer misdeed = switch ((int) (turns++ % 5)) {
+        IntConsumer attack = switch ((int) (turns++ % 5)) {
             case 0 -> this::replay;
             case 1 -> this::flood;
             case 2 -> this::forge;
             case 3 -> this::jump;
             default -> this::ask;
         };
-        List.copyOf(partners).forEach(misdeed::accept);
+        List.copyOf(partners).forEach(attack::accept);
     }
 
     private void sin(int to, Message message) {
-        sins.incrementAndGet();
+        attacks.incrementAndGet();
         world.send(to, message);
     }
 

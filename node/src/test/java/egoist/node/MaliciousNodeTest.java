@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @Tag("live")
 @Tag("public-data")
-class VillainTest {
+class MaliciousNodeTest {
     private static final double TOLERANCE = 1.05;
     /**
      * The number of samples (one epoch) for which an honest node may lack incoming links. That happens when the
@@ -41,18 +41,18 @@ class VillainTest {
     }
 
     @Test
-    void eightNodesBearOne() throws Exception {
+    void eightNodesTolerateOneMaliciousNode() throws Exception {
         hurt(8, 61, 6_000, 15);
     }
 
     @Test
-    void twentyNodesBearOne() throws Exception {
+    void twentyNodesTolerateOneMaliciousNode() throws Exception {
         String row = hurt(20, 62, 100_000, 40);
         Files.createDirectories(Path.of("target"));
         Files.write(
-                Path.of("target/villain.csv"),
+                Path.of("target/malicious-node.csv"),
                 List.of(
-                        "nodes,honest_cost_ms,with_villain_ms,ratio,honest_lost,with_villain_lost,bad_messages,refused",
+                        "nodes,honest_cost_ms,with_malicious_ms,ratio,honest_lost,with_malicious_lost,bad_messages,refused",
                         row));
     }
 
@@ -71,18 +71,18 @@ class VillainTest {
             last.leave(Duration.ofSeconds(3));
             List<Endpoint> targets =
                     overlay.members().stream().map(Node::endpoint).toList();
-            AtomicReference<@Nullable Villain> villain = new AtomicReference<>();
+            AtomicReference<@Nullable MaliciousNode> malicious = new AtomicReference<>();
             MeasuredDelays.Paths hurt;
             SlowCallers callers = new SlowCallers(targets);
             try {
-                overlay.start(last.settings(), world -> made(world, villain));
+                overlay.start(last.settings(), world -> made(world, malicious));
                 Thread.sleep(settleMillis);
                 hurt = paths(overlay, nodes, samples);
             } finally {
                 callers.close();
             }
-            Villain bad = villain.get();
-            long sins = bad == null ? 0 : bad.sins.get();
+            MaliciousNode bad = malicious.get();
+            long attacks = bad == null ? 0 : bad.attacks.get();
             Map<String, Long> refused = refused(overlay, nodes - 1);
             String row = String.format(
                     Locale.ROOT,
@@ -93,10 +93,10 @@ class VillainTest {
                     hurt.meanMicros() / honest.meanMicros(),
                     honest.lost(),
                     hurt.lost(),
-                    sins,
+                    attacks,
                     refused);
             System.out.println(row);
-            assertTrue(sins > 100, row);
+            assertTrue(attacks > 100, row);
             assertTrue(refused.getOrDefault("announcement-signature", 0L) > 0, row);
             assertTrue(hurt.meanMicros() <= TOLERANCE * honest.meanMicros(), row + "\n" + overlay.picture());
             assertTrue(hurt.lost() <= ORPHANED_SAMPLES / samples / (nodes - 1), row + "\n" + overlay.picture());
@@ -104,9 +104,9 @@ class VillainTest {
         }
     }
 
-    private static Environment made(Environment world, AtomicReference<@Nullable Villain> villain) {
-        Villain fresh = new Villain(world);
-        villain.set(fresh);
+    private static Environment made(Environment world, AtomicReference<@Nullable MaliciousNode> malicious) {
+        MaliciousNode fresh = new MaliciousNode(world);
+        malicious.set(fresh);
         return fresh;
     }
 
