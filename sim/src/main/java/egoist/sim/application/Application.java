@@ -3,9 +3,14 @@ package egoist.sim.application;
 import egoist.sim.measure.Measured;
 import java.util.List;
 
-/** Something an overlay is good for, measured on a wiring that stands still. Implementations are pure. */
+/**
+ * Measures how well a finished overlay serves one use, such as file transfer or games. Implementations keep no state
+ * between calls.
+ */
 @FunctionalInterface
 public interface Application {
-    /** What it gets out of the overlay; nothing if it cannot be measured there. */
+    /**
+     * Returns the application's measurements on an overlay, or an empty list if the application does not apply to it.
+     */
     List<Measured> measure(Surroundings setting);
 }

@@ -5,11 +5,11 @@ import egoist.protocol.parameter.Registry;
 import egoist.sim.application.propagation.Propagation;
 import java.util.List;
 
-/** The applications a scenario can name. */
+/** The applications that a scenario can select by name. */
 public final class Applications {
     private Applications() {}
 
-    /** A fresh registry of all applications; the default comes first. */
+    /** Returns a new registry of all applications, with the default first. */
     public static Registry<Application> registry() {
         return new Registry<Application>("application")
                 .add("none", "only costs are measured", List.of(), p -> setting -> List.of())

@@ -9,22 +9,28 @@ import java.util.stream.IntStream;
 import org.jgrapht.alg.flow.PushRelabelMFImpl;
 
 /**
- * n-way broadcast (INFOCOM 2008; dissertation, chapter 4): everybody sends a file to everybody by swarming over the overlay.
- * When the transfers are finished, and the maximum flows that wirings for broadcast are made for.
+ * Measures n-way broadcast (INFOCOM 2008; dissertation, chapter 4), in which every peer sends a file to all others by
+ * swarming over the overlay. Reports the finish times, and the maximum flows that the broadcast policies optimize.
  *
- * <p>The papers plot an average and a worst finish and do not say over what the average is: here it is over pairs (when one
- * peer has the file of another) and over files (when all have it). The worst is the same for both.
+ * <p>The papers plot an average and a worst finish time but do not define the average. This class reports two: over
+ * pairs (the time at which one peer has another's file) and over files (the time at which all peers have the file).
+ * The worst time is the same for both.
  */
 final class Broadcast implements Application {
-    /** Chunks and maximum flows of all pairs take minutes beyond this. */
+    /**
+     * Largest overlay that is measured. Beyond it, simulating the chunks and computing all maximum flows takes
+     * minutes.
+     */
     private static final int MOST_PEERS = 200;
 
     private final int chunks;
     private final double fileKbit;
 
     /**
+     * Creates the measurement for one file size.
+     *
      * @param fileMbytes size of each file in megabytes
-     * @param chunks pieces of a file, at least 1
+     * @param chunks number of chunks per file, at least 1
      */
     Broadcast(double fileMbytes, int chunks) {
         this.chunks = chunks;
@@ -64,7 +70,10 @@ final class Broadcast implements Application {
         return new Measured("broadcast-finish-s", at, Double.isInfinite(seconds) ? Double.NaN : seconds);
     }
 
-    /** Mean over sources of the least, or the mean, of the maximum flows to all others, in Mbit/s. */
+    /**
+     * Takes the minimum or the mean of each source's maximum flows to all other peers, and averages it over the
+     * sources, in Mbit/s.
+     */
     private static Measured flow(String at, Surroundings setting, Overlay links, boolean least) {
         double sum = 0;
         for (int from : setting.present()) {

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jgrapht.alg.flow.EdmondsKarpMFImpl;
 
 /**
- * Disjoint paths for real-time traffic (TR 2007-013, section 6.2): how many ways there are from peer to peer that share no link,
- * and how many that share no peer in between; the paper does not say which it plots.
+ * Counts the edge-disjoint and the node-disjoint paths between pairs of peers, which matter for real-time traffic (TR
+ * 2007-013, section 6.2). Both are reported because the paper does not specify which it plots.
  */
 final class DisjointPaths implements Application {
     @Override
@@ -46,7 +46,10 @@ final class DisjointPaths implements Application {
         return ones;
     }
 
-    /** Every peer as two: one that links come in to, by its id, and one they go out of, n higher, with one link between them. */
+    /**
+     * Splits each peer into an entry vertex (its id) and an exit vertex (its id + n), joined by an edge of capacity 1.
+     * A maximum flow in the result counts node-disjoint paths.
+     */
     private static Overlay split(Overlay overlay) {
         int peers = overlay.peers();
         Overlay split = new Overlay(2 * peers, overlay.stride());

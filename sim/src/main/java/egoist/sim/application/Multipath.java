@@ -9,11 +9,14 @@ import java.util.List;
 import org.jgrapht.alg.flow.PushRelabelMFImpl;
 
 /**
- * Multipath transfer (TR 2007-013, section 6.1): a source opens a session through each of its neighbours, which sends on to the
- * target over its own direct path; the gain is what arrives in all, over what the direct path of the source carries. Its bound is
- * the maximum flow when every peer sends on, to the target or along its own links. Whether the paper's sessions follow the overlay
- * beyond the first hop is not said; here they do not. Nor is it said what the average is over, so there are two: over the gains of
- * all pairs, where those whose direct path is worst count most, and of what all pairs carry together over what they carry directly.
+ * Measures multipath transfer (TR 2007-013, section 6.1). A source opens one session through each neighbour, which
+ * forwards over its own direct path to the target. The <em>gain</em> is the total bandwidth of the sessions divided by
+ * that of the source's direct path. Its upper bound is the maximum flow when every peer may forward both to the target
+ * and along its overlay links.
+ *
+ * <p>The paper does not specify whether sessions follow the overlay beyond the first hop; here they do not. It also
+ * does not define the average, so two are reported: the mean gain of all pairs, which favours pairs with a poor direct
+ * path, and the ratio of the total bandwidths.
  */
 final class Multipath implements Application {
     @Override
@@ -52,7 +55,7 @@ final class Multipath implements Application {
                         new Measured("multipath-bound", "of-totals", bounding / directly));
     }
 
-    /** What the sessions through the neighbours carry together, in kbit/s. */
+    /** Returns the total bandwidth of the sessions through the source's neighbours, in kbit/s. */
     private static long sessions(Overlay links, int source, int target, Surroundings setting) {
         long sum = 0;
         int first = source * links.stride();
@@ -66,14 +69,18 @@ final class Multipath implements Application {
         return sum;
     }
 
-    /** Maximum flow out of the source's own links, its direct path left out unless it is one of them. */
+    /**
+     * Returns the maximum flow over the source's overlay links, in kbit/s. The direct path counts only if it is one of
+     * them.
+     */
     private static double flow(OverlayGraphView graph, Overlay links, int source, int target, int direct) {
         double all = new PushRelabelMFImpl<>(graph).getMaximumFlowValue(source, target);
-        // Every peer has a path of its own to the target in this graph; the source's counts only if the overlay has it.
+        // The graph gives every peer a direct edge to the target. Subtract the source's unless the overlay has that
+        // link.
         return links.cost(source, target) == PathAlgebra.NO_LINK ? all - direct : all;
     }
 
-    /** The links, and a path from each peer to the target. */
+    /** Returns a copy of the overlay with an added direct link from each peer to the target. */
     private static Overlay withDirectPathsTo(Overlay links, int target, Surroundings setting) {
         Overlay wider = new Overlay(links.peers(), links.stride() + 1);
         for (int from = 0; from < links.peers(); from++) {

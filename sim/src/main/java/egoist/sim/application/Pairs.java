@@ -5,21 +5,27 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Ordered pairs of peers to measure between: all of a small overlay, evenly spaced ones of a large. */
+/**
+ * Selects the ordered pairs of peers to measure: all pairs of a small overlay, an evenly spaced sample of a large one.
+ */
 final class Pairs {
     private static final int MOST = 2_500;
 
     private Pairs() {}
 
-    /** @param to its targets, ascending */
+    /**
+     * A source peer and the peers that it is paired with.
+     *
+     * @param to ids of the targets, ascending
+     */
     record Source(int from, int[] to) {}
 
-    /** About as many sources as targets each, at most {@value #MOST} pairs in all unless every peer's share is one. */
+    /** Selects about {@value #MOST} pairs or fewer, with about as many sources as each source has targets. */
     static List<Source> of(int peers) {
         return among(IntStream.range(0, peers).toArray());
     }
 
-    /** The same among the peers with these ids, ascending. */
+    /** Selects pairs among the peers with the given ids, which must be ascending. */
     static List<Source> among(int[] ids) {
         int peers = ids.length;
         int side = Math.min(peers, (int) Math.sqrt(MOST) + 1);

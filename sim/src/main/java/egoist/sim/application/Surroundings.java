@@ -11,17 +11,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An overlay at the end of a run and the network under it.
+ * The input of an application: the overlay at the end of a run, and the underlying network.
  *
- * @param overlay its links, at whatever cost its peers counted
+ * @param overlay the links, with the costs that the peers assigned to them
  * @param delays one-way delay of each pair in microseconds
- * @param bandwidths available from each peer to each other, in kbit/s
- * @param weights for each peer its row of preference weights, or null for uniform preferences
- * @param atMicros moment at which it is measured
- * @param present ids of the peers that are there, ascending
- * @param seed of what applications draw, the same for all policies
- * @param places where each peer sits
- * @param carriage takes single messages while the peers live on; null where links stand still
+ * @param bandwidths available bandwidth of each ordered pair in kbit/s
+ * @param weights one row of preference weights per peer, or null for uniform preferences
+ * @param atMicros virtual time of the measurement
+ * @param present ids of the peers that are online, ascending
+ * @param seed seed of the application's random numbers, the same for all policies
+ * @param places location of each peer
+ * @param carriage transports single messages while the simulation continues; null if the links are fixed
  * @param silent peers that send their own data but relay nothing; not modified
  */
 public record Surroundings(
@@ -35,7 +35,7 @@ public record Surroundings(
         IntFunction<Place> places,
         @Nullable Carriage carriage,
         BitSet silent) {
-    /** Surroundings in which every peer relays. */
+    /** Creates surroundings in which every peer relays. */
     public Surroundings(
             Overlay overlay,
             LinkCosts delays,
@@ -49,7 +49,7 @@ public record Surroundings(
         this(overlay, delays, bandwidths, weights, atMicros, present, seed, places, carriage, new BitSet());
     }
 
-    /** Links that stand still, between peers that are all there. */
+    /** Creates surroundings with fixed links, in which all peers are online. */
     public Surroundings(
             Overlay overlay,
             LinkCosts delays,
@@ -63,28 +63,31 @@ public record Surroundings(
         return IntStream.range(0, overlay.peers()).toArray();
     }
 
-    /** The same where applications draw by a seed. */
+    /** Returns a copy with the given seed for the application's random numbers. */
     public Surroundings drawing(long from) {
         return new Surroundings(
                 overlay, delays, bandwidths, weights, atMicros, present, from, places, carriage, silent);
     }
 
-    /** The same where it is known where peers sit. */
+    /** Returns a copy with the given locations of the peers. */
     public Surroundings sitting(IntFunction<Place> where) {
         return new Surroundings(overlay, delays, bandwidths, weights, atMicros, present, seed, where, carriage, silent);
     }
 
-    /** The same overlay while its peers live on. */
+    /** Returns a copy in which only the given peers are online and messages travel through the running simulation. */
     public Surroundings alive(int[] there, Carriage takes) {
         return new Surroundings(overlay, delays, bandwidths, weights, atMicros, there, seed, places, takes, silent);
     }
 
-    /** Returns the same surroundings in which these peers relay nothing. */
+    /** Returns a copy in which the given peers relay nothing. */
     public Surroundings withSilent(BitSet peers) {
         return new Surroundings(overlay, delays, bandwidths, weights, atMicros, present, seed, places, carriage, peers);
     }
 
-    /** Returns the links that carry the data of a source: all but those that leave other silent peers. */
+    /**
+     * Returns the links that can carry a source's data: all except the outgoing links of other peers that do not
+     * relay.
+     */
     Overlay carrying(Overlay links, int source) {
         if (silent.isEmpty()) {
             return links;
@@ -98,12 +101,12 @@ public record Surroundings(
         return overlay.peers();
     }
 
-    /** The same links, at their delays. */
+    /** Returns the overlay with each link's delay as its cost. */
     public Overlay inDelay() {
         return at(delays);
     }
 
-    /** The same links, at their bandwidths. */
+    /** Returns the overlay with each link's bandwidth as its cost. */
     Overlay inBandwidth() {
         return at(bandwidths);
     }

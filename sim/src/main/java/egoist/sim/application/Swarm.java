@@ -7,13 +7,13 @@ import java.util.BitSet;
 import java.util.PriorityQueue;
 
 /**
- * The swarming of n-way broadcast, chunk by chunk (INFOCOM 2008): every peer has a file for everybody else, all equally large
- * and cut into chunks. A link carries one chunk at a time, at its bandwidth; once free it takes, of the chunks its far end
- * lacks and is not being sent, the rarest, where chunks under way count as there already; the earliest in a random order
- * among equals; and it waits if there is none.
+ * Simulates n-way broadcast chunk by chunk (INFOCOM 2008). Every peer has one file for all other peers; the files are
+ * equally large and divided into chunks. A link carries one chunk at a time, at the link's bandwidth. A free link
+ * sends the rarest chunk that the receiver neither has nor is receiving, and waits if there is none. Chunks in transit
+ * count as copies, and a fixed random order breaks ties.
  *
- * <p>Not in the model: signalling, the start of transfers, and links that share a bottleneck. A chunk under way is not asked for
- * elsewhere, however slow its link.
+ * <p>The model omits signalling, the start-up of transfers, and bottlenecks shared by several links. A chunk in
+ * transit is never requested over a second link, however slow the first is.
  */
 final class Swarm {
     private static final long LOT = 2008;
@@ -21,12 +21,12 @@ final class Swarm {
     private final Overlay links;
     private final BitSet silent;
     private final double chunkKbit;
-    /** The owner of each chunk's file, in the random order of chunks. */
+    /** For each chunk, the peer whose file it belongs to. Chunks are numbered in random order. */
     private final int[] files;
-    /** For each chunk the peers that hold it or are being sent it. */
+    /** For each chunk, the number of peers that have it or are receiving it. */
     private final int[] copies;
 
-    /** For each peer the chunks that it offers to its neighbours. */
+    /** For each peer, the chunks that it offers to its neighbours. */
     private final BitSet[] held;
 
     private final BitSet[] lacked;
@@ -35,7 +35,7 @@ final class Swarm {
     private final BitSet busy = new BitSet();
     private final PriorityQueue<Arrival> arrivals = new PriorityQueue<>();
 
-    /** A chunk that a link hands over; of arrivals at one moment that on the lower link is first. */
+    /** The delivery of a chunk over a link. Simultaneous deliveries are ordered by link index. */
     private record Arrival(double seconds, int link, int chunk) implements Comparable<Arrival> {
         @Override
         public int compareTo(Arrival other) {
@@ -70,17 +70,18 @@ final class Swarm {
     }
 
     /**
-     * When each peer has each file complete, in seconds: row = peer, column = whose file; infinite if it never has.
+     * Returns the time in seconds at which each peer (row) has each other peer's whole file (column); infinite if it
+     * never does.
      *
-     * @param links bandwidths in kbit/s; a link without any carries nothing
-     * @param chunks pieces of a file, at least 1
-     * @param fileKbit size of a file
+     * @param links the overlay with bandwidths in kbit/s; a link with zero bandwidth carries nothing
+     * @param chunks number of chunks per file, at least 1
+     * @param fileKbit size of each file in kbit
      */
     static double[][] finishedSeconds(Overlay links, int chunks, double fileKbit) {
         return finishedSeconds(links, chunks, fileKbit, new BitSet());
     }
 
-    /** The same where silent peers send only the chunks of their own file. */
+    /** Returns the finish times when the peers in {@code silent} send only the chunks of their own file. */
     static double[][] finishedSeconds(Overlay links, int chunks, double fileKbit, BitSet silent) {
         Swarm swarm = new Swarm(links, chunks, fileKbit, silent);
         swarm.run();
@@ -128,7 +129,7 @@ final class Swarm {
         }
     }
 
-    /** Lets a free link carry the next chunk, if there is one. */
+    /** Starts sending the rarest chunk that the receiver needs over a free link, if there is such a chunk. */
     private void start(int link, double seconds) {
         int kbps = links.costs()[link];
         int to = links.targets()[link];

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Updates of a multi-player game (CoNEXT 2008, section 5.1): how long they travel along the overlay, each pair as often as the
- * source cares for the target. Small as they are, links carry them without queues.
+ * Measures how long the updates of a multi-player game take along overlay paths (CoNEXT 2008, section 5.1). Each pair
+ * is weighted by the source's preference for the target. Updates are small, so queueing is ignored.
  */
 final class UpdateLatency implements Application {
     private static final double[] LEVELS = {0.25, 0.5, 0.75, 0.9, 0.95};

@@ -15,11 +15,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * One line of a scenario's {@code assert} block: {@code cost.best-response < 0.8 * cost.k-random where k >= 3}.
+ * One line of a scenario's {@code assert} block, such as {@code cost.best-response < 0.8 * cost.k-random where k >=
+ * 3}.
  *
- * <p>Both sides are sums and products of numbers and of {@code figure.policy} with a figure of the summary, means over the seeds. The
- * line must hold in every setting (metric, n and k) of the run that its conditions let through. Policies whose labels hold more
- * than letters, digits, {@code -} and {@code _} stand in double quotes.
+ * <p>Each side is an arithmetic expression of numbers and of terms {@code figure.policy}, where a <em>figure</em> is a
+ * quantity of the summary, averaged over the seeds. The assertion must hold in every setting (metric, n and k) that
+ * satisfies the {@code where} clause. A policy label needs double quotes if it has characters other than letters,
+ * digits, {@code -} and {@code _}.
  */
 public final class Assertion {
     private final String text;
@@ -29,16 +31,16 @@ public final class Assertion {
     private final Predicate<Setting> where;
     private final Set<String> policies;
 
-    /** The figures that assertions may name. */
+    /** Names of the summary's quantities that assertions may use. */
     static final List<String> FIGURES = ResultColumn.ALL.stream()
             .filter(ResultColumn::isCompared)
             .flatMap(column -> column.equals(ResultColumn.COST) ? Stream.of("cost", "ratio") : Stream.of(column.name()))
             .toList();
 
     /**
-     * What a run found of one policy in one setting.
+     * The results of one policy in one setting.
      *
-     * @param figures the figures by name, NaN or missing where they do not apply
+     * @param figures mean of each quantity by name; NaN or missing if it does not apply
      */
     public record Finding(String policy, Setting setting, Map<String, Double> figures) {
         public Finding {
@@ -46,14 +48,17 @@ public final class Assertion {
         }
     }
 
-    /** Metric, number of peers n, number of links k and point of the sweep. */
+    /**
+     * The conditions under which policies are compared: metric, number of peers n, links per peer k, and point of the
+     * sweep.
+     */
     public record Setting(String metric, int peers, int degree, Point point) {
-        /** Of an experiment without axes. */
+        /** Creates a setting of an experiment without a sweep. */
         public Setting(String metric, int peers, int degree) {
             this(metric, peers, degree, Point.NONE);
         }
 
-        /** {@code delay, n = 50, k = 3, loss = 0.1}. */
+        /** Returns a text such as {@code delay, n = 50, k = 3, loss = 0.1}. */
         @Override
         public String toString() {
             return metric + ", n = " + peers + ", k = " + degree
@@ -61,7 +66,7 @@ public final class Assertion {
         }
     }
 
-    /** What a side of an assertion is worth among the findings of one setting, by policy. */
+    /** An expression that is evaluated on the results of one setting, which are keyed by policy. */
     interface Term {
         double value(Map<String, Finding> findings);
     }
@@ -75,18 +80,20 @@ public final class Assertion {
         this.policies = Set.copyOf(policies);
     }
 
-    /** The labels of the policies it compares. */
+    /** Returns the labels of the policies that the assertion names. */
     public Set<String> policies() {
         return policies;
     }
 
     /**
-     * What came of an assertion.
+     * The result of checking an assertion.
      *
-     * @param detail where it holds or does not, and by how much
+     * @param detail the settings in which it holds, or the first in which it fails, with both values
      */
     public record Outcome(String assertion, boolean holds, String detail) {
-        /** {@code ✓ cost.a < cost.b (in all 7 settings)}, or a cross. */
+        /**
+         * Returns a line such as {@code ✓ cost.a < cost.b (in all 7 settings)}, with a cross if the assertion failed.
+         */
         @Override
         public String toString() {
             return (holds ? "✓ " : "✗ ") + assertion + " (" + detail + ")";
@@ -94,15 +101,15 @@ public final class Assertion {
     }
 
     /**
-     * Reads one line.
+     * Parses one assertion.
      *
-     * @throws IllegalArgumentException if it is none; the message says what is wrong, where, and what may stand there
+     * @throws IllegalArgumentException if the line is invalid; the message gives the column and what was expected
      */
     public static Assertion parse(String line) {
         return new AssertionParser(line).assertion();
     }
 
-    /** Reads the lines of a block; empty ones do not count. */
+    /** Parses one assertion from each line that is not blank. */
     public static List<Assertion> parseAll(String block) {
         return block.lines()
                 .map(String::strip)
@@ -111,7 +118,7 @@ public final class Assertion {
                 .toList();
     }
 
-    /** Whether it holds for the results of a run. */
+    /** Checks the assertion against the results of a run. */
     public Outcome check(List<Finding> findings) {
         Map<Setting, Map<String, Finding>> settings = new LinkedHashMap<>();
         for (Finding finding : findings) {
@@ -170,7 +177,7 @@ public final class Assertion {
         return rows -> operator.applyAsDouble(one.value(rows), other.value(rows));
     }
 
-    /** As it was written. */
+    /** Returns the assertion's source text. */
     @Override
     public String toString() {
         return text;

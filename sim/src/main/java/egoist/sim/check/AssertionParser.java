@@ -12,10 +12,12 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads an assertion by recursive descent, straight into terms. */
+/** A recursive-descent parser for assertions. */
 final class AssertionParser {
     private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?([eE][+-]?\\d+)?");
-    /** A dash belongs to a label only between letters and digits, so that {@code a - b} is a difference. */
+    /**
+     * A policy label. A hyphen is part of it only between letters or digits, so that {@code a - b} is a subtraction.
+     */
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9_]+(-[A-Za-z0-9_]+)*");
 
     private static final Pattern WORD = Pattern.compile("[A-Za-z]+");

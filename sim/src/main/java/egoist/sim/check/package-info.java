@@ -1,4 +1,8 @@
-/** What a scenario asserts about its results: a small language and its evaluation. Start at {@link egoist.sim.check.Assertion}. */
+/**
+ * Parses and checks the assertions that a scenario makes about its results. {@code AssertionParser} reads a line into
+ * an {@link egoist.sim.check.Assertion}, which is immutable. An assertion fails if no result matches it or if a value
+ * that it names is missing.
+ */
 @NullMarked
 package egoist.sim.check;
 

@@ -12,16 +12,23 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The folders whose programs the user lets scenarios start: a line each in a file of the user's own configuration. */
+/**
+ * The folders from which the user allows scenarios to start programs. They are stored one per line in the user's
+ * configuration.
+ */
 public final class AllowedFolders {
     private final Path file;
 
-    /** @param file where they are kept; it need not exist */
+    /**
+     * Creates a list that is stored in the given file.
+     *
+     * @param file path of the list; the file need not exist
+     */
     public AllowedFolders(Path file) {
         this.file = file;
     }
 
-    /** Those of this user: in {@code $XDG_CONFIG_HOME/egoist} or {@code ~/.config/egoist}. */
+    /** Returns the current user's list, stored in {@code $XDG_CONFIG_HOME/egoist} or {@code ~/.config/egoist}. */
     public static AllowedFolders ofUser() {
         String given = System.getProperty("egoist.config");
         String shared = System.getenv("XDG_CONFIG_HOME");
@@ -37,7 +44,7 @@ public final class AllowedFolders {
         return new AllowedFolders(folder.resolve("allowed-folders"));
     }
 
-    /** All of them. */
+    /** Returns the allowed folders. */
     public List<Path> list() {
         try {
             return Files.readAllLines(file, StandardCharsets.UTF_8).stream()
@@ -51,13 +58,13 @@ public final class AllowedFolders {
         }
     }
 
-    /** Whether a file or folder is in one of them, after all symbolic links. */
+    /** Returns whether a file or folder is inside an allowed folder, after resolving symbolic links. */
     public boolean cover(Path place) {
         Path real = real(place);
         return real != null && list().stream().anyMatch(real::startsWith);
     }
 
-    /** Adds a folder, with all that is in it. Returns its path without symbolic links. */
+    /** Allows a folder and its subfolders. Returns the folder's path with symbolic links resolved. */
     public Path allow(Path folder) throws IOException {
         Path real = folder.toRealPath();
         SortedSet<Path> folders = new TreeSet<>(list());
@@ -67,7 +74,7 @@ public final class AllowedFolders {
         return real;
     }
 
-    /** Takes a folder away; false if it was not among them. */
+    /** Removes a folder from the list. Returns false if it was not listed. */
     public boolean forbid(Path folder) throws IOException {
         SortedSet<Path> folders = new TreeSet<>(list());
         Path real = real(folder);

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a script may ask Egoist's engine in the middle of a decision: the best response, and path costs. */
+/** Answers the queries that a policy script may send during a decision: the best response, and path costs. */
 final class EngineAnswers {
     private static final BestResponse BEST = new BestResponse();
     private static final ThreadLocal<PrimitiveDijkstra> PATHS = ThreadLocal.withInitial(PrimitiveDijkstra::new);

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A program as a run used it, with its files.
+ * The record of a user's program that a run used, with its files.
  *
- * @param name the path as the scenario has it
+ * @param name path of the program as written in the scenario
  * @param type name of its class, or empty
- * @param files absolute paths, that of the program first
- * @param identity as in {@link egoist.config.Program}
- * @param facts as in {@link egoist.config.Program}
+ * @param files absolute paths of its files, the main file first
+ * @param identity hashes and versions that determine its results; see {@link egoist.config.Program}
+ * @param facts further details for the manifest; see {@link egoist.config.Program}
  */
 public record KeptProgram(
         String name, String type, List<Path> files, Map<String, String> identity, Map<String, String> facts) {
@@ -26,7 +26,9 @@ public record KeptProgram(
         facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
     }
 
-    /** Whether the files that a scenario names are still the same, those beside the program included. */
+    /**
+     * Returns whether the program that a scenario names, with its jars or modules, still has the recorded contents.
+     */
     boolean matches(Programs.Named named) {
         Path folder = files.get(0).getParent();
         Path now = named.file().getParent();

@@ -3,7 +3,10 @@ package egoist.sim.program;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Text and numbers as bytes of a line. A thousand numbers a decision are written by hand, which takes a third of the time. */
+/**
+ * Builds a line of JSON as bytes. A decision sends about a thousand numbers, and formatting them directly takes a
+ * third of the time.
+ */
 final class LineBuffer {
     private static final int LONGEST_NUMBER = 20;
 
@@ -45,7 +48,7 @@ final class LineBuffer {
         return this;
     }
 
-    /** A list. */
+    /** Appends a JSON array of numbers. */
     LineBuffer put(int[] numbers) {
         put("[");
         for (int i = 0; i < numbers.length; i++) {
@@ -57,7 +60,10 @@ final class LineBuffer {
         return put("]");
     }
 
-    /** A list in which a negative number is {@code null}: a sort by cost must not pick the absent. */
+    /**
+     * Appends a JSON array of costs. A missing link (a negative cost) becomes {@code null}, so that a script cannot
+     * mistake it for the cheapest.
+     */
     LineBuffer putCosts(int[] costs) {
         put("[");
         for (int i = 0; i < costs.length; i++) {

@@ -28,11 +28,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the programs that a scenario names, as far as they may be started: those in folders that the user has allowed, if the
- * scenario is in such a folder too, and those that the user named on the command line.
+ * Opens the user's programs that a scenario names, if they may be started. A program may be started if the user named
+ * it on the command line, or if both the program and the scenario are in folders that the user has allowed.
  */
 public final class OwnPrograms {
-    /** Which programs are started. */
+    /** Selects which programs may be started. */
     private enum Rule {
         ALLOWED,
         ALL,
@@ -43,7 +43,10 @@ public final class OwnPrograms {
 
     private final Rule rule;
     private final AllowedFolders folders;
-    /** The folder of results that repeat a command line, so that nobody types its programs; null for a command line itself. */
+    /**
+     * The results folder of the run being repeated, or null. When repeating, {@code --set} comes from that folder and
+     * not from the user, so its programs are not trusted.
+     */
     private final @Nullable Path repeated;
 
     private final boolean refuses;
@@ -65,52 +68,57 @@ public final class OwnPrograms {
         this.refuses = refuses;
     }
 
-    /** Starts those the user has allowed, and refuses the others. */
+    /** Returns a loader that starts programs in the user's allowed folders and rejects all others. */
     public static OwnPrograms allowed() {
         return allowed(AllowedFolders.ofUser());
     }
 
-    /** The same with folders that are kept elsewhere. */
+    /** Returns a loader that starts programs in the given folders and rejects all others. */
     public static OwnPrograms allowed(AllowedFolders folders) {
         return new OwnPrograms(Rule.ALLOWED, folders, null, true, List.of());
     }
 
-    /** Starts whatever a scenario names. */
+    /** Returns a loader that starts every program that a scenario names. */
     public static OwnPrograms all() {
         return new OwnPrograms(Rule.ALL, AllowedFolders.ofUser(), null, true, List.of());
     }
 
-    /** Starts nothing. The parameters of programs are not checked, and no cell of them can be run. */
+    /**
+     * Returns a loader that starts no program. The programs' parameters are then not checked, and cells that use them
+     * cannot run.
+     */
     public static OwnPrograms none() {
         return none(List.of());
     }
 
-    /** The same where it is known what programs a run used. */
+    /**
+     * Returns a loader that starts no program and takes the programs' identities from the records of an earlier run.
+     */
     public static OwnPrograms none(List<KeptProgram> kept) {
         return new OwnPrograms(Rule.NONE, AllowedFolders.ofUser(), null, false, kept);
     }
 
-    /** The same, but those that may not be started are left unchecked instead of refused. */
+    /** Returns a loader that leaves programs unchecked, instead of rejecting them, if they may not be started. */
     public OwnPrograms leavingOthers() {
         return new OwnPrograms(rule, folders, repeated, false, kept);
     }
 
     /**
-     * The same to repeat a run. The folder of its results must be allowed too. A program whose files have changed is taken from
-     * the copies.
+     * Returns a loader for repeating a run, whose results folder must also be allowed. If a program's files have
+     * changed, the run's copies are started instead.
      *
-     * @param copies what the run used
+     * @param copies the programs that the run used
      */
     public OwnPrograms repeating(Path results, List<KeptProgram> copies) {
         return new OwnPrograms(rule, folders, results, refuses, copies);
     }
 
-    /** Keeps what scripts print in a folder, a file each. */
+    /** Writes the output of each script to a log file in the given folder. */
     public void keepOutputIn(Path folder) {
         outputs.values().forEach(output -> output.keepIn(folder));
     }
 
-    /** The programs opened so far. */
+    /** Returns the programs opened so far. */
     public List<KeptProgram> opened() {
         if (rule == Rule.NONE) {
             return kept;
@@ -125,12 +133,12 @@ public final class OwnPrograms {
                 .toList();
     }
 
-    /** A line for each program that was left unchecked, or taken from the copies of a run. */
+    /** Returns one note for each program that was left unchecked or replaced by an earlier run's copy. */
     public List<String> notes() {
         return List.copyOf(notes);
     }
 
-    /** Those that make objects of one kind. */
+    /** Returns a loader of programs that implement the given interface, such as a policy or a metric. */
     public Programs of(Class<?> wanted) {
         return new Programs() {
             @Override
@@ -151,9 +159,9 @@ public final class OwnPrograms {
     }
 
     /**
-     * Opens a file that the user named on the command line, whatever folder it is in.
+     * Opens a program that the user named on the command line, whether or not its folder is allowed.
      *
-     * @throws InvalidProgramException if it cannot be used
+     * @throws InvalidProgramException if the program cannot be used
      */
     public Program open(Path file, Class<?> wanted) {
         if (!Files.isRegularFile(file)) {
@@ -221,7 +229,10 @@ public final class OwnPrograms {
         return JavaProgram.open(named.name(), file, jars, named.type(), wanted).with(OwnPrograms::usable);
     }
 
-    /** Tables and reports know a metric by its name alone, and take less of one they do not know for better. */
+    /**
+     * Rejects a user's metric that is not additive. Reports know only a metric's name, and assume that lower is better
+     * for unknown names.
+     */
     private static Object usable(Object made) {
         if (made instanceof Metric metric && metric.algebra() != PathAlgebra.ADDITIVE) {
             throw new IllegalArgumentException("the link costs of a custom metric must be additive along a path");
@@ -234,7 +245,7 @@ public final class OwnPrograms {
         try {
             return given == null ? DECISION_SECONDS : (int) (Durations.micros(given.toString()) / 1_000_000);
         } catch (IllegalArgumentException e) {
-            return DECISION_SECONDS; // the checks report it
+            return DECISION_SECONDS; // Scenario validation reports the invalid value.
         }
     }
 
@@ -245,7 +256,7 @@ public final class OwnPrograms {
                 .orElse(null);
     }
 
-    /** Changes when the file does. */
+    /** Returns the modification time and size of a file, to detect changes. */
     private static String state(Path file) {
         try {
             return Files.getLastModifiedTime(file) + " " + Files.size(file);
@@ -254,7 +265,10 @@ public final class OwnPrograms {
         }
     }
 
-    /** Which folders to allow, and how; null if the program may be started. */
+    /**
+     * Returns the end of an error message that names the folders to allow and the command to do so, or null if the
+     * program may be started.
+     */
     private @Nullable String refusal(Programs.Named named) {
         if (rule == Rule.ALL || (named.source().kind() == Source.Kind.SET && repeated == null && rule != Rule.NONE)) {
             return null;
@@ -288,12 +302,15 @@ public final class OwnPrograms {
                         + String.join(" ", missing);
     }
 
-    /** Whether a file that may be a symbolic link leads into an allowed folder. */
+    /** Returns whether a file is missing or, after resolving symbolic links, inside an allowed folder. */
     private boolean coversItself(Path file) {
         return !Files.exists(file) || folders.cover(file);
     }
 
-    /** The program with whatever parameters it was given. */
+    /**
+     * Returns a placeholder for a program that is not started. The placeholder accepts the parameters that the
+     * scenario gives.
+     */
     private static Program unstarted(Programs.Named named, @Nullable KeptProgram before) {
         List<Parameter> parameters = new ArrayList<>();
         named.given().forEach((name, value) -> parameters.add(parameter(name, value)));

@@ -8,19 +8,21 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import javax.lang.model.SourceVersion;
 
-/** A complete policy to start from, in Python or Java. */
+/** Provides a complete example policy, in Python or Java, for users to edit. */
 public final class PolicyTemplate {
     private PolicyTemplate() {}
 
-    /** Whether a file of that name is a policy rather than a scenario. */
+    /**
+     * Returns whether the file's extension is that of a policy ({@code .py} or {@code .java}) rather than a scenario.
+     */
     public static boolean isPolicy(Path file) {
         return file.toString().endsWith(".py") || file.toString().endsWith(".java");
     }
 
     /**
-     * The text for a file of that name.
+     * Returns the template in the language of the file's extension. A Java class is named after the file.
      *
-     * @throws IllegalArgumentException if no class can have the name of a Java file
+     * @throws IllegalArgumentException if the name of a Java file is not a valid class name
      */
     public static String text(Path file) {
         String name = String.valueOf(file.getFileName());

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes problems as lines for one process, without what it was told before. Of the overlay only links that changed are sent:
- * at 1,000 peers that is a tenth of the whole.
+ * Encodes wiring problems as JSON lines for one script process, omitting what the process has already received. Only
+ * changed overlay links are sent, which at 1,000 peers is a tenth of them.
  */
 final class ProblemLine {
     private final LineBuffer line = new LineBuffer();
@@ -19,7 +19,7 @@ final class ProblemLine {
     private @Nullable PathAlgebra paths;
     private @Nullable String given;
 
-    /** Forgets what was told, and begins the next line with these parameters. */
+    /** Resets the encoder, so that the next line contains the whole problem and the given script parameters. */
     void begin(String parameters) {
         rows = new int[0][];
         members = new int[0];
@@ -29,7 +29,7 @@ final class ProblemLine {
         given = parameters;
     }
 
-    /** The line of a problem, and {@code memory} as JSON if there is one. */
+    /** Encodes a problem, together with the JSON in {@code memory} unless that is null. */
     byte[] of(int turn, WiringProblem problem, @Nullable String memory) {
         line.clear().put("{\"turn\":").put(turn);
         if (given != null) {
@@ -37,7 +37,7 @@ final class ProblemLine {
             given = null;
         }
         line.put(",\"self\":").put(problem.self());
-        // JavaScript has integers of 53 bits.
+        // JavaScript integers have only 53 bits.
         line.put(",\"seed\":").put(problem.seed() >>> 11);
         line.put(",\"current\":").put(problem.current().toArray());
         standing(problem);
@@ -58,7 +58,7 @@ final class ProblemLine {
         return line.put("}\n").bytes();
     }
 
-    /** What stands until it is told anew. */
+    /** Appends k, the path algebra, the members and the weights, each only if it has changed since the last line. */
     private void standing(WiringProblem problem) {
         if (degree != problem.degree()) {
             degree = problem.degree();
@@ -84,7 +84,7 @@ final class ProblemLine {
         }
     }
 
-    /** The link costs, without those of peers that it may not link to. */
+    /** Returns the link costs, with no link to the peers that the deciding peer may not choose. */
     private static int[] costs(WiringProblem problem) {
         int[] costs = problem.linkCosts();
         if (problem.candidates() == null && problem.members().length == costs.length) {
@@ -98,7 +98,7 @@ final class ProblemLine {
         return allowed;
     }
 
-    /** Whether all its links cost the same, so that they cannot be ranked by their costs. */
+    /** Returns whether all possible links of the deciding peer have the same cost, so that cost cannot rank them. */
     private static boolean alike(WiringProblem problem) {
         int cost = PathAlgebra.NO_LINK;
         for (int peer : problem.members()) {

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a script prints: the first lines for the user at once, all of them in a file beside the results. */
+/**
+ * Collects what a script prints. The first lines are shown at once, and all lines go to a log file in the results
+ * folder.
+ */
 final class ScriptOutput {
     private static final int MOST_SHOWN = 20;
     private static final int MOST_KEPT = 10_000;
@@ -22,7 +25,12 @@ final class ScriptOutput {
     private @Nullable Path log;
     private int count;
 
-    /** @param file name of the script */
+    /**
+     * Creates the collector for one script.
+     *
+     * @param file file name of the script
+     * @param screen receives the lines to show to the user
+     */
     ScriptOutput(String file, Consumer<String> screen) {
         this.file = file;
         this.screen = screen;
@@ -42,7 +50,10 @@ final class ScriptOutput {
         }
     }
 
-    /** Keeps all lines in a folder from here on; no file is made before the first. */
+    /**
+     * Starts logging to a file in the folder, including the lines buffered so far. The file is created only if there
+     * is output.
+     */
     synchronized void keepIn(Path folder) {
         Path kept = folder.resolve(file + ".log");
         try {

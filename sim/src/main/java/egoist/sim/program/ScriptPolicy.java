@@ -12,9 +12,12 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** A policy whose decisions a script makes. Made for one cell: the script begins anew with it, in each of its processes. */
+/**
+ * A policy whose decisions are made by a script. Each cell has its own instance, and a process reloads the script when
+ * it starts to serve another instance.
+ */
 final class ScriptPolicy implements WiringPolicy, AutoCloseable {
-    /** Characters of a memory as it is sent. */
+    /** Maximum length of a script's encoded memory, in characters. */
     private static final int LARGEST_MEMORY = 1 << 19;
 
     private final ScriptPool pool;
@@ -27,16 +30,18 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
     /** The last decision of each peer. */
     private final Map<Integer, Decided> decided = new ConcurrentHashMap<>();
 
-    /** What the script wants to be given at the next decision, as JSON. */
+    /** State that the script wants back at the peer's next decision, as JSON. */
     record Kept(String json) implements Memory {}
 
     private record Decided(long seed, Memory memory) {}
 
     /**
-     * @param given its parameters as JSON
-     * @param ring whether Egoist has to keep its overlays connected
-     * @param use the direction in which its links carry traffic
-     * @param ticks after how many a decision is late, see {@link ScriptPool#TICK_MILLIS}
+     * Creates the policy for one cell.
+     *
+     * @param given the script's parameters as JSON
+     * @param ring whether Egoist adds ring links when the overlay is disconnected
+     * @param use the direction in which links carry traffic
+     * @param ticks timeout of a decision, in units of {@link ScriptPool#TICK_MILLIS}
      */
     ScriptPolicy(ScriptPool pool, String given, boolean ring, LinkUse use, int ticks) {
         this.pool = pool;
@@ -105,7 +110,10 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
         return links;
     }
 
-    /** The script answered links and memory at once. If another decision of the peer came between, it is asked again. */
+    /**
+     * Returns the memory that the script returned with its links. If the peer has made another decision since, the
+     * script is asked again.
+     */
     @Override
     public Memory remember(WiringProblem problem, Wiring chosen) {
         Decided last = decided.get(problem.self());

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The processes of one script: as many as threads ask at the same time, kept from cell to cell. One that nobody has asked for
- * {@value #IDLE_SECONDS} s is ended, and all of them end with this process.
+ * A pool of processes that run one script: one for each concurrent caller, reused across cells. A process is stopped
+ * after {@value #IDLE_SECONDS} s of idleness, and all are stopped when the JVM exits.
  */
 final class ScriptPool {
     static final int TICK_MILLIS = 100;
@@ -28,8 +28,10 @@ final class ScriptPool {
     private @Nullable Thread clock;
 
     /**
-     * @param file name of the script
-     * @param folder that it runs in
+     * Creates an empty pool.
+     *
+     * @param file file name of the script
+     * @param folder working directory of the processes
      */
     ScriptPool(String file, List<String> command, Path folder, ScriptOutput output) {
         this.file = file;
@@ -38,12 +40,12 @@ final class ScriptPool {
         this.output = output;
     }
 
-    /** Starts further processes in another way. */
+    /** Sets the command that starts further processes. */
     synchronized void startBy(List<String> other) {
         command = List.copyOf(other);
     }
 
-    /** An idle process, or a new one. The caller gives it back. */
+    /** Returns an idle process, or starts a new one. The caller must return it with {@link #giveBack}. */
     synchronized ScriptProcess take() {
         while (!idle.isEmpty()) {
             ScriptProcess process = idle.pop();
@@ -71,7 +73,7 @@ final class ScriptPool {
         }
     }
 
-    /** Takes a process back. */
+    /** Returns a process to the pool, or discards it if it has stopped. */
     synchronized void giveBack(ScriptProcess process) {
         if (process.lives()) {
             idle.push(process);
@@ -80,7 +82,7 @@ final class ScriptPool {
         }
     }
 
-    /** Ends what is late or idle; itself ends with the last process. */
+    /** Runs the watchdog, which stops idle and timed-out processes. Returns when no process is left. */
     private void watch() {
         try {
             while (tick()) {
@@ -110,7 +112,7 @@ final class ScriptPool {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException e) {
-            // The process is ending.
+            // The JVM is already shutting down.
         }
         return false;
     }

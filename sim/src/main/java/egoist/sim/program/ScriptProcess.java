@@ -19,8 +19,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A program that answers lines: one question in JSON on its standard input, one answer on its standard output. One thread at a
- * time may ask. After any mistake of the program it is ended.
+ * A running script, which answers each line of JSON on its standard input with one line on its standard output. Only
+ * one thread at a time may send requests. The process is stopped after any error.
  */
 final class ScriptProcess {
     private static final int LONGEST_LINE = 1 << 20;
@@ -36,36 +36,43 @@ final class ScriptProcess {
     private final ScriptOutput said;
     private final List<String> last = new ArrayList<>();
 
-    /** Looks at the process every {@link ScriptPool#TICK_MILLIS}; 0 while nothing is asked. */
+    /**
+     * Time until the pending request times out, in units of {@link ScriptPool#TICK_MILLIS}; 0 if no request is
+     * pending.
+     */
     private int ticksLeft;
 
     private boolean late;
 
-    /** A process that is told to end lives on for a moment. */
+    /** Whether the process was killed. The operating system may still report it as alive for a moment. */
     private volatile boolean ended;
 
-    /** What this process was told; for the policy that uses it at the time. */
+    /** Encoder that remembers what this process has received from its current policy. */
     final ProblemLine line = new ProblemLine();
 
-    /** The policy that asked last. */
+    /** The policy that sent the last request. */
     @Nullable
     Object owner;
 
-    /** Whether it was asked what it is. */
+    /** Whether the greeting, which asks the script to describe itself, has been sent. */
     private boolean greeted;
 
-    /** Number of the last question. */
+    /** Sequence number of the last request. */
     int turn;
 
-    /** How long it has been idle. */
+    /** Idle time, in units of {@link ScriptPool#TICK_MILLIS}. */
     int idleTicks;
 
-    /** @param file name of the program, for messages */
+    /**
+     * Starts the process.
+     *
+     * @param file file name of the script, for messages
+     */
     ScriptProcess(String file, List<String> command, Path folder, ScriptOutput said) throws IOException {
         this.file = file;
         this.said = said;
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
-        // The order of a set of texts is the same in every process.
+        // Makes Python iterate over a set of strings in the same order in every process.
         builder.environment().put("PYTHONHASHSEED", "0");
         builder.environment().put("PYTHONUTF8", "1");
         this.process = builder.start();
@@ -88,11 +95,14 @@ final class ScriptProcess {
                 }
             }
         } catch (IOException | UncheckedIOException e) {
-            // It has ended.
+            // The process has ended.
         }
     }
 
-    /** Asks what the program is, the first question to every process; null if it was asked before. */
+    /**
+     * Sends the first request, which asks the script to describe itself. Returns the answer, or null if the request
+     * was sent before.
+     */
     @Nullable
     JsonNode greet() {
         if (greeted) {
@@ -104,10 +114,10 @@ final class ScriptProcess {
     }
 
     /**
-     * The answer to a question.
+     * Sends a request and returns the script's answer.
      *
-     * @param ticks after how many it is too late
-     * @param where the question arose, for messages
+     * @param ticks timeout, in units of {@link ScriptPool#TICK_MILLIS}
+     * @param where context of the request, for error messages
      */
     JsonNode ask(byte[] question, int ticks, String where) {
         String text;
@@ -174,13 +184,13 @@ final class ScriptProcess {
         return plain.length() <= SHOWN ? plain : plain.substring(0, SHOWN) + "...";
     }
 
-    /** Sets when an answer is late, 0 for never; returns whether the last one was. */
+    /** Sets the timeout in ticks, or cancels it if 0. Returns whether a request has timed out. */
     private synchronized boolean waitAtMost(int ticks) {
         ticksLeft = ticks;
         return late;
     }
 
-    /** Called every {@link ScriptPool#TICK_MILLIS}: ends the process if its answer is late. */
+    /** Advances the timeout by one tick, and kills the process when the timeout expires. */
     synchronized void tick() {
         if (ticksLeft > 0 && --ticksLeft == 0) {
             late = true;
@@ -205,18 +215,18 @@ final class ScriptProcess {
         return fault("ended" + code + " instead of answering (" + where + ")" + (words.isEmpty() ? "" : "\n" + words));
     }
 
-    /** Ends the process; the exception that says why. */
+    /** Kills the process and returns an exception with the given reason. */
     InvalidProgramException fault(String what) {
         end();
         return new InvalidProgramException(file + " " + what);
     }
 
-    /** Whether it can be asked. */
+    /** Returns whether the process can still take requests. */
     boolean lives() {
         return !ended && process.isAlive();
     }
 
-    /** Ends the process, and those that it started. */
+    /** Kills the process and its descendants. */
     void end() {
         ended = true;
         process.descendants().forEach(ProcessHandle::destroyForcibly);

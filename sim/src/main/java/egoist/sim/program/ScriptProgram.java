@@ -23,17 +23,20 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A policy in a script: Python through a driver of Egoist's, any other executable file by itself. The first question is what
- * the script is; its answer has the parameters.
+ * Loads a policy script. Python scripts run inside Egoist's driver; any other executable implements the line protocol
+ * itself. The script describes its parameters in its answer to the first request.
  */
 final class ScriptProgram {
-    /** The names of scripts, as a regular expression. */
+    /** Regular expression for the policy names that denote scripts. */
     static final String NAMES = ".+\\.py|.*/.*";
 
-    /** Among the facts of a script in Python: what runs it. To start that is quicker than to look for it again. */
+    /**
+     * Key under which a Python script's facts hold the path of the interpreter. Starting that path is faster than
+     * resolving the command again.
+     */
     static final String EXECUTABLE = "executable";
 
-    /** Version of the questions. */
+    /** Version of the line protocol between Egoist and a script. */
     static final int VERSION = 1;
 
     private static final String DRIVER = "driver.py";
@@ -66,11 +69,11 @@ final class ScriptProgram {
     }
 
     /**
-     * Starts a script and asks what it is.
+     * Starts a script and reads its description.
      *
-     * @param entry name of the entry that is made of it
-     * @param python starts scripts in Python
-     * @throws InvalidProgramException if it cannot be used
+     * @param entry name of the policy in the registry
+     * @param python command of the Python interpreter
+     * @throws InvalidProgramException if the script cannot be used
      */
     static Program open(String entry, Path file, int decisionSeconds, String python, ScriptOutput output) {
         return new ScriptProgram(file, decisionSeconds, python, output).program(entry);
@@ -80,13 +83,16 @@ final class ScriptProgram {
         return file.endsWith(".py");
     }
 
-    /** The Python of this user. */
+    /** Returns the command of the Python interpreter: {@code $EGOIST_PYTHON}, or else {@code python3}. */
     static String python() {
         String given = System.getenv("EGOIST_PYTHON");
         return given == null || given.isBlank() ? "python3" : given;
     }
 
-    /** Makes a relative path absolute, because a script runs in its own folder. Links stay: a virtual environment needs them. */
+    /**
+     * Makes a relative path absolute, because a script runs in its own folder. Symbolic links are not resolved,
+     * because a virtual environment depends on them.
+     */
     private static String located(String interpreter) {
         Path path = Path.of(interpreter);
         return path.getParent() == null ? interpreter : path.toAbsolutePath().toString();

@@ -14,7 +14,10 @@ import egoist.sim.network.Placement;
 import egoist.sim.random.SeedStreams;
 import java.util.List;
 
-/** Stands for whatever a program would make that was not started, so that all else in a scenario can be checked. */
+/**
+ * Placeholder for a policy, metric or model whose program was not started, so that the rest of the scenario can still
+ * be validated.
+ */
 record Unstarted(String name) implements WiringPolicy, Metric, LatencyModel, ChurnModel {
     private IllegalStateException refusal() {
         return new IllegalStateException(name + " was not started");

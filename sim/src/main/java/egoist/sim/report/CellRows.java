@@ -12,23 +12,26 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What one cell adds to each of the CSV files, without the columns that say which cell it is: the same for every cell that is
- * bound to have the same outcome.
+ * The rows that one cell (a policy run in one setting with one seed) adds to each CSV file. The columns that identify
+ * the cell are omitted, so cells with identical results can share the rows.
  *
- * @param rows by the name of the file; the fields in the order of its columns
+ * @param rows the rows by file name, with their fields in column order
  */
 public record CellRows(Map<String, List<List<String>>> rows) {
     static final String RUNS = "runs.csv";
     static final String WIRINGS = "wirings.csv";
     static final String REWIRINGS = "rewirings.csv";
 
-    /** Columns of {@link #WIRINGS} that stand before n and metric. */
+    /** Number of the link's columns that precede n and metric in {@link #WIRINGS}. */
     static final int FIRST_OF_WIRINGS = 4;
 
-    /** Figures before the hash of the trace; later ones stand behind it, so that released columns keep their places. */
+    /**
+     * Number of result columns before the trace hash. Newer columns follow the hash, so that released columns keep
+     * their positions.
+     */
     private static final int BEFORE_HASH = 8;
 
-    /** The files and their columns behind those of the cell. */
+    /** Returns the column names of each file, without the columns that identify the cell. */
     static Map<String, List<String>> columns(List<ResultColumn> figures) {
         Map<String, List<String>> columns = new LinkedHashMap<>();
         columns.put(RUNS, withHash(figures.stream().map(ResultColumn::column).toList(), "trace_hash"));
@@ -60,7 +63,7 @@ public record CellRows(Map<String, List<List<String>>> rows) {
         return row;
     }
 
-    /** The rows of one replication. */
+    /** Returns the rows of one replication. */
     public static CellRows of(Replication replication) {
         Map<String, List<List<String>>> rows = new LinkedHashMap<>();
         rows.put(RUNS, List.of(run(replication)));
@@ -95,7 +98,8 @@ public record CellRows(Map<String, List<List<String>>> rows) {
         for (int peer = 0; peer < all.length; peer++) {
             for (int i = 0; i < all[peer].size(); i++) {
                 int neighbour = all[peer].neighbour(i);
-                // A link back that nobody chose is this one, used both ways.
+                // If the neighbour did not choose the reverse link itself, any reverse link is this one used in both
+                // directions.
                 boolean chosenToo = all[neighbour].contains(peer);
                 rows.add(List.of(
                         Integer.toString(peer),

@@ -4,13 +4,19 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.function.ToDoubleFunction;
 
-/** With how many decimals all numbers of a column are written, so that they stand under each other and tell no more than is known. */
+/**
+ * Chooses one number of decimals for a table column, so that its values align and show no more precision than they
+ * have.
+ */
 public final class Decimals {
     private static final int MOST = 9;
 
     private Decimals() {}
 
-    /** Two digits of the narrower intervals; without intervals three of the middle value. */
+    /**
+     * Returns enough decimals for two significant digits of the lower quartile of the interval half-widths or, without
+     * intervals, three of the median value.
+     */
     public static int of(Collection<Interval> column) {
         double[] halves = sorted(column, Interval::halfWidth);
         double[] means = sorted(column, interval -> Math.abs(interval.mean()));

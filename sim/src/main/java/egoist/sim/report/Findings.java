@@ -7,11 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The summary as assertions see it. */
+/** Checks a scenario's assertions against the summary of its run. */
 public final class Findings {
     private Findings() {}
 
-    /** Whether each assertion holds of the summary, in their order. */
+    /** Returns the outcome of each assertion, in the order given. */
     public static List<Assertion.Outcome> check(List<Assertion> assertions, List<Summary.Row> rows) {
         List<Finding> findings = rows.stream().map(Findings::of).toList();
         return assertions.stream().map(assertion -> assertion.check(findings)).toList();

@@ -3,14 +3,15 @@ package egoist.sim.report;
 import org.apache.commons.math3.distribution.TDistribution;
 
 /**
- * A mean and half the width of its 95 % confidence interval by Student's t; the half width is NaN for fewer than two values.
+ * A mean and the half-width of its 95 % confidence interval, from Student's t distribution. The half-width is NaN for
+ * fewer than two values.
  *
  * @param count number of values
  */
 public record Interval(int count, double mean, double halfWidth) {
     public static final Interval NONE = new Interval(0, Double.NaN, Double.NaN);
 
-    /** Of the values that are numbers. */
+    /** Computes the mean and its confidence interval, ignoring NaN values. */
     public static Interval of(double... values) {
         double sum = 0;
         int count = 0;

@@ -3,11 +3,14 @@ package egoist.sim.report;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** Rows of tables in Markdown: a bar in a name of the user ends no cell, and nothing in it is markup. */
+/**
+ * Writes Markdown tables. Backslashes, vertical bars and {@code <} are escaped, so that users' text cannot end a cell
+ * or insert HTML.
+ */
 public final class MarkdownText {
     private MarkdownText() {}
 
-    /** A row and its line end. */
+    /** Returns one table row, ending in a newline. */
     public static String row(String... cells) {
         return Arrays.stream(cells)
                 .map(cell -> cell.replace("\\", "\\\\").replace("|", "\\|").replace("<", "&lt;"))

@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What was measured beside costs, in long form: {@code measures.csv} has one row per replication, measure and what it is of
- * ({@code at}: a quantile, a kind of message, or nothing); {@code measures-summary.csv} their means over the seeds.
+ * Writes the measurements other than costs, in long format. {@code measures.csv} has one row per replication, measure
+ * and qualifier (the column {@code at}: a quantile, a kind of message, or empty). {@code measures-summary.csv} has
+ * their means over the seeds.
  */
 final class MeasureFiles {
     private MeasureFiles() {}
@@ -19,7 +20,11 @@ final class MeasureFiles {
                 .toList();
     }
 
-    /** @param axes names of the axes of the sweep, the last columns */
+    /**
+     * Writes {@code measures-summary.csv}, with its header.
+     *
+     * @param axes names of the swept settings, which become the last columns
+     */
     static void writeSummary(CsvWriter out, List<String> axes, List<MeasureSummary.Row> rows) {
         List<String> header = new ArrayList<>(List.of(
                 "policy", "k", "n", "metric", "measure", "at", "seeds", "mean", "ci95", "ratio_to_br", "ratio_ci95"));

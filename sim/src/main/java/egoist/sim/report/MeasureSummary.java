@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One row per policy, k, n, metric and further measure: its mean over the seeds with a confidence interval, and its ratio to
- * the reference policy's, paired seed by seed.
+ * Summarizes the measurements other than costs. Each combination of policy, setting and measure gets its mean over the
+ * seeds, with a confidence interval, and its ratio to the reference policy, paired by seed.
  */
 public final class MeasureSummary {
     private MeasureSummary() {}
 
     /**
-     * One row.
+     * The summary of one measure for one policy and setting.
      *
-     * @param value of the seeds in which the measure applied
-     * @param ratio {@link Interval#NONE} where there is no reference, or where its value is 0
-     * @param point its values on the axes of the sweep
+     * @param value mean over the seeds in which the measure has a value
+     * @param ratio ratio to the reference policy; {@link Interval#NONE} if there is no reference or its value is 0
+     * @param point the values of the swept settings
      * @param seeds number of seeds that were run, with or without a value
      */
     public record Row(
@@ -36,7 +36,7 @@ public final class MeasureSummary {
             Interval ratio,
             Point point,
             int seeds) {
-        /** A row in which every seed has a value. */
+        /** Creates a row in which every seed has a value. */
         public Row(
                 String policy,
                 int degree,
@@ -55,7 +55,7 @@ public final class MeasureSummary {
 
     private record Key(Setting setting, String policy, String measure, String at) {}
 
-    /** Rows in the order in which their first value stands in the experiment. */
+    /** Summarizes the replications. Rows are in order of first appearance. */
     public static List<Row> of(Collection<Replication> replications, String reference) {
         Map<Key, Map<Integer, Double>> values = new LinkedHashMap<>();
         for (Replication replication : replications) {

@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What was measured beside costs, for people. Measures of many values (distributions, kinds of messages) are in the files. */
+/**
+ * Formats the measurements other than costs as a terminal table. Measures with many values, such as distributions,
+ * appear only in the CSV files.
+ */
 public final class MeasureTable {
     private static final int COLUMNS = 8;
     private static final int DIGITS = 4;
@@ -15,7 +18,7 @@ public final class MeasureTable {
 
     private MeasureTable() {}
 
-    /** The rows as a table ending in a newline; empty if there is nothing to show. */
+    /** Returns the table, ending in a newline, or an empty string if there is nothing to show. */
     public static String of(List<MeasureSummary.Row> rows) {
         List<MeasureSummary.Row> shown = rows.stream()
                 .filter(row -> row.at().isEmpty() && row.value().count() > 0)
@@ -39,7 +42,7 @@ public final class MeasureTable {
         return AsciiTable.getTable(AsciiTable.BASIC_ASCII_NO_DATA_SEPARATORS, columns, data) + "\n";
     }
 
-    /** Four digits for the greatest mean of a measure, and as many decimals for the others. */
+    /** Returns the number of decimals that gives the largest mean of a measure four significant digits. */
     private static int decimals(double greatest) {
         int before = greatest == 0 ? 0 : (int) Math.floor(Math.log10(greatest));
         return Math.max(0, Math.min(MOST_DECIMALS, DIGITS - 1 - before));

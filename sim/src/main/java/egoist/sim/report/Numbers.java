@@ -5,15 +5,18 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 
 /**
- * Numbers as text. Rounded from the exact binary value, because {@link Double#toString} writes other digits on JDK 17 than on
- * newer ones and results must be the same bytes on both.
+ * Formats numbers by rounding their exact binary value. {@link Double#toString} is avoided because its digits differ
+ * between JDK 17 and later versions, and results must be identical on all of them.
  */
 public final class Numbers {
     private static final MathContext NINE_DIGITS = new MathContext(9, RoundingMode.HALF_EVEN);
 
     private Numbers() {}
 
-    /** Up to nine significant digits, without exponent; the empty text for NaN (figure does not apply). */
+    /**
+     * Formats a number with up to nine significant digits and no exponent. NaN, meaning "does not apply", gives an
+     * empty string.
+     */
     public static String text(double value) {
         if (Double.isNaN(value)) {
             return "";
@@ -24,7 +27,7 @@ public final class Numbers {
         return new BigDecimal(value).round(NINE_DIGITS).stripTrailingZeros().toPlainString();
     }
 
-    /** With a fixed number of decimals, for tables; {@code -} for NaN. */
+    /** Formats a number with a fixed number of decimals. NaN and infinity give {@code -}. */
     public static String fixed(double value, int decimals) {
         if (Double.isNaN(value) || Double.isInfinite(value)) {
             return "-";
@@ -32,7 +35,7 @@ public final class Numbers {
         return new BigDecimal(value).setScale(decimals, RoundingMode.HALF_EVEN).toPlainString();
     }
 
-    /** An integer cost in thousandths of the display unit, exactly: 12345 is {@code 12.345}. */
+    /** Formats a number of thousandths exactly: 12345 gives {@code 12.345}. */
     public static String thousandths(long value) {
         return BigDecimal.valueOf(value, 3).stripTrailingZeros().toPlainString();
     }

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code paths.csv}: how the costs of the best paths of each final overlay are distributed. One row per replication and level:
- * the share {@code level} of the ordered pairs of peers has a path of at most {@code path_cost}, empty where that many pairs
- * have no path at all. Large overlays are sampled ({@link PathQuantiles}).
+ * Builds the rows of {@code paths.csv}, the distribution of best-path costs in each final overlay. A row means that
+ * the share {@code level} of all ordered pairs has a path that costs at most {@code path_cost}. The cost is empty if
+ * fewer pairs have a path. Large overlays are sampled ({@link PathQuantiles}).
  */
 final class PathFile {
     static final List<String> COLUMNS = List.of("level", "path_cost");

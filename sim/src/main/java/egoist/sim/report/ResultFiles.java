@@ -20,31 +20,30 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The CSV files of a run, quoted as in RFC 4180, with a header and lines that end in LF, all in the order of the experiment's cells whatever order they finished in.
+ * Writes the CSV files of a run. Each has a header, RFC 4180 quoting and LF line endings. Rows follow the order of the
+ * experiment's cells, not the order in which the cells finished.
  *
  * <ul>
- *   <li>{@code summary.csv}: one row per policy, k, n and metric ({@link Summary}); {@code *_ci95} is half the width of the
- *       95 % confidence interval over the seeds, {@code ratio_to_br} the paired ratio to best response.
+ *   <li>{@code summary.csv}: one row per policy, k, n and metric ({@link Summary}). {@code *_ci95} is the half-width
+ *       of the 95 % confidence interval over the seeds, and {@code ratio_to_br} is the paired ratio to best response.
  *   <li>{@code runs.csv}: one row per replication.
- *   <li>{@code wirings.csv}: final wiring of every replication, costs in the metric's unit, {@code back_cost} that of the other
- *       way where a link is used both ways. A full mesh of more than
- *       {@value #MESH_PEERS} peers is left out: it is every ordered pair.
- *   <li>{@code peers.csv}: where each peer of each seed sits: its row in the matrix file and its place if known; and
- *       how popular it is, the mean of the others' preferences p_ij, where these differ.
+ *   <li>{@code wirings.csv}: the final links of every replication. {@code back_cost} is the cost of the reverse
+ *       direction of a two-way link. Full meshes of more than {@value #MESH_PEERS} peers are omitted.
+ *   <li>{@code peers.csv}: for each seed and peer, the row in the matrix file, the location if known, and the
+ *       popularity (the mean of the other peers' preferences p_ij) if preferences differ.
  *   <li>{@code timeseries.csv}: one row per replication and epoch (game) or observation (protocol).
- *   <li>{@code paths.csv}: distribution of path costs ({@link PathFile}).
- *   <li>{@code overhead.csv}: bits of protocol messages by kind and replication, per peer and second after the warm-up, those of
- *       their originators apart from those passed on for others; and how many messages were sent, lost and repeated.
- *   <li>{@code rewirings.csv}: changes of links and their gains ({@link RewiringFile}).
- *   <li>{@code measures.csv} and {@code measures-summary.csv}: further measurements ({@link MeasureFiles}).
+ *   <li>{@code paths.csv}: the distribution of path costs ({@link PathFile}).
+ *   <li>{@code overhead.csv}: control traffic after the warm-up in bit/s per peer, by replication and kind of message,
+ *       split into originated and forwarded; and the numbers of messages sent, lost and repeated.
+ *   <li>{@code rewirings.csv}: link changes and their effect on cost ({@link RewiringFile}).
+ *   <li>{@code measures.csv} and {@code measures-summary.csv}: other measurements ({@link MeasureFiles}).
  * </ul>
  *
- * The axes of a sweep are the last columns of every file, under their names.
- *
- * <p>Costs are in ms (delay), load (load) or Mbit/s (bandwidth). A figure that does not apply is empty.
+ * <p>The swept settings are the last columns of every file. Costs are in ms (delay), load units (load) or Mbit/s
+ * (bandwidth). A value that does not apply is empty.
  */
 public final class ResultFiles implements AutoCloseable {
-    /** Largest full mesh whose links are written one by one. */
+    /** Number of peers of the largest full mesh whose links are written to {@code wirings.csv}. */
     static final int MESH_PEERS = 100;
 
     private static final List<String> SUMMARY_COLUMNS = List.of("policy", "k", "n", "metric", "seeds");
@@ -53,28 +52,28 @@ public final class ResultFiles implements AutoCloseable {
     private final Path directory;
     private final List<String> axes;
     private final Map<String, CsvWriter> files = new LinkedHashMap<>();
-    /** The number of columns of each file behind those of the cell. */
+    /** Number of columns of each file, without those that identify the cell. */
     private final Map<String, Integer> widths = new HashMap<>();
 
     private final CsvWriter peers;
     private int rewirings;
     private boolean closed;
 
-    /** Opens the files of an experiment without axes in a directory that exists, replacing former ones. */
+    /** Creates or replaces the files of an experiment without a sweep, in an existing directory. */
     public ResultFiles(Path directory) throws IOException {
         this(directory, List.of());
     }
 
     /**
-     * Opens the files in a directory that exists, replacing former ones.
+     * Creates or replaces the files in an existing directory.
      *
-     * @param axes names of the axes of the sweep, the last columns of every file
+     * @param axes names of the swept settings, which become the last columns of every file
      */
     public ResultFiles(Path directory, List<String> axes) throws IOException {
         this(directory, axes, ResultColumn.ALL);
     }
 
-    /** With a choice of figures in {@code runs.csv}. */
+    /** Creates or replaces the files, with the given quantities as the columns of {@code runs.csv}. */
     public ResultFiles(Path directory, List<String> axes, List<ResultColumn> figures) throws IOException {
         this.directory = directory;
         this.axes = List.copyOf(axes);
@@ -96,7 +95,10 @@ public final class ResultFiles implements AutoCloseable {
         flush();
     }
 
-    /** A row: the columns of the cell, then its own, then the axes; but n and metric stand among those of the oldest file. */
+    /**
+     * Orders a row's fields: the cell's identity, the file's own columns, then the swept settings. {@code wirings.csv}
+     * keeps its released order, with n and metric among its own columns.
+     */
     private static List<String> ordered(String file, List<String> cell, List<String> own, List<String> axes) {
         return file.equals(CellRows.WIRINGS)
                 ? joined(
@@ -106,7 +108,7 @@ public final class ResultFiles implements AutoCloseable {
                 : joined(cell, own, axes);
     }
 
-    /** A row as wide as its file: one that an older version stored may lack the last columns. */
+    /** Pads a row to the width of its file, because a row stored by an older version may lack the last columns. */
     private List<String> filled(String file, List<String> row) {
         int missing = widths.getOrDefault(file, 0) - row.size();
         return missing <= 0 ? row : joined(row, Collections.nCopies(missing, ""), List.of());
@@ -174,12 +176,12 @@ public final class ResultFiles implements AutoCloseable {
         return room;
     }
 
-    /** Appends the places of the peers of one world of an experiment without axes. */
+    /** Appends to {@code peers.csv} the peers' locations for one seed of an experiment without a sweep. */
     public void writePeers(int seed, PeerPlaces places) throws IOException {
         writePeers(Point.NONE, seed, placeRows(places));
     }
 
-    /** Appends the places of the peers of one world, as {@link #placeRows} gave them. */
+    /** Appends to {@code peers.csv} the rows from {@link #placeRows} for one seed and point of the sweep. */
     public void writePeers(Point point, int seed, List<List<String>> rows) throws IOException {
         for (List<String> row : rows) {
             record(peers, joined(List.of(Integer.toString(seed)), row, values(point)));
@@ -187,7 +189,9 @@ public final class ResultFiles implements AutoCloseable {
         peers.flush();
     }
 
-    /** The rows of {@code peers.csv} for one world, without the columns that say which world it is. */
+    /**
+     * Returns the rows of {@code peers.csv} for one network, without the columns for the seed and the swept settings.
+     */
     public static List<List<String>> placeRows(PeerPlaces places) {
         List<List<String>> rows = new ArrayList<>();
         for (int peer = 0; peer < places.peers(); peer++) {
@@ -203,22 +207,22 @@ public final class ResultFiles implements AutoCloseable {
         return rows;
     }
 
-    /** Where the peers of one world sit. */
+    /** The locations and popularity of the peers in one network. */
     public interface PeerPlaces {
         int peers();
 
         int row(int peer);
 
-        /** Its name, or empty. */
+        /** Returns the name of the peer's location, or an empty string. */
         String name(int peer);
 
-        /** In degrees, east positive; NaN if unknown. */
+        /** Returns the peer's longitude in degrees east, or NaN if unknown. */
         double longitude(int peer);
 
-        /** In degrees, north positive; NaN if unknown. */
+        /** Returns the peer's latitude in degrees north, or NaN if unknown. */
         double latitude(int peer);
 
-        /** How much the others care for it, the mean of their p_ij; NaN where all peers are cared for alike. */
+        /** Returns the mean of the other peers' preferences p_ij for this peer, or NaN if preferences are uniform. */
         double popularity(int peer);
     }
 
@@ -257,7 +261,10 @@ public final class ResultFiles implements AutoCloseable {
         }
     }
 
-    /** The first figures have all means before all intervals. Later ones follow in pairs, so that no column moves. */
+    /**
+     * Returns the summary's columns after the cost. The released quantities have all means first and then all
+     * intervals; newer ones follow as pairs, so that no released column moves.
+     */
     private static Map<String, ToDoubleFunction<Summary.Row>> summaryFigures(List<ResultColumn> figures) {
         int grouped = figures.indexOf(ResultColumn.UNCONVERGED) + 1;
         Map<String, ToDoubleFunction<Summary.Row>> columns = new LinkedHashMap<>();
@@ -271,7 +278,7 @@ public final class ResultFiles implements AutoCloseable {
         return columns;
     }
 
-    /** Closes the files; again does nothing. */
+    /** Closes the files. Further calls have no effect. */
     @Override
     public void close() throws IOException {
         if (!closed) {

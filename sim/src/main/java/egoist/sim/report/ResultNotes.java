@@ -12,9 +12,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What the means of a summary hide: the penalty, unequal numbers of links, and games that did not come to rest. */
+/**
+ * Writes notes on what the summary's means hide: penalties for missing paths, unequal numbers of links, and games that
+ * did not converge.
+ */
 final class ResultNotes {
-    /** Two peers that open a link to each other lose one, so budgets differ a little by chance. */
+    /**
+     * Ratio above which two policies count as having equally many links. Counts vary slightly, because two peers that
+     * choose each other share one link.
+     */
     private static final double EQUAL_LINKS = 0.95;
 
     private ResultNotes() {}
@@ -27,7 +33,10 @@ final class ResultNotes {
         return notes;
     }
 
-    /** Whether the cost includes the penalty. Older results know only the pairs without a path at the end. */
+    /**
+     * Returns whether the row's cost includes a penalty for pairs without a path. Older results record such pairs only
+     * at the end of the run.
+     */
     static boolean isPenalised(Summary.Row row) {
         return !Treatment.widerIsBetter(row.metric()) && isDisconnected(row);
     }

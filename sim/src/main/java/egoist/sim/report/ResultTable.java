@@ -16,30 +16,30 @@ import java.util.Map;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The summary on standard output, in the format asked for. */
+/** Formats the summary of a run for standard output. */
 public final class ResultTable {
     private ResultTable() {}
 
-    /** The formats by the names users write. */
+    /** The output formats that {@code --format} selects. */
     public enum Format {
         TABLE,
         CSV,
         JSON,
         MARKDOWN;
 
-        /** As on the command line: {@code markdown}. */
+        /** Returns the name used on the command line, such as {@code markdown}. */
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** The rows as text ending in a newline. */
+    /** Formats the rows. The text ends in a newline. */
     public static String of(List<Summary.Row> rows, Format format) {
         return of(rows, format, List.of());
     }
 
-    /** The same with further notes, which only {@link Format#TABLE} prints. */
+    /** Formats the rows with additional notes, which only {@link Format#TABLE} prints. */
     public static String of(List<Summary.Row> rows, Format format, List<String> notes) {
         return switch (format) {
             case TABLE ->
@@ -59,7 +59,7 @@ public final class ResultTable {
                 : List.copyOf(rows.get(0).point().values().keySet());
     }
 
-    /** The figures that have a heading. */
+    /** Returns the quantities that tables show, which are those with a column heading. */
     static List<ResultColumn> shown(List<Summary.Row> rows) {
         return Summary.columns(rows).stream()
                 .filter(column -> !column.heading().isEmpty())
@@ -78,7 +78,7 @@ public final class ResultTable {
         return Double.isNaN(figure.halfWidth()) ? mean : mean + " +-" + Numbers.fixed(figure.halfWidth(), decimals);
     }
 
-    /** The metric with its unit. */
+    /** Returns the name of the row's metric, followed by its unit if it has one. */
     static String metric(Summary.Row row) {
         String unit = Treatment.unit(row.metric());
         return row.metric() + (unit.isEmpty() ? "" : " (" + unit + ")");

@@ -9,16 +9,23 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * {@code rewirings.csv}: who changed links when, from what to what and what it was worth to the peer, where the replications
- * remember it (the first seed of every cell but a large full mesh). Replaying the rows of a cell gives its links at any moment.
+ * Builds the rows of {@code rewirings.csv}: each change of a peer's links, with its time, cause and effect on the
+ * peer's cost. Changes are recorded for the first seed of each policy and setting, except for large full meshes.
+ * Replaying the rows gives the links at any time.
  *
- * <p>{@code time_s} is the end of the epoch; {@code cause} is {@code start} (the first links of all), {@code choice} (the
- * peer's own turn), {@code ring} (donated links) or {@code observed} (difference between two observations of a simulation).
- * Links are written {@code 3:12.5 17*:40}: neighbour, a star if donated, link cost at that moment if there is one.
- * {@code links_back} has the other way of the links after, where they are used both ways, at the cost of that way.
- * {@code cost_before} and {@code cost_after} are the peer's cost C_i with everyone else's links unchanged; unreachable targets
- * count the penalty and are also counted in {@code unreachable_before} and {@code unreachable_after}. The file holds at most
- * {@value #MOST_ROWS} rows; a cell that would pass that is left out whole.
+ * <ul>
+ *   <li>{@code time_s} is the end of the epoch.
+ *   <li>{@code cause} is {@code start} (initial links), {@code choice} (the peer's decision), {@code ring} (donated
+ *       links) or {@code observed} (a difference between two observations of a simulation).
+ *   <li>Links are written as {@code 3:12.5 17*:40}: the neighbour, a star if the link is donated, and the current link
+ *       cost if known. {@code links_back} has the costs of the reverse directions of the new links, if these are
+ *       two-way.
+ *   <li>{@code cost_before} and {@code cost_after} are the peer's cost C_i with the other peers' links unchanged.
+ *       Unreachable targets add the penalty, and are counted in {@code unreachable_before} and
+ *       {@code unreachable_after}.
+ * </ul>
+ *
+ * <p>The file has at most {@value #MOST_ROWS} rows. A cell that would exceed the limit is omitted entirely.
  */
 final class RewiringFile {
     static final int MOST_ROWS = 200_000;

@@ -13,20 +13,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One row per policy, k, n and metric: means over the seeds with confidence intervals, and the ratio to the reference policy,
- * paired seed by seed because all policies of a seed met the same world.
+ * Summarizes a run with one row per policy and setting: means over the seeds with confidence intervals, and the ratio
+ * to the reference policy. Ratios are paired by seed, because a seed gives all policies the same network.
  */
 public final class Summary {
     private Summary() {}
 
     /**
-     * One row.
+     * The summary of one policy in one setting.
      *
-     * @param ratio cost over the reference policy's cost in the same world, mean over the seeds; {@link Interval#NONE} where
-     *     there is no reference
-     * @param figures the other figures as their columns sum up the seeds; NaN where one does not apply. Counts have no interval
-     * @param point its values on the axes of the sweep
-     * @param runs the figures of each replication, by its seed
+     * @param ratio mean over the seeds of the cost divided by the reference policy's; {@link Interval#NONE} without a
+     *     reference
+     * @param figures the other quantities, each aggregated as its column specifies; NaN if one does not apply. Counts
+     *     have no interval
+     * @param point the values of the swept settings
+     * @param runs the quantities of each replication, by seed
      */
     public record Row(
             String policy,
@@ -38,7 +39,7 @@ public final class Summary {
             Map<ResultColumn, Interval> figures,
             Point point,
             Map<Integer, Map<ResultColumn, Double>> runs) {
-        /** A row without its replications. */
+        /** Creates a row without the values of the individual seeds. */
         public Row(
                 String policy,
                 int degree,
@@ -51,7 +52,7 @@ public final class Summary {
             this(policy, degree, peers, metric, cost, ratio, figures, point, Map.of());
         }
 
-        /** The values of a figure by seed, without the seeds to which it does not apply. */
+        /** Returns the values of a quantity by seed, omitting the seeds to which it does not apply. */
         public Map<Integer, Double> bySeed(ResultColumn column) {
             Map<Integer, Double> values = new LinkedHashMap<>();
             runs.forEach((seed, run) -> values.put(seed, run.getOrDefault(column, Double.NaN)));
@@ -59,25 +60,25 @@ public final class Summary {
             return values;
         }
 
-        /** NaN where the figure does not apply. */
+        /** Returns a quantity aggregated over the seeds, or NaN if it does not apply. */
         public double value(ResultColumn column) {
             return figure(column).mean();
         }
 
-        /** With its interval; {@link Interval#NONE} where the figure does not apply. */
+        /** Returns a quantity with its confidence interval, or {@link Interval#NONE} if it does not apply. */
         public Interval figure(ResultColumn column) {
             return column.overSeeds() == OverSeeds.INTERVAL ? cost : figures.getOrDefault(column, Interval.NONE);
         }
     }
 
-    /** The figures of the rows beside the cost. */
+    /** Returns the quantities that the rows have in addition to the cost. */
     static List<ResultColumn> columns(List<Row> rows) {
         return rows.isEmpty()
                 ? beside(ResultColumn.ALL)
                 : List.copyOf(rows.get(0).figures.keySet());
     }
 
-    /** Those of the figures that a summary has beside the cost. */
+    /** Returns those of the given quantities that a summary lists in addition to the cost. */
     public static List<ResultColumn> beside(Collection<ResultColumn> figures) {
         return figures.stream()
                 .filter(figure -> figure.overSeeds() != OverSeeds.INTERVAL && figure.overSeeds() != OverSeeds.NOTHING)
@@ -91,9 +92,9 @@ public final class Summary {
     }
 
     /**
-     * Rows in the order in which their first cell stands in the experiment.
+     * Summarizes the replications. Rows are in order of first appearance.
      *
-     * @param reference label of the policy that ratios are to; may be one that was not run
+     * @param reference label of the policy that ratios refer to; it need not have been run
      */
     public static List<Row> of(Collection<Replication> replications, String reference) {
         Map<Key, List<Replication>> groups = new LinkedHashMap<>();

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** The summary for a terminal. To keep it narrow, what all rows share stands in a caption, and idle columns are left out. */
+/**
+ * Formats the summary for a terminal. To keep the table narrow, values common to all rows go into a caption, and
+ * columns that do not apply are omitted.
+ */
 final class TerminalTable {
     private static final int WIDTH = 100;
 
@@ -25,7 +28,7 @@ final class TerminalTable {
         this.rows = rows;
     }
 
-    /** The table, its legend and the notes, ending in a newline. */
+    /** Returns the table, its legend and the notes, ending in a newline. */
     static String of(List<Summary.Row> rows, List<String> notes) {
         TerminalTable table = new TerminalTable(rows);
         List<Verdict> verdicts = Verdict.of(rows, ResultColumn.COST);
@@ -150,7 +153,7 @@ final class TerminalTable {
                 + "\n" + wrapped(legend);
     }
 
-    /** Each paragraph in lines of at most {@value #WIDTH} characters, with a hanging indent. */
+    /** Wraps each paragraph at {@value #WIDTH} characters, with a hanging indent. */
     private static String wrapped(Collection<String> paragraphs) {
         StringBuilder text = new StringBuilder();
         for (String line : paragraphs.stream().flatMap(String::lines).toList()) {

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the seeds show about a policy among the others of its setting. */
+/** The outcome of the significance tests between a policy and the others in the same setting. */
 enum Verdict {
     BEST("best", "* best: significantly better than every other policy (paired t-tests, Holm's correction, p < 0.05)"),
     UNCLEAR(
@@ -17,7 +17,7 @@ enum Verdict {
     WORSE("worse", "worse: significantly worse than the policy with the best mean"),
     UNTESTED("1 seed", "1 seed: a test for a winner needs at least two seeds"),
     BOUND("bound", "bound: links to all peers whatever k is, so it does not compete"),
-    /** There is nothing to compare it with. */
+    /** The policy has no value, or no competitor in its setting. */
     NONE("", "");
 
     final String word;
@@ -28,7 +28,7 @@ enum Verdict {
         this.legend = legend;
     }
 
-    /** The verdict of each row by one of the costs, in the order of the rows. */
+    /** Returns the verdict for each row, in order, judged by the given cost column. */
     static List<Verdict> of(List<Summary.Row> rows, ResultColumn cost) {
         Map<Treatment, Map<Integer, Double>> values = new LinkedHashMap<>();
         rows.forEach(row -> values.put(treatment(row), row.bySeed(cost)));

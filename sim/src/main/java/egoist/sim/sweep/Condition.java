@@ -9,25 +9,27 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * A condition on named values: {@code policy=best-response,k=3..5} or {@code loss < 0.1 and k > 2}: comparisons joined by
- * {@code and} (or a comma) and {@code or}, which binds looser. The operators are {@code = != < <= > >=}; numbers compare as
- * numbers, durations as durations, anything else as text. After {@code =} and {@code !=} may stand alternatives
- * {@code 2|4|8} and ranges {@code 3..5}; the other side may also be another name, as in {@code k < n}.
+ * A condition on named values, such as {@code policy=best-response,k=3..5} or {@code loss < 0.1 and k > 2}.
+ *
+ * <p>Comparisons are joined by {@code and} (or a comma) and by {@code or}, which has lower precedence. The operators
+ * are {@code = != < <= > >=}. Numbers and durations are compared by value, anything else as text. The right side may
+ * be another name, as in {@code k < n}. After {@code =} and {@code !=} it may also list alternatives ({@code 2|4|8})
+ * and ranges ({@code 3..5}).
  */
 public final class Condition {
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
     private static final Pattern DURATION = Pattern.compile(Durations.PATTERN);
 
-    /** Lets everything through. */
+    /** The condition that is always true. */
     public static final Condition ALL = new Condition("", List.of());
 
     private final String text;
     private final List<List<Comparison>> anyOf;
 
     /**
-     * One comparison.
+     * A comparison of a named value with a literal or another name.
      *
-     * @param quoted whether the right side is text whatever it looks like
+     * @param quoted whether the right side was quoted, and so is not read as a name, a list or a range
      */
     record Comparison(String name, String operator, String right, boolean quoted) {}
 
@@ -37,15 +39,15 @@ public final class Condition {
     }
 
     /**
-     * Reads a condition; an empty text lets everything through.
+     * Parses a condition. Blank text gives the condition that is always true.
      *
-     * @throws IllegalArgumentException if it is none; the message says where and what may stand there
+     * @throws IllegalArgumentException if the text is invalid; the message gives the column and what was expected
      */
     public static Condition parse(String text) {
         return text.isBlank() ? ALL : new ConditionParser(text).condition();
     }
 
-    /** The names on the left sides. */
+    /** Returns the names on the left sides of the comparisons. */
     public Set<String> names() {
         Set<String> names = new TreeSet<>();
         anyOf.forEach(all -> all.forEach(comparison -> names.add(comparison.name)));
@@ -53,10 +55,10 @@ public final class Condition {
     }
 
     /**
-     * Whether it holds.
+     * Evaluates the condition.
      *
-     * @param values of all names
-     * @throws IllegalArgumentException if it names something else, or asks for the order of text
+     * @param values the value of each name
+     * @throws IllegalArgumentException if the condition uses an unknown name, or applies an ordering operator to text
      */
     public boolean holds(Map<String, String> values) {
         return anyOf.isEmpty()
@@ -110,7 +112,7 @@ public final class Condition {
         };
     }
 
-    /** A number or a duration as a number, zeros alike; NaN if it is neither. */
+    /** Returns the value of a number or a duration, or NaN for other text. Negative zero becomes zero. */
     private static double magnitude(String text) {
         if (NUMBER.matcher(text).matches()) {
             return Double.parseDouble(text) + 0.0;
@@ -122,7 +124,7 @@ public final class Condition {
         return DURATION.matcher(text).matches();
     }
 
-    /** As it was written. */
+    /** Returns the condition's source text. */
     @Override
     public String toString() {
         return text;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a {@link Condition}. */
+/** Parses the text of a {@link Condition}. */
 final class ConditionParser {
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_.\\-\\[\\]]*");
     private static final Pattern OPERATOR = Pattern.compile("<=|>=|!=|==|<|>|=");

@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A point of a sweep: a value on each of its axes.
+ * A point of a parameter sweep: one value for each swept setting (<em>axis</em>).
  *
- * @param values by the name of the axis, in the order of the axes; as the scenario gives them
+ * @param values the value of each axis as written in the scenario, by name and in the order of the axes
  */
 public record Point(Map<String, String> values) implements Serializable {
-    /** The only point of an experiment without axes. */
+    /** The only point of an experiment without a sweep. */
     public static final Point NONE = new Point(Map.of());
 
     public Point {
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
     }
 
-    /** {@code loss = 0.1, epochs = 30}; empty where there are no axes. */
+    /** Returns a text such as {@code loss = 0.1, epochs = 30}, which is empty if there are no axes. */
     @Override
     public String toString() {
         return values.entrySet().stream()

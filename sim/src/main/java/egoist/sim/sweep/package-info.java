@@ -1,6 +1,7 @@
 /**
- * Where in a sweep something is: its {@link egoist.sim.sweep.Point} on the axes, and {@link egoist.sim.sweep.Condition}s that
- * choose points and cells. Start at {@link egoist.sim.sweep.Point}.
+ * Identifies and selects parts of a parameter sweep. A {@link egoist.sim.sweep.Point} has one value for each swept
+ * setting. A {@link egoist.sim.sweep.Condition}, read by {@code ConditionParser}, selects points and cells. Both are
+ * immutable.
  */
 @NullMarked
 package egoist.sim.sweep;

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A program of the user's own with its files, on its way to an executor.
+ * A user's program with the contents of its files, serialized for a Spark executor.
  *
- * @param name the path as the scenario has it
+ * @param name path of the program as written in the scenario
  * @param type name of its class, or empty
- * @param files paths relative to the folder of the program, which is the first
- * @param contents of the files
- * @param starts whether the program is started by itself
+ * @param files paths relative to the program's folder, the main file first
+ * @param contents contents of the files, in the same order
+ * @param starts whether the main file is executable
  */
 record CarriedProgram(String name, String type, ArrayList<String> files, ArrayList<byte[]> contents, boolean starts)
         implements Serializable {
@@ -38,14 +38,15 @@ record CarriedProgram(String name, String type, ArrayList<String> files, ArrayLi
         return new CarriedProgram(program.name(), program.type(), files, contents, Files.isExecutable(first));
     }
 
-    /** The program in a temporary folder of this machine, which is removed when the process ends. */
+    /** Writes the program to a temporary folder, which is deleted when the JVM exits. */
     KeptProgram unpacked() throws IOException {
         Path folder = Files.createTempDirectory("egoist-program");
         folder.toFile().deleteOnExit();
         List<Path> unpacked = new ArrayList<>();
         for (int i = 0; i < files.size(); i++) {
             Path file = folder;
-            for (Path part : Path.of(files.get(i))) { // what is named last is removed first
+            // deleteOnExit works in reverse order, so a folder must be registered before its contents.
+            for (Path part : Path.of(files.get(i))) {
                 file = file.resolve(part);
                 file.toFile().deleteOnExit();
             }

@@ -17,32 +17,35 @@ import org.apache.spark.broadcast.Broadcast;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an executor does with a batch: it makes sure that data and program are those of the driver, then runs the cells one after
- * the other. Once it has worked for a while it hands back what it has: the rest, being long cells, are better run as batches of
- * their own.
+ * Runs a batch of cells on a Spark executor, one after another, after checking that the executor has the driver's data
+ * and build. After about two seconds the task returns the results so far; the driver resubmits the remaining cells,
+ * which are evidently slow, as separate tasks.
  */
 final class CellTask implements FlatMapFunction<CellTask.Order, CellTask.Outcome> {
     private static final long serialVersionUID = 1L;
 
-    /** Work of this length makes the cost of another task negligible, some tens of milliseconds. */
+    /**
+     * Working time after which a task starts no further cell. The overhead of a new task, some tens of milliseconds,
+     * is then negligible.
+     */
     private static final long ENOUGH_NANOS = 2_000_000_000L;
 
     private final Broadcast<SweepOrder> sweep;
 
     /**
-     * A batch of cells that share a world.
+     * A batch of cells that use the same generated network.
      *
-     * @param keys of the cells, as the driver knows them
+     * @param keys the cells' cache keys, as computed by the driver
      */
     record Order(ArrayList<Cell> cells, ArrayList<String> keys) implements Serializable {}
 
     /**
-     * What came of a cell.
+     * The result of running one cell.
      *
-     * @param bytes its record, null if it has none
-     * @param seconds how long it took
-     * @param failure why it has none, for people
-     * @param refused whether the failure is one that users can mend; anything else is a bug
+     * @param bytes the encoded record, or null if the cell failed
+     * @param seconds running time
+     * @param failure error message if the cell failed
+     * @param refused whether the user can correct the failure; any other failure is a bug
      */
     record Outcome(int index, byte @Nullable [] bytes, double seconds, String failure, boolean refused)
             implements Serializable {}
@@ -53,7 +56,7 @@ final class CellTask implements FlatMapFunction<CellTask.Order, CellTask.Outcome
 
     @Override
     public Iterator<Outcome> call(Order order) {
-        // how long it took decides only which task runs a cell, never what comes of it
+        // Elapsed time decides only which task runs a cell; it never affects results.
         long startNanos = System.nanoTime();
         List<Outcome> outcomes = new ArrayList<>();
         SweepOrder.Prepared prepared;

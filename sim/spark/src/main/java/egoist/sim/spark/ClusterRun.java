@@ -26,9 +26,12 @@ import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
 import org.jspecify.annotations.Nullable;
 
-/** The cells of one round on their way through a cluster. Close it, from any thread, to drop what has not come back. */
+/**
+ * Submits one round of cells to a Spark cluster and collects their results. Closing it, from any thread, cancels the
+ * unfinished cells.
+ */
 final class ClusterRun implements CellRun, AutoCloseable {
-    /** Jobs that are with Spark at a time, each waited for by a thread. */
+    /** Maximum number of concurrent Spark jobs. One driver thread waits for each. */
     private static final int MOST_JOBS = 512;
 
     private final JavaSparkContext spark;
@@ -37,7 +40,7 @@ final class ClusterRun implements CellRun, AutoCloseable {
     private final Map<Integer, CompletableFuture<CellTask.Outcome>> outcomes = new ConcurrentHashMap<>();
     private final ExecutorService jobs;
 
-    /** Hands all batches to the cluster. */
+    /** Submits all batches to the cluster. */
     ClusterRun(JavaSparkContext spark, Engine.Work work, List<KeptProgram> programs, List<List<Cell>> batches) {
         this.spark = spark;
         this.work = work;
@@ -57,7 +60,7 @@ final class ClusterRun implements CellRun, AutoCloseable {
         }
     }
 
-    /** Runs a batch on the cluster and keeps what comes back; cells that do not come back are tried alone. */
+    /** Runs a batch on the cluster and stores its results. Cells without a result are resubmitted one by one. */
     private void carryOut(List<Cell> batch) {
         try {
             Map<Integer, CellTask.Outcome> returned = new LinkedHashMap<>();
@@ -101,7 +104,7 @@ final class ClusterRun implements CellRun, AutoCloseable {
         return spark.parallelize(List.of(order), 1).flatMap(new CellTask(sweep)).collect();
     }
 
-    /** What is in the store, else what came back from the cluster. */
+    /** Returns a cell's result, waiting for the cluster if the cell was submitted and reading the store otherwise. */
     @Override
     public @Nullable Replication run(Cell cell, BooleanSupplier stopping) {
         try {
@@ -135,7 +138,7 @@ final class ClusterRun implements CellRun, AutoCloseable {
         }
     }
 
-    /** Runs a cell whose record was damaged. */
+    /** Submits a cell whose stored record turned out to be damaged. */
     private CompletableFuture<CellTask.Outcome> again(Cell cell) {
         CompletableFuture<CellTask.Outcome> awaited = new CompletableFuture<>();
         outcomes.put(cell.index(), awaited);

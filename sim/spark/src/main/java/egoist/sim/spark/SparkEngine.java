@@ -13,17 +13,18 @@ import org.apache.spark.api.java.JavaSparkContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs cells on a Spark cluster. Every batch of cells is a job of one task, so that its cells are in the store as soon as it is
- * done and a cell that kills its executors takes no others with it. Spark itself repeats tasks whose executor died.
+ * Runs cells on a Spark cluster. Each batch of cells is a job with a single task, so its results are stored as soon as
+ * it finishes, and a cell that crashes its executors does not fail other jobs. Spark itself retries tasks whose
+ * executor died.
  */
 public final class SparkEngine implements Engine, AutoCloseable {
-    /** Cells of a batch at most: what an executor that dies takes with it. */
+    /** Maximum number of cells in a batch, which limits the work lost when an executor dies. */
     private static final int MOST_CELLS = 32;
 
-    /** Batches for each core, so that a slow one does not leave the others idle at the end. */
+    /** Target number of batches per core, so that one slow batch does not leave the other cores idle at the end. */
     private static final int BATCHES_PER_CORE = 4;
 
-    /** Cells whose outcome is waited for at a time, ahead of the next to be written. */
+    /** Maximum number of cells whose results the driver waits for concurrently. */
     private static final int WAITING = 64;
 
     private @Nullable JavaSparkContext context;
@@ -32,7 +33,10 @@ public final class SparkEngine implements Engine, AutoCloseable {
     private boolean stopped;
     private volatile List<KeptProgram> programs = List.of();
 
-    /** Connects on the first call to the master that {@code spark-submit} or the property {@code spark.master} names. */
+    /**
+     * Returns the Spark context. The first call connects to the master given by {@code spark-submit} or the property
+     * {@code spark.master}.
+     */
     private synchronized JavaSparkContext spark() {
         JavaSparkContext connected = context;
         if (connected == null) {
@@ -116,7 +120,7 @@ public final class SparkEngine implements Engine, AutoCloseable {
 
     private record World(Object point, int peers, int seed) {}
 
-    /** Cells that share a world, in batches small enough to keep every core busy. */
+    /** Groups cells that use the same generated network into batches small enough to keep every core busy. */
     private List<List<Cell>> batches(List<Cell> missing) {
         Map<World, List<Cell>> worlds = new LinkedHashMap<>();
         for (Cell cell : missing) {

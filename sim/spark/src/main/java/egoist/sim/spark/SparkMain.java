@@ -2,11 +2,11 @@ package egoist.sim.spark;
 
 import egoist.sim.cli.SimCli;
 
-/** What {@code spark-submit} starts: {@code egoist sim} with its cells on the cluster. */
+/** The entry point for {@code spark-submit}. Runs {@code egoist sim} with its cells on the cluster. */
 public final class SparkMain {
     private SparkMain() {}
 
-    /** Runs the command and exits with its code. */
+    /** Runs the command and exits with its exit code. */
     public static void main(String[] args) {
         int code;
         try (SparkEngine engine = new SparkEngine()) {

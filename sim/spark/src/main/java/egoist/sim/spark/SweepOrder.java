@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sweep that cells belong to, as text: broadcast once to every executor and read there once. Data files must be found under
- * the same paths on every machine; programs of the user's own come along.
+ * The text of a scenario, which is broadcast to every executor and parsed there once. Users' programs are sent with
+ * it, but data files must exist under the same paths on every machine.
  */
 final class SweepOrder implements Serializable {
     private static final long serialVersionUID = 1L;
@@ -32,10 +32,14 @@ final class SweepOrder implements Serializable {
     private final ArrayList<CarriedProgram> programs;
     private transient @Nullable Prepared prepared;
 
-    /** What an executor makes of it. */
+    /** The parsed sweep on an executor: its grid of cells and their cache keys. */
     record Prepared(Grid grid, CellKeys keys) {}
 
-    /** @param own programs that the user has allowed on the driver */
+    /**
+     * Captures a scenario for broadcasting.
+     *
+     * @param own the programs that the user has allowed on the driver
+     */
     SweepOrder(RunSpec spec, List<KeptProgram> own) {
         this.file = spec.file().toAbsolutePath().toString();
         this.text = spec.text();
@@ -45,9 +49,10 @@ final class SweepOrder implements Serializable {
     }
 
     /**
-     * The sweep, read on the first call.
+     * Returns the sweep, parsing it on the first call.
      *
-     * @throws IllegalArgumentException if it cannot be read here, though the driver could
+     * @throws IllegalArgumentException if the scenario is invalid on this executor, for example because a file is
+     *     missing
      */
     synchronized Prepared prepared() throws IOException {
         Prepared made = prepared;
@@ -69,7 +74,7 @@ final class SweepOrder implements Serializable {
         return made;
     }
 
-    /** The driver has asked the user already. */
+    /** Unpacks the user's programs and allows them all, because the driver has already checked them. */
     private OwnPrograms own() throws IOException {
         List<KeptProgram> unpacked = new ArrayList<>();
         for (CarriedProgram program : programs) {

@@ -8,10 +8,11 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Simulates messages copy by copy on an overlay that lives on: each copy finds the links, delays and losses of its own moment.
- * Messages do not wait for each other. Where links and delays stand still, the result is that of {@link FirstArrivals}.
+ * Propagates messages through a running simulation, with one event for each copy sent. A copy meets the links, delays
+ * and losses of the time at which it is sent. Different messages do not delay each other. With fixed links and delays,
+ * the result equals that of {@link FirstArrivals}.
  *
- * <p>A peer whose request, or the answer to it, is lost asks whoever announces the message next.
+ * <p>If a request or its reply is lost, the peer requests the message from the next peer that announces it.
  */
 public final class EveryCopy {
     private static final int NOBODY = -1;
@@ -28,23 +29,25 @@ public final class EveryCopy {
         /** A copy has left the uplink of its sender. */
         LEAVES,
         ARRIVES,
-        /** A peer passes the message on. */
+        /** A peer has validated the message and forwards it. */
         READY,
-        /** An announcement arrives. */
+        /** An announcement of the message reaches a peer. */
         HEARS,
-        /** A peer asks for the message it heard of. */
+        /** A peer requests the message that was announced to it. */
         ASKS,
         REQUESTED,
-        /** A peer sends the message to those whose requests arrived at this moment. */
+        /** A peer sends the message to all peers whose requests arrived at this instant. */
         SERVES
     }
 
-    /** What has become of one message. Announcements and requests are told from copies by the time of arrival. */
+    /** The state of one message. A peer without an arrival time has at most received an announcement. */
     private static final class Message {
         final int number;
         final int source;
         final long[] arrival;
-        /** Of peers that have the message its first sender, of others the peer that they ask. */
+        /**
+         * For each peer, the first sender of the message or, if it has not arrived yet, the peer to request it from.
+         */
         final int[] sender;
 
         final long[] heard;
@@ -70,7 +73,7 @@ public final class EveryCopy {
         this.order = order;
     }
 
-    /** The spreads of messages that start at the same moment, one at each of the sources. */
+    /** Sends one message from each source at the same time, and returns how each one spread. */
     public Spread[] from(int[] sources, long startMicros) {
         Message[] messages = new Message[sources.length];
         for (int i = 0; i < sources.length; i++) {
@@ -209,7 +212,7 @@ public final class EveryCopy {
         }
     }
 
-    /** The peers that a peer sends to: all partners but the one it has the message from. */
+    /** Returns the peers to which a peer forwards the message: its neighbours, except the one that sent it. */
     private int[] partners(Message message, int peer) {
         return Arrays.stream(carriage.partners(peer, events.nowMicros()))
                 .filter(partner -> partner != message.sender[peer])

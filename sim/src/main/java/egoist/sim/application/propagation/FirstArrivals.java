@@ -8,11 +8,13 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
- * Computes when each peer first has a message, on links and delays that stand still, without an event for every copy. It is
- * exact also where copies leave one after another: what a peer sends when depends on nothing but its own first arrival and first
- * sender, and both are known when its turn comes. So it needs a run for each source, and no path lengths would do.
+ * Computes when each peer first receives a message, on fixed links and delays, without an event for every copy. The
+ * search resembles Dijkstra's algorithm. It is exact even if a peer sends its copies one after another, because the
+ * sending times depend only on the peer's first arrival and first sender, and both are final when the peer is
+ * processed. These times depend on the source, so a table of shortest paths cannot replace the search.
  *
- * <p>Copies that arrive at the same time count as that of the lower sender. One instance serves one thread at a time.
+ * <p>If copies arrive simultaneously, the sender with the lowest id counts as the first. Instances are not
+ * thread-safe.
  */
 public final class FirstArrivals {
     private static final int NOBODY = -1;
@@ -27,34 +29,36 @@ public final class FirstArrivals {
 
     private final PriorityQueue<Event> events = new PriorityQueue<>(ORDER);
     private final int[] partners;
-    /** Delay to each of the {@link #partners}, by id. */
+    /** Delay in microseconds of the link to each peer in {@link #partners}, indexed by peer id. */
     private final int[] delayTo;
-    /** When the message, or first the announcement of it, reaches a peer at the earliest, and from whom. */
+    /** For each peer, the earliest known arrival time of the message or its announcement, in microseconds. */
     private final long[] promised;
 
     private final int[] promisedBy;
-    /** Until when the uplink of a peer is in use by those who asked. */
+    /** For each peer, the time until which its uplink is busy answering requests, in microseconds. */
     private final long[] busyUntil;
 
     private Spread spread = new Spread(0, new long[0], 0);
     private long copies;
 
-    /** What happens next to a peer. */
+    /** A scheduled step in the delivery of the message to a peer. */
     private record Event(long atMicros, Kind kind, int peer) {}
 
     private enum Kind {
-        /** Hears of the message. */
+        /** The peer receives an announcement of the message. */
         HEARS,
-        /** Its request reaches the peer that it heard from. */
+        /** The peer's request reaches the announcer. */
         ASKS,
-        /** Has the message. */
+        /** The peer receives the message. */
         HAS
     }
 
     /**
-     * @param links at their delays
-     * @param delays of all pairs, for requests against the direction of a link
-     * @param atMicros moment at which delays are taken
+     * Creates a search on a fixed overlay.
+     *
+     * @param links the overlay, with delays as link costs
+     * @param delays delays of all pairs, needed because requests travel against the direction of a link
+     * @param atMicros virtual time at which delays are read
      */
     public FirstArrivals(Overlay links, LinkCosts delays, long atMicros, Relaying relaying, SendingOrder order) {
         this.links = links;
@@ -70,7 +74,7 @@ public final class FirstArrivals {
         this.busyUntil = new long[peers];
     }
 
-    /** The spread of a message that starts at a peer. */
+    /** Returns how a message from the given source spreads. */
     public Spread from(int source) {
         int peers = links.peers();
         long[] arrival = new long[peers];
@@ -95,7 +99,7 @@ public final class FirstArrivals {
         int sender = promisedBy[peer];
         switch (event.kind) {
             case HEARS -> {
-                // Later announcements change nothing: a peer asks whoever tells it first.
+                // A peer requests the message from its first announcer and ignores later ones.
                 if (event.atMicros == promised[peer]) {
                     promised[peer] = 0;
                     int there = delays.cost(peer, sender, atMicros);
@@ -116,7 +120,10 @@ public final class FirstArrivals {
         }
     }
 
-    /** When the copy has left for a peer whose request has just arrived. */
+    /**
+     * Schedules the reply to a request that has just arrived, and returns the time at which the reply has left the
+     * sender's uplink.
+     */
     private long sendingTo(int sender, long nowMicros) {
         if (relaying.shared()) {
             return nowMicros + relaying.copyMicros(sender) * partnersOf(sender, promisedBy[sender]);
@@ -156,7 +163,7 @@ public final class FirstArrivals {
         }
     }
 
-    /** Puts the peers that a peer's links lead to, all but one, into {@link #partners}; returns their number. */
+    /** Stores a peer's neighbours other than {@code except} in {@link #partners}, and returns their number. */
     private int partnersOf(int peer, int except) {
         int count = 0;
         int first = peer * links.stride();

@@ -12,24 +12,27 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The time until shares of the peers have a message that every peer passes on to all its partners, as overlays of block chains
- * and publish-subscribe systems are judged. A share is one of weight, and a peer starts messages as often as its weight says.
- * Every mean over sources stands beside the values at the median source and at the one where the slowest tenth begins.
- * So do those of a message without size, because sending decides between overlays with and without hubs. Quantiles over all
- * deliveries together, which other simulators report, are another measure with a name of its own.
+ * Measures the time until given shares of the peers have a message that every peer forwards to all its neighbours.
+ * Blockchain and publish-subscribe overlays are usually compared by this time.
  *
- * @param relaying how peers pass the message on, at equal uplinks
- * @param kbytes size of the message
- * @param uplinks where they differ
- * @param exponential whether weights are drawn from an exponential distribution, as Perigee's hash power, instead of all equal
- * @param sources number of messages, each from a peer drawn by weight; if there are no more peers, each of them sends one
+ * <p>Each peer has a weight, which sets both its part in a share and how often it is the source. Each time is reported
+ * as the mean, the median and the 90th percentile over the sources. The mean is also reported for a message of size
+ * zero, because transmission time decides whether overlays with hubs win. Quantiles over all deliveries, which other
+ * simulators report, are a separate measure.
+ *
+ * @param relaying how peers forward the message, assuming equal uplinks
+ * @param kbytes size of the message in kilobytes
+ * @param uplinks upload bandwidths by location
+ * @param exponential whether weights are exponentially distributed, like Perigee's hash power, instead of equal
+ * @param sources number of messages, whose sources are drawn by weight; if there are at most this many peers, each
+ *     sends one
  */
 public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boolean exponential, int sources)
         implements Application {
-    /** The setting that names regions and places. */
+    /** Name of the parameter that sets upload bandwidths by region or place. */
     public static final String UPLINKS = "uplinks";
 
-    /** Settings of a scenario. */
+    /** The parameters that a scenario can set for this application. */
     public static final List<Parameter> PARAMETERS = List.of(
             Parameter.duration("validation", "50ms", "0s", "1h", "time before a peer forwards the message"),
             Parameter.number(
@@ -64,15 +67,18 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
                     1_000,
                     "number of messages; one from each peer if there are no more peers than this"));
 
-    /** The measure with the mean time until each of many shares is reached; its {@code at} is the share in per cent. */
+    /**
+     * Name of the measure that holds the mean time to reach a share of the peers. Its {@code at} field is the share in
+     * per cent.
+     */
     public static final String CURVE = "propagation-time-ms";
 
     private static final int[] SHARES = {50, 90, 95, 99};
     private static final int[] CURVE_SHARES = {5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 100};
-    /** Mean of exponential weights; none is 16 times as large. */
+    /** Mean of the exponentially distributed weights. Weights are capped at just under 16 times this value. */
     private static final int USUAL_WEIGHT = 1 << 16;
 
-    /** The measure with the settings of a scenario. */
+    /** Creates the application from a scenario's parameters. */
     public static Propagation of(Parameters parameters) {
         double kbytes = parameters.number("message-kbytes");
         Uplinks uplinks = Uplinks.of(parameters.number("uplink-mbps"), parameters.text(UPLINKS));
@@ -124,7 +130,7 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
         return Arrays.stream(from).mapToObj(arrivals::from).toArray(Spread[]::new);
     }
 
-    /** For each peer id its weight. */
+    /** Returns the weight of each peer, indexed by id. */
     private int[] weights(Surroundings setting) {
         int[] weights = new int[setting.peers()];
         SplitMix64 random = new SplitMix64(setting.seed());
@@ -135,7 +141,7 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
         return weights;
     }
 
-    /** Sources at even distances along the sum of weights, the first one at random. */
+    /** Draws the sources by systematic sampling: evenly spaced along the cumulative weights, from a random offset. */
     private int[] draw(int[] present, int[] weights, long seed) {
         long total = Arrays.stream(present).mapToLong(peer -> weights[peer]).sum();
         long first = new SplitMix64(seed + 1).nextLong(total);
@@ -151,7 +157,11 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
         return drawn;
     }
 
-    /** @param often for each peer id how often its message counts; empty for once each */
+    /**
+     * Computes the reported measures from the arrival times of all messages.
+     *
+     * @param often weight of each source's message, indexed by peer id; empty if all count equally
+     */
     static List<Measured> figures(Spread[] spreads, int[] present, int[] weights, int[] often) {
         WeightedTimes[] bySource = new WeightedTimes[SHARES.length];
         Arrays.setAll(bySource, i -> new WeightedTimes());

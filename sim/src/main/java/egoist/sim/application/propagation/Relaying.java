@@ -3,40 +3,40 @@ package egoist.sim.application.propagation;
 import java.util.BitSet;
 
 /**
- * How peers pass a message on.
+ * The rules by which peers forward a message.
  *
- * @param validationMicros from the arrival at a peer until it passes the message on; the source does so at once
- * @param copyMicros time that one copy takes the whole uplink of its sender
- * @param copyMicrosOf the same for each peer id, where uplinks differ; empty where they do not
- * @param shared whether all copies are sent at once, each at its share of the uplink, instead of one after another
- * @param announced whether a peer announces the message first and sends it to those who ask for it
- * @param silent peers that send their own messages but pass on no others; not modified
+ * @param validationMicros time between receiving the message and forwarding it; the source does not wait
+ * @param copyMicros time to transmit one copy using the sender's whole uplink
+ * @param copyMicrosOf that time for each peer id if uplinks differ; otherwise empty
+ * @param shared whether a peer sends all copies at once, sharing its uplink, instead of one after another
+ * @param announced whether a peer first announces the message and sends it only on request
+ * @param silent peers that send their own messages but forward no others; not modified
  */
 public record Relaying(
         long validationMicros, long copyMicros, long[] copyMicrosOf, boolean shared, boolean announced, BitSet silent) {
     private static final long[] ALIKE = {};
 
-    /** Peers that all relay. */
+    /** Creates rules under which every peer forwards. */
     public Relaying(long validationMicros, long copyMicros, long[] copyMicrosOf, boolean shared, boolean announced) {
         this(validationMicros, copyMicros, copyMicrosOf, shared, announced, new BitSet());
     }
 
-    /** Peers with equal uplinks. */
+    /** Creates rules under which every peer forwards and all uplinks are equal. */
     public Relaying(long validationMicros, long copyMicros, boolean shared, boolean announced) {
         this(validationMicros, copyMicros, ALIKE, shared, announced);
     }
 
-    /** The same where each peer has an uplink of its own. */
+    /** Returns a copy with a separate transmission time for each peer. */
     Relaying at(long[] copyMicrosOfEach) {
         return new Relaying(validationMicros, copyMicros, copyMicrosOfEach, shared, announced, silent);
     }
 
-    /** Returns the same rules with these silent peers. */
+    /** Returns a copy in which the given peers forward nothing. */
     Relaying withSilent(BitSet peers) {
         return new Relaying(validationMicros, copyMicros, copyMicrosOf, shared, announced, peers);
     }
 
-    /** Returns whether a peer sends on a message that started at {@code source}. */
+    /** Returns whether a peer sends or forwards a message that started at {@code source}. */
     boolean sends(int peer, int source) {
         return peer == source || !silent.get(peer);
     }
@@ -45,12 +45,12 @@ public record Relaying(
         return copyMicrosOf.length == 0 ? copyMicros : copyMicrosOf[sender];
     }
 
-    /** The same for a message that takes no time to send. */
+    /** Returns a copy in which transmitting the message takes no time. */
     Relaying withoutSize() {
         return new Relaying(validationMicros, 0, ALIKE, shared, announced, silent);
     }
 
-    /** Whether it matters to whom a peer sends first. */
+    /** Returns whether the order in which a peer sends its copies affects their arrival times. */
     boolean inOrder(int sender) {
         return copyMicros(sender) > 0 && !shared;
     }

@@ -3,16 +3,16 @@ package egoist.sim.application.propagation;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 
-/** The order in which a peer sends a message to its partners. */
+/** The order in which a peer sends a message to its neighbours. */
 @FunctionalInterface
 public interface SendingOrder {
-    /** By id, which favours low ids everywhere: for examples computed by hand. */
+    /** Ascending order of ids. It always favours low ids, so it suits only examples that are computed by hand. */
     SendingOrder BY_ID = (source, sender, partner) -> partner;
 
-    /** Place of a partner in the order of a sender; the lowest comes first, and of equals the lower id. */
+    /** Returns a neighbour's rank in the sender's order. Lower ranks are served first, and ties go to the lower id. */
     int place(int source, int sender, int partner);
 
-    /** A random order, another one for each source and sender. */
+    /** Returns a random order that differs for each source and sender. */
     static SendingOrder random(long seed) {
         return (source, sender, partner) -> (int) mix(mix(mix(seed + source) + sender) + partner);
     }
@@ -21,7 +21,7 @@ public interface SendingOrder {
         return SplitMix64.mix((number + 1) * 0x9E3779B97F4A7C15L);
     }
 
-    /** Brings the first {@code count} partners into the order of the sender. */
+    /** Sorts the first {@code count} neighbours into the sender's order. */
     default void sort(int source, int sender, int[] partners, int count) {
         long[] places = new long[count];
         for (int i = 0; i < count; i++) {

@@ -1,13 +1,13 @@
 package egoist.sim.application.propagation;
 
 /**
- * How far and how fast one message came.
+ * The result of propagating one message.
  *
- * @param source the peer it started at
- * @param arrivalMicros for each peer id the time since the start until it had the message; {@link #NEVER} without it
+ * @param source the peer that created the message
+ * @param arrivalMicros for each peer id, the time from the start until the message arrived, or {@link #NEVER}
  * @param copies number of times the message was sent
  */
 public record Spread(int source, long[] arrivalMicros, long copies) {
-    /** The peer never had the message. */
+    /** Arrival time of a peer that never received the message. */
     public static final long NEVER = Long.MAX_VALUE;
 }

@@ -8,10 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What peers can send, in Mbit/s, by where they sit.
+ * The upload bandwidths of peers in Mbit/s, by location.
  *
- * @param mbps of peers that sit nowhere named
- * @param named by region or place; that of a peer's place counts before that of its region
+ * @param mbps bandwidth of peers whose location is not listed
+ * @param named bandwidths by region or place; a place takes precedence over its region
  */
 public record Uplinks(double mbps, Map<String, Double> named) {
     static final double LEAST_MBPS = 0.1;
@@ -19,13 +19,13 @@ public record Uplinks(double mbps, Map<String, Double> named) {
 
     private static final double KBYTE_PER_MBPS_MICROS = 8_000;
     private static final Pattern ONE = Pattern.compile("(\\S.*?)[\\s:]+(\\d{1,7}(?:\\.\\d{1,6})?)");
-    /** A comma behind a number: names of places have commas too. */
+    /** Separates entries. Only a comma after a number counts, because names of places may contain commas. */
     private static final Pattern BETWEEN = Pattern.compile("(?<=\\d)\\s*,\\s*");
 
     /**
-     * Reads a text such as {@code europe 20.7, asia 15.7}.
+     * Parses a list such as {@code europe 20.7, asia 15.7}.
      *
-     * @throws IllegalArgumentException saying what is wrong with it
+     * @throws IllegalArgumentException if an entry is malformed, out of range or repeated
      */
     static Uplinks of(double mbps, String text) {
         Map<String, Double> named = new LinkedHashMap<>();
@@ -47,7 +47,7 @@ public record Uplinks(double mbps, Map<String, Double> named) {
         return new Uplinks(mbps, named);
     }
 
-    /** For each peer id how long a message takes its uplink; empty where all are equal. */
+    /** Returns the time that each peer needs to transmit one copy, indexed by id; empty if all uplinks are equal. */
     long[] copyMicros(double kbytes, int peers, IntFunction<Place> places) {
         long[] micros = new long[named.isEmpty() ? 0 : peers];
         for (int peer = 0; peer < micros.length; peer++) {

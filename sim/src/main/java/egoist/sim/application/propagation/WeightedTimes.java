@@ -2,23 +2,27 @@ package egoist.sim.application.propagation;
 
 import java.util.Arrays;
 
-/** Times with a weight each, and the earliest by which a share of all weight has come. */
+/** Computes weighted quantiles of arrival times. */
 final class WeightedTimes {
-    /** Greatest weight of one time. */
+    /** Maximum weight of one arrival. */
     static final int MOST_WEIGHT = (1 << 20) - 1;
 
     private static final int WEIGHT_BITS = 20;
-    /** 101 days: later times count as this. */
+    /** Latest time that can be stored, about 101 days in microseconds. Later times are clamped to it. */
     private static final long LATEST = Long.MAX_VALUE >> WEIGHT_BITS;
 
-    /** Time in the upper bits, weight in the lower. */
+    /** The arrivals, each with its time in the upper bits and its weight in the lower bits. */
     private long[] times = new long[64];
 
     private int count;
     private long total;
     private boolean sorted;
 
-    /** @param micros {@link Spread#NEVER} for weight that never comes, though it counts */
+    /**
+     * Adds an arrival.
+     *
+     * @param micros its time, or {@link Spread#NEVER} to add the weight only to the total
+     */
     void add(long micros, int weight) {
         total += weight;
         if (micros == Spread.NEVER) {
@@ -31,7 +35,7 @@ final class WeightedTimes {
         sorted = false;
     }
 
-    /** The earliest time by which at least that share has come; {@link Spread#NEVER} if that never happens. */
+    /** Returns the earliest time by which {@code percent} of the total weight has arrived, or {@link Spread#NEVER}. */
     long of(int percent) {
         if (!sorted) {
             Arrays.sort(times, 0, count);
@@ -47,7 +51,7 @@ final class WeightedTimes {
         return Spread.NEVER;
     }
 
-    /** The share of all weight that comes at all; NaN without any. */
+    /** Returns the share of the total weight that ever arrives, or NaN if the total is zero. */
     double share() {
         long sum = 0;
         for (int i = 0; i < count; i++) {

@@ -16,19 +16,21 @@ import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.inference.TTest;
 
 /**
- * What changed from a run A to a run B, or from one policy A of a run to each other B: for each treatment both have, the
- * differences B - A seed by seed, tested by a paired t-test, the p-values raised by Holm's method for the number of treatments
- * looked at. Where the runs met different worlds there are no pairs: the means are compared by Welch's t-test, and runs on
- * different networks are not judged at all.
+ * Compares run B with run A, or each policy B of a run with one policy A. For each treatment (a policy in a setting)
+ * on both sides, the differences B - A are paired by seed and tested with a t-test. The p-values are adjusted by
+ * Holm's method for the number of treatments.
+ *
+ * <p>If the seeds of the two runs generated different instances of a network, the means are compared by Welch's t-test
+ * instead. Runs on different network models or data get no verdict.
  *
  * @param onlyA treatments that only A has
  * @param onlyB treatments that only B has
- * @param sameSeed whether both runs give the same scenario seed
+ * @param sameSeed whether both runs have the same scenario seed
  */
 public record Comparison(
         ResultColumn quantity, List<Row> rows, List<Treatment> onlyA, List<Treatment> onlyB, boolean sameSeed) {
 
-    /** The result for B. */
+    /** How B compares with A. */
     public enum Verdict {
         BETTER("better"),
         WORSE("worse"),
@@ -42,7 +44,7 @@ public record Comparison(
             this.words = words;
         }
 
-        /** In words. */
+        /** Returns the verdict as it is printed in tables. */
         @Override
         public String toString() {
             return words;
@@ -50,11 +52,12 @@ public record Comparison(
     }
 
     /**
-     * One treatment.
+     * The comparison of one treatment.
      *
-     * @param difference mean of B - A over the pairs; of no pairs where A and B met different worlds
-     * @param relative difference over A's mean; NaN if that is 0
-     * @param pValue of no difference, adjusted for the number of rows; NaN with fewer than two pairs
+     * @param difference mean of B - A; its count is the number of pairs, or 0 if the samples are unpaired
+     * @param relative the difference divided by the magnitude of A's mean; NaN if that mean is 0
+     * @param pValue p-value for the hypothesis of no difference, adjusted for the number of rows; NaN if no test is
+     *     possible
      */
     public record Row(
             Treatment treatment,
@@ -64,13 +67,16 @@ public record Comparison(
             double relative,
             double pValue,
             Verdict verdict) {
-        /** Whether A and B met the same worlds. */
+        /**
+         * Returns whether the values were paired by seed, which requires that A and B ran on the same network
+         * instances.
+         */
         public boolean paired() {
             return difference.count() > 0;
         }
     }
 
-    /** The values of a treatment in both runs: in pairs, or each on its own. */
+    /** The samples of one treatment in both runs. If {@code paired}, equal indices belong to the same seed. */
     private record Sides(Treatment treatment, double[] a, double[] b, boolean paired, boolean sameNetwork) {
         Interval difference() {
             return paired ? Interval.of(differences()) : Welch.of(a, b).difference();
@@ -91,8 +97,8 @@ public record Comparison(
     /**
      * Compares two runs.
      *
-     * @param level a difference counts if its adjusted p-value is below this, 0 to 1
-     * @param tolerance and if it is more than this share of A's mean, at least 0
+     * @param level significance level for the adjusted p-values, from 0 to 1
+     * @param tolerance differences up to this share of A's mean count as no difference; at least 0
      */
     public static Comparison of(ResultFolder a, ResultFolder b, ResultColumn quantity, double level, double tolerance) {
         Map<Treatment, Map<Integer, Double>> valuesA = values(a, quantity);
@@ -101,10 +107,10 @@ public record Comparison(
     }
 
     /**
-     * Compares the policies of one run with one of them: A is that policy in the same setting, B each other.
+     * Compares each policy of a run (B) with one reference policy (A) in the same setting.
      *
-     * @param against label of the policy to compare with
-     * @throws IllegalArgumentException naming the policies there are, if it was not run
+     * @param against label of the reference policy
+     * @throws IllegalArgumentException if the run has no such policy; the message lists those that it has
      */
     public static Comparison within(
             ResultFolder run, String against, ResultColumn quantity, double level, double tolerance) {
@@ -159,14 +165,17 @@ public record Comparison(
         return new Comparison(quantity, rows, onlyA, onlyB, worldsA == worldsB || worldsA.sameSeed(worldsB));
     }
 
-    /** Whether any policy that keeps to k links is better in B: for a policy compared with others, whether one beats it. */
+    /**
+     * Returns whether B is better in any row, ignoring mesh policies. Within one run, this means that some policy
+     * beats the reference.
+     */
     public boolean outdone() {
         return rows.stream()
                 .anyMatch(row -> row.verdict == Verdict.BETTER
                         && !Treatment.isMesh(row.treatment().policy()));
     }
 
-    /** Whether any treatment became worse. */
+    /** Returns whether B is significantly worse for any treatment. */
     public boolean regressed() {
         return rows.stream().anyMatch(row -> row.verdict == Verdict.WORSE);
     }
@@ -202,7 +211,10 @@ public record Comparison(
                 .toArray();
     }
 
-    /** Two-sided. Equal differences leave nothing to chance: 1 if they are 0, 0 otherwise. */
+    /**
+     * Returns the two-sided p-value of a paired t-test. If all differences are equal, the result is 1 if they are zero
+     * and 0 otherwise.
+     */
     static double pValue(double[] differences) {
         if (differences.length < 2) {
             return Double.NaN;
@@ -216,7 +228,7 @@ public record Comparison(
         return first == 0 ? 1 : 0;
     }
 
-    /** Holm's step-down adjustment; NaN stays NaN and is not counted. */
+    /** Adjusts p-values by Holm's step-down method. NaN values stay NaN and do not count as tests. */
     static double[] holm(double[] p) {
         int[] order = IntStream.range(0, p.length)
                 .filter(i -> !Double.isNaN(p[i]))
@@ -233,7 +245,7 @@ public record Comparison(
         return adjusted;
     }
 
-    /** For the cost it is the metric that decides. */
+    /** Returns whether higher values of a quantity are better. For costs, this depends on the metric. */
     private static boolean moreIsBetter(ResultColumn quantity, Treatment treatment) {
         boolean cost = quantity.equals(ResultColumn.COST) || quantity.equals(ResultColumn.PATH_COST);
         return cost ? treatment.widerIsBetter() : quantity.moreIsBetter();

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A comparison as text, in the format asked for. */
+/** Formats a comparison as a terminal table, CSV, JSON or Markdown. */
 public final class ComparisonTable {
     private static final String[] COLUMNS = {
         "metric",
@@ -43,9 +43,9 @@ public final class ComparisonTable {
 
     private ComparisonTable() {}
 
-    /** What A and B are called: folders, or a policy and the other one of each row. */
+    /** The display names of the two sides, A and B, of a comparison. */
     public record Names(String a, String b) {
-        /** Two folders: by their last names if these differ. */
+        /** Names two results folders by their last path elements, or by their whole paths if those are equal. */
         public static Names of(Path a, Path b) {
             Path lastA = a.toAbsolutePath().normalize().getFileName();
             Path lastB = b.toAbsolutePath().normalize().getFileName();
@@ -55,12 +55,12 @@ public final class ComparisonTable {
         }
     }
 
-    /** The comparison as text ending in a newline. */
+    /** Formats a comparison. The text ends in a newline. */
     public static String of(Comparison comparison, Format format) {
         return of(comparison, new Names("A", "B"), format);
     }
 
-    /** With names instead of A and B where people read it. */
+    /** Formats a comparison, using the given names for A and B in terminal and Markdown tables. */
     public static String of(Comparison comparison, Names names, Format format) {
         return switch (format) {
             case TABLE -> table(comparison, names);
@@ -70,7 +70,9 @@ public final class ComparisonTable {
         };
     }
 
-    /** The units of the means: one in the headers, several behind the metrics. */
+    /**
+     * Returns the distinct units of the rows. A single unit goes into the headers; otherwise each row shows its own.
+     */
     private static List<String> units(Comparison comparison) {
         return comparison.rows().stream()
                 .map(row -> unit(comparison, row.treatment()))
@@ -119,7 +121,7 @@ public final class ComparisonTable {
         };
     }
 
-    /** Two decimals, more for small figures such as efficiencies. */
+    /** Formats a value with two decimals, or with five if it is below 1, as efficiencies are. */
     private static String decimals(double value) {
         return Numbers.fixed(value, value == 0 || Math.abs(value) >= 1 ? 2 : 5);
     }
@@ -177,7 +179,7 @@ public final class ComparisonTable {
         return text.toString();
     }
 
-    /** Where on the axes of a sweep, behind the policy. */
+    /** Returns the point of the sweep in parentheses, to follow the policy's name; empty without a sweep. */
     private static String place(Treatment treatment) {
         return treatment.point().values().isEmpty() ? "" : " (" + treatment.point() + ")";
     }

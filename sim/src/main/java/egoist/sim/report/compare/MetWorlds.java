@@ -11,14 +11,14 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The worlds a run met, as its folder tells: the scenario's seed, its network's settings, the contents of the data files, and
- * where peers sat. Only runs of the same seed in the same world make a pair.
+ * Identifies the network instances (<em>worlds</em>) of a run by the scenario's seed, the network settings, the hashes
+ * of the data files and the peers' locations. Two replications can be paired only if they ran in the same world.
  */
 final class MetWorlds {
     private record Key(String point, int peers, int seed) {}
 
     private final String seed;
-    /** Settings by key; none in folders written by commit 915b121. */
+    /** The network settings by key. Empty for folders written by commit 915b121. */
     private final Map<String, String> network = new HashMap<>();
 
     private final List<String> data = new ArrayList<>();
@@ -44,8 +44,8 @@ final class MetWorlds {
     }
 
     /**
-     * Whether both drew their worlds from one network, as far as they tell; with another seed those are other worlds of it. A
-     * setting that only one version of the simulator has does not count.
+     * Returns whether both runs used the same network model and data, regardless of their seeds. Settings that only
+     * one run recorded are ignored.
      */
     boolean sameNetwork(MetWorlds other) {
         return data.equals(other.data)
@@ -55,7 +55,7 @@ final class MetWorlds {
                                 .equals(each.getValue()));
     }
 
-    /** Whether that replication of both met the same world. */
+    /** Returns whether the given replication ran on the same network instance in both runs. */
     boolean same(MetWorlds other, Treatment treatment, int replication) {
         Key key = new Key(treatment.point().toString(), treatment.peers(), replication);
         List<String> here = places.getOrDefault(key, List.of());

@@ -9,29 +9,32 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How a policy stands to the best of its setting, by cost. Meshes have no standing: they break the limit of k links. */
+/**
+ * How a policy's cost compares with the best in its setting. Mesh policies are not ranked, because they ignore the
+ * limit of k links.
+ */
 public enum Standing {
-    /** It has the best mean. It is the winner only if no other policy is {@link #CLOSE}. */
+    /** The policy has the best mean. It is the winner only if no other policy is {@link #CLOSE}. */
     BEST,
-    /** Its difference from the best is not significant. */
+    /** The policy does not differ significantly from the best. */
     CLOSE,
-    /** It differs from the best by more than chance explains. */
+    /** The policy is significantly worse than the best. */
     WORSE;
 
     private static final double LEVEL = 0.05;
 
-    /** A policy beside the best of its setting. */
+    /** A policy other than the best of its setting, with the unadjusted p-value of its difference from the best. */
     private record Rival(Treatment treatment, double pValue) {}
 
     /**
-     * Of all policies of a run: paired t-tests over the seeds, their p-values raised by Holm's method for the number of policies looked
-     * at, as {@link Comparison} does.
+     * Ranks all policies of a run by paired t-tests over the seeds. As in {@link Comparison}, the p-values are
+     * adjusted by Holm's method.
      */
     public static Map<Treatment, Standing> of(ResultFolder run) {
         return of(Comparison.values(run, ResultColumn.COST));
     }
 
-    /** The same from the cost of each policy by seed. */
+    /** Ranks policies, given the cost of each treatment by seed. */
     public static Map<Treatment, Standing> of(Map<Treatment, Map<Integer, Double>> values) {
         Map<Treatment.Setting, List<Treatment>> settings = new LinkedHashMap<>();
         values.keySet().stream()

@@ -5,10 +5,10 @@ import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
- * Whether two samples that have nothing to do with each other differ in their means, whatever their variances (Welch's t-test).
+ * Welch's t-test for a difference between the means of two independent samples, whose variances may differ.
  *
- * @param difference mean of B less that of A; counts no pairs
- * @param pValue two-sided; NaN with fewer than two values on a side
+ * @param difference mean of B minus mean of A, with a count of 0 because there are no pairs
+ * @param pValue two-sided p-value; NaN if a sample has fewer than two values
  */
 record Welch(Interval difference, double pValue) {
     static Welch of(double[] a, double[] b) {

@@ -24,7 +24,8 @@ final class BandOverlap {
                 double y = series.y()[i];
                 byX.computeIfAbsent(series.x()[i], x -> new ArrayList<>())
                         .add(new Band(y - series.half()[i], y + series.half()[i]));
-                if (i > 0) { // bands that are thin at alternate points overlap between them
+                // Also test the midpoint: two bands that are thin at alternate points overlap only between them.
+                if (i > 0) {
                     double middle = (y + series.y()[i - 1]) / 2;
                     double half = (series.half()[i] + series.half()[i - 1]) / 2;
                     byX.computeIfAbsent((series.x()[i] + series.x()[i - 1]) / 2, x -> new ArrayList<>())

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Figures of the summary: cost, ratio to best response, links changed and efficiency, against each dimension of the run; against the
- * policies where a run has one setting only.
+ * Builds charts of the summary (cost, ratio to best response, link changes and efficiency) against each dimension that
+ * the run varies. If the run has a single setting, the policies form the x axis.
  */
 final class CostFigures {
     private CostFigures() {}
 
-    /** Against one dimension, in all settings of the others. */
+    /** Returns the charts with one dimension on the x axis, for every combination of the other dimensions. */
     static List<Figure> against(Dimension dimension, List<Summary.Row> rows, PropagationFigures propagation) {
         boolean peersFollow = Dimension.peersFollow(rows);
         List<String> values = dimension.values();
@@ -38,7 +38,7 @@ final class CostFigures {
         return figures;
     }
 
-    /** Of runs with one setting: each policy at its own place. */
+    /** Returns the charts of a run with a single setting, with the policies on the x axis. */
     static List<Figure> ofPolicies(List<Summary.Row> rows, PropagationFigures propagation) {
         List<Figure> figures = new ArrayList<>();
         for (Map.Entry<Treatment.Setting, List<Summary.Row>> group :
@@ -55,7 +55,7 @@ final class CostFigures {
         return figures;
     }
 
-    /** What the curves of a figure share: all but what is on its axis. */
+    /** Returns a row's setting without the dimension on the x axis. Rows with equal results share a chart. */
     private static Treatment.Setting others(Summary.Row row, String dimension, boolean peersFollow) {
         Map<String, String> point = new LinkedHashMap<>(row.point().values());
         boolean axis = point.remove(dimension) != null;
@@ -76,7 +76,10 @@ final class CostFigures {
         return subjects;
     }
 
-    /** The two parts of the cost, which differ from it only where some pairs have no path. */
+    /**
+     * Returns the two components of the cost when some pairs have no path: the mean cost of existing paths, and the
+     * share of pairs without one.
+     */
     private static List<Subject> disconnection(String metric) {
         return List.of(
                 new Subject(

@@ -9,9 +9,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What a run varies: an axis of its sweep, the number of peers n or the number of links k.
+ * A variable of a run: a swept setting, the number of peers n, or the number of links k.
  *
- * @param values as the results have them; numbers and durations in their order, anything else as it comes
+ * @param values the values as written in the results; sorted if they are numbers or durations, otherwise in order of
+ *     appearance
  */
 public record Dimension(String name, List<String> values) {
     static final String PEERS = "n";
@@ -20,14 +21,19 @@ public record Dimension(String name, List<String> values) {
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+(\\.[0-9]+)?([eE][+-]?[0-9]+)?");
     private static final Pattern DURATION = Pattern.compile("[0-9]+(\\.[0-9]+)?(us|ms|s|m|h|d)");
 
-    /** A name of a file: what is before and behind its own name says nothing on a figure. */
+    /**
+     * Matches a file path and captures the name without folder and extension, which is all that a chart label needs.
+     */
     private static final Pattern FILE = Pattern.compile("(?:.*[/\\\\])?([^/\\\\]+?)\\.[A-Za-z][A-Za-z0-9]*(\\.gz)?");
 
     public Dimension {
         values = List.copyOf(values);
     }
 
-    /** All of a run: its axes, then n and k. A number of peers that follows from an axis, as from a data file, is none of its own. */
+    /**
+     * Returns the dimensions that a run varies: the swept settings, then n and k. The number of peers is omitted if a
+     * swept setting, such as a data file, determines it.
+     */
     public static List<Dimension> of(List<Summary.Row> rows) {
         Set<String> names = axes(rows);
         if (!peersFollow(rows)) {
@@ -40,7 +46,7 @@ public record Dimension(String name, List<String> values) {
                 .toList();
     }
 
-    /** One of them; of some rows it may have a single value. */
+    /** Returns the named dimension with the values that occur in the rows, even if there is only one. */
     static Dimension of(List<Summary.Row> rows, String name) {
         return new Dimension(name, values(rows, name));
     }
@@ -51,7 +57,7 @@ public record Dimension(String name, List<String> values) {
         return names;
     }
 
-    /** Whether the number of peers differs and an axis tells it. */
+    /** Returns whether the number of peers varies and is determined by a swept setting. */
     static boolean peersFollow(List<Summary.Row> rows) {
         return axes(rows).stream().anyMatch(axis -> followsFrom(axis, rows));
     }
@@ -62,7 +68,7 @@ public record Dimension(String name, List<String> values) {
                         .allMatch(there -> values(there, PEERS).size() == 1);
     }
 
-    /** Where a row is on a dimension. */
+    /** Returns a row's value of the named dimension. */
     static String at(Summary.Row row, String name) {
         String value = row.point().values().get(name);
         return value != null ? value : Integer.toString(name.equals(PEERS) ? row.peers() : row.degree());
@@ -83,12 +89,12 @@ public record Dimension(String name, List<String> values) {
         return values.stream().sorted(order).toList();
     }
 
-    /** Whether its values are numbers, with distances between them. */
+    /** Returns whether all values are numbers, so that they can be placed on a numeric axis. */
     boolean isNumeric() {
         return are(NUMBER, values);
     }
 
-    /** The values for people: data files by their names alone, as long as these differ. */
+    /** Returns the values as axis labels. File paths are shortened to their base names if these are distinct. */
     public List<String> labels() {
         if (isNumeric() || !are(FILE, values)) {
             return values;

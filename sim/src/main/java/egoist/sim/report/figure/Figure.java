@@ -4,12 +4,12 @@ import egoist.sim.report.results.Treatment;
 import java.util.List;
 
 /**
- * One figure: curves of policies with confidence bands or stacked bars, as numbers.
+ * The data of one chart: a curve per policy with confidence intervals, or stacked bars.
  *
- * @param id kind of figure, for example {@code cost-k}; with its setting it names the figure in a run
- * @param setting of its values; n or k is 0 if it is on an axis
- * @param categories of stacked bars, one bar each; of curves the names of the places 0, 1, ... of x, empty where x is a number
- * @param warmup the x at which the warm-up ends in a figure over time; otherwise NaN
+ * @param id type of chart, such as {@code cost-k}; together with the setting it identifies the chart in a run
+ * @param setting the setting shown; n or k is 0 if it varies along the x axis
+ * @param categories labels of the positions 0, 1, ... on the x axis; empty if x is numeric
+ * @param warmup the x at which the warm-up ends in a chart over time; otherwise NaN
  */
 public record Figure(
         String id,
@@ -19,26 +19,26 @@ public record Figure(
         List<String> categories,
         List<Series> series,
         double warmup) {
-    /** How it is drawn. */
+    /** The type of a chart. */
     public enum Kind {
-        /** Curves y over x. */
+        /** One curve per series. */
         LINES,
-        /** One stacked bar per category; each series is a layer, its y in the order of the categories. */
+        /** One stacked bar per category. Each series is a layer, with its y values in the order of the categories. */
         BARS
     }
 
     /**
-     * What is written at a figure.
+     * The texts of a chart.
      *
-     * @param caption one or two sentences on how to read it
+     * @param caption one or two sentences on how to read the chart
      */
     public record Words(String title, String caption, String xLabel, String yLabel) {}
 
     /**
-     * One curve or layer.
+     * One curve, or one layer of stacked bars.
      *
-     * @param name the policy, or the layer of a stacked bar
-     * @param half half widths of the 95 % confidence intervals of {@code y}, NaN where there is none
+     * @param name name of the policy or layer
+     * @param half half-widths of the 95 % confidence intervals of {@code y}; NaN where there is none
      */
     public record Series(String name, double[] x, double[] y, double[] half) {}
 
@@ -47,7 +47,7 @@ public record Figure(
         series = List.copyOf(series);
     }
 
-    /** A figure without a warm-up. */
+    /** Creates a chart without a warm-up period. */
     public Figure(
             String id,
             Kind kind,
@@ -68,7 +68,7 @@ public record Figure(
         return !categories.isEmpty() || BandOverlap.isHeavy(this);
     }
 
-    /** Its upright axis. */
+    /** Returns the range and tick spacing of the y axis. */
     public Ruler ruler() {
         return isDistribution() ? new Ruler(0, 1, 0.2) : Ruler.of(this);
     }

@@ -18,23 +18,29 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
-/** All figures that the files of a run give material for; the rest are left out. */
+/** Builds all charts for which a run's result files have data. */
 public final class Figures {
     private Figures() {}
 
-    /** Of how many numbers the page of a sweep makes curves over time and of paths: those of the first points. */
+    /**
+     * Approximate limit on the data points that the HTML report holds for cost charts, and again for detail charts.
+     * Later charts are omitted.
+     */
     private static final long MOST_NUMBERS = 200_000;
 
     /**
-     * In the order in which a reader wants them.
+     * Returns the charts in the order in which reports show them.
      *
-     * @param at the points of a sweep to take
+     * @param at selects the points of the sweep to include
      */
     public static List<Figure> of(ResultFolder folder, Predicate<Point> at) {
         return of(new Material(folder), at, Long.MAX_VALUE);
     }
 
-    /** For a page on which the reader picks a point: costs of every point, the rest as long as they do not bloat the page. */
+    /**
+     * Returns the charts of all points of a sweep for the HTML report, up to a size limit. Cost charts come before
+     * detail charts.
+     */
     public static List<Figure> ofAllPoints(ResultFolder folder) {
         return of(new Material(folder), point -> true, MOST_NUMBERS);
     }
@@ -49,12 +55,12 @@ public final class Figures {
                 figures.addAll(details);
             }
         }
-        // A scenario that asks for propagation studies it, so that it comes before the costs.
+        // A scenario that measures propagation is mainly about it, so these charts come first.
         figures.sort(Comparator.comparing((Figure figure) -> !figure.id().equals(PropagationFigures.CURVE_ID)));
         return figures;
     }
 
-    /** Against what was swept first, then against n and k. */
+    /** Returns the cost charts: against each swept setting, then against k, then against n. */
     private static List<Figure> costs(List<Summary.Row> rows, PropagationFigures propagation, long mostNumbers) {
         List<Dimension> dimensions = Dimension.of(rows);
         if (dimensions.isEmpty()) {
@@ -82,7 +88,7 @@ public final class Figures {
                 .sum();
     }
 
-    /** What a folder has for each point. */
+    /** The contents of a results folder, grouped by point of the sweep. */
     private static final class Material {
         private final Map<Point, List<Summary.Row>> summary;
         private final Map<Point, List<ResultRows.PathLevel>> paths;
@@ -122,7 +128,7 @@ public final class Figures {
         }
     }
 
-    /** Labels of the policies, in the order of the run. */
+    /** Returns the labels of the policies, in the order of the run. */
     public static List<String> policies(List<Summary.Row> summary) {
         Set<String> policies = new LinkedHashSet<>();
         for (Summary.Row row : summary) {
@@ -131,13 +137,13 @@ public final class Figures {
         return List.copyOf(policies);
     }
 
-    /** {@code mean cost (ms)}: a name and the unit of a metric, if it has one. */
+    /** Appends the metric's unit, if it has one, to a name, as in {@code mean cost (ms)}. */
     static String withUnit(String name, String metric) {
         String unit = Treatment.unit(metric);
         return unit.isEmpty() ? name : name + " (" + unit + ")";
     }
 
-    /** What a metric is about, as a title has it. */
+    /** Returns the word for a metric's value in chart titles: "Bandwidth" or "Cost". */
     static String quantity(String metric) {
         return Treatment.widerIsBetter(metric) ? "Bandwidth" : "Cost";
     }
@@ -153,19 +159,19 @@ public final class Figures {
                         : row.value(ResultColumn.PENALTY_SHARE) > 0);
     }
 
-    /** Returns the label of an axis of the cost over the pairs that have a path. */
+    /** Returns the axis label for the mean cost of the pairs that have a path. */
     static String pathCostLabel(String metric) {
         String name = metric.equals("delay") ? "delay" : quantity(metric).toLowerCase(Locale.ROOT);
         return withUnit("mean " + name + " of existing paths", metric);
     }
 
-    /** Returns the label of an axis of costs, which says so if they include the penalty for pairs without a path. */
+    /** Returns the axis label for costs, which mentions the penalty for pairs without a path if it is included. */
     static String costLabel(String metric, boolean penalty) {
         String name = metric.equals("delay") ? "mean delay" : "mean cost";
         return withUnit(penalty ? name + " including penalty" : costName(metric), metric);
     }
 
-    /** What the cost of a metric is called. */
+    /** Returns the name of a metric's mean cost, for axis labels. */
     private static String costName(String metric) {
         return switch (metric) {
             case "delay" -> "mean delay to all peers";
@@ -175,7 +181,7 @@ public final class Figures {
         };
     }
 
-    /** Groups in the order of their first member. */
+    /** Groups items by key, with the groups in order of first appearance. */
     public static <K, T> Map<K, List<T>> groups(List<T> items, Function<T, K> key) {
         Map<K, List<T>> groups = new LinkedHashMap<>();
         for (T item : items) {

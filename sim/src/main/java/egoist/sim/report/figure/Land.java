@@ -8,15 +8,18 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Outlines of the land of the earth, for maps.
+ * The outlines of the Earth's land masses, for maps.
  *
- * @param rings closed lines of points, each longitude and latitude in degrees
+ * @param rings closed polygons, whose points are longitude and latitude in degrees
  */
 public record Land(List<List<double[]>> rings) {
-    /** Steps of the file in a degree. */
+    /** Coordinate units per degree in {@code land.json}. */
     private static final double STEPS = 5;
 
-    /** As in the file: of each ring a first point and the steps to each next one, in fifths of a degree. */
+    /**
+     * Returns the outlines as stored: for each polygon, the first point and then the offset to each next point, in
+     * fifths of a degree.
+     */
     public static JsonNode steps() {
         try (InputStream in = Land.class.getResourceAsStream("land.json")) {
             if (in == null) {
@@ -28,7 +31,7 @@ public record Land(List<List<double[]>> rings) {
         }
     }
 
-    /** Reads all of it. */
+    /** Reads the outlines and converts them to degrees. */
     public static Land read() {
         List<List<double[]>> rings = new ArrayList<>();
         for (JsonNode ring : steps()) {

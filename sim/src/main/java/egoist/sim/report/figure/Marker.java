@@ -4,7 +4,7 @@ import java.awt.Shape;
 import java.awt.geom.Ellipse2D;
 import java.awt.geom.Path2D;
 
-/** The shape at each value of a curve: it tells policies apart where there are no colours. */
+/** The symbol drawn at the points of a curve. Markers distinguish policies in greyscale print. */
 public enum Marker {
     CIRCLE(""),
     RECT("-.85 -.85, .85 -.85, .85 .85, -.85 .85"),
@@ -20,17 +20,21 @@ public enum Marker {
 
     private final String corners;
 
-    /** @param corners x and y of each, about 1 from the middle, y downwards; none for a circle */
+    /**
+     * Creates a marker from its outline.
+     *
+     * @param corners x and y of each corner, within about 1 of the centre, with y pointing down; empty for a circle
+     */
     Marker(String corners) {
         this.corners = corners;
     }
 
-    /** As an SVG path around 0, 0; empty for a circle. */
+    /** Returns the outline as an SVG path centred on the origin, or an empty string for a circle. */
     public String path() {
         return corners.isEmpty() ? "" : "M" + corners.replace(", ", "L") + "Z";
     }
 
-    /** The shape at a place. */
+    /** Returns the marker's shape with the given centre and radius. */
     public Shape at(double x, double y, double radius) {
         if (corners.isEmpty()) {
             return new Ellipse2D.Double(x - radius, y - radius, 2 * radius, 2 * radius);

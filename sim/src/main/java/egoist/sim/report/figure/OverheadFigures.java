@@ -9,7 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Bits of control messages by kind, a stacked bar per policy; forwarded messages are a layer of their own. */
+/**
+ * Builds charts of control traffic: a stacked bar per policy, with a layer per kind of message. Forwarded messages
+ * form separate layers.
+ */
 final class OverheadFigures {
     static final int MOST_LAYERS = 8;
 
@@ -52,7 +55,7 @@ final class OverheadFigures {
         return Arrays.stream(layer.y()).sum();
     }
 
-    /** The largest layers, as many as there are distinct colours, and the others as one. */
+    /** Keeps the largest layers and merges the rest into one, so that each layer has its own colour. */
     private static List<Figure.Series> told(List<Figure.Series> layers) {
         if (layers.size() <= MOST_LAYERS) {
             return layers;

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** The distribution of path costs over ordered pairs of peers, one figure per setting. */
+/** Builds one chart per setting of the distribution of path costs over all ordered pairs of peers. */
 final class PathFigures {
     static final String ID = "paths";
 

@@ -7,16 +7,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How the curves of a policy look: the same in every report and picture, whatever else was run. Colours that people who confuse some
- * of them still tell apart (after Okabe and Ito, toned so that all stand out on white and on black); dashes and markers tell policies
- * apart without colour.
+ * The line style of a policy. A built-in policy has the same style in every chart of every run. The colours are safe
+ * for colour-blind readers (after Okabe and Ito, adjusted to show on white and on black), and dashes and markers
+ * distinguish policies in greyscale.
  *
- * @param color {@code #rrggbb}
- * @param dash lengths of stroke and gap in pixels, empty for a solid line
+ * @param color colour as {@code #rrggbb}
+ * @param dash lengths of dashes and gaps in pixels; empty for a solid line
  * @param prominent whether the line is thick and drawn on top, as for a user's own policy
  */
 public record PolicyStyle(String color, List<Integer> dash, Marker marker, boolean prominent) {
-    /** The policies in the order of their looks: new ones are added at the end, or reports of one study would differ. */
+    /**
+     * The built-in policies, whose index selects their style. Add new ones at the end, so that existing styles do not
+     * change.
+     */
     private static final List<String> KNOWN = List.of(
             "best-response",
             "k-random",
@@ -62,19 +65,19 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
 
     private static final PolicyStyle MESH = new PolicyStyle("#808890", List.of(5, 5), Marker.FRAME);
 
-    /** For a user's own policies: colours that no built-in policy has. */
+    /** Styles for a user's own policies, in colours that no built-in policy has. */
     private static final List<PolicyStyle> OWN = List.of(
             new PolicyStyle("#e6007e", List.of(), Marker.STAR, true),
             new PolicyStyle("#8a3ffc", List.of(14, 4), Marker.DIAMOND, true),
             new PolicyStyle("#3f9b00", List.of(7, 4), Marker.PLUS, true));
 
-    /** All but the frame, which is the full mesh's. */
+    /** Number of markers in general use. The last marker, the frame, is reserved for the full mesh. */
     private static final int MARKERS = Marker.FRAME.ordinal();
 
-    /** Looks before one comes again without its colour: as many as pairs of a dash and a marker. */
+    /** Number of combinations of a dash pattern and a marker, and thus of styles that differ in greyscale. */
     private static final int LOOKS = DASHES.size() * MARKERS;
 
-    /** A style with a line of the usual width. */
+    /** Creates a style with a line of normal width. */
     public PolicyStyle(String color, List<Integer> dash, Marker marker) {
         this(color, dash, marker, false);
     }
@@ -103,8 +106,8 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
     }
 
     /**
-     * The style of a policy. A label of one's own has one that follows from its text; only where two labels of a run would look alike
-     * without colours does the later one take the next.
+     * Returns the style of a policy. The style of a custom label is derived from its hash; if another policy of the
+     * run has that style, the next free one is used.
      *
      * @param policies labels of all policies of the run, in order
      */

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Figures of the application propagation. A time is drawn only if every seed has one, because the mean of the seeds in which
- * messages happened to arrive would be too low.
+ * Builds the charts of message propagation times. A time is drawn only if every seed has one, because the mean over
+ * only the seeds in which messages arrived would be too low.
  */
 final class PropagationFigures {
     static final String CURVE_ID = "propagation";
@@ -71,7 +71,7 @@ final class PropagationFigures {
                 .toList();
     }
 
-    /** Returns the share reached over time, one figure for each setting at a point of the sweep. */
+    /** Returns the share of peers reached over time, one chart for each setting at a point of the sweep. */
     List<Figure> curves(Point point, List<Summary.Row> rows) {
         Figure.Words words = new Figure.Words(
                 "Propagation of a message",

@@ -1,21 +1,28 @@
 package egoist.sim.report.figure;
 
 /**
- * The upright axis of a figure, the same on the page and in pictures: from zero, unless all values are in a narrow range far above
- * it. Then it is broken, which is to be shown.
+ * The range and tick spacing of a chart's y axis, shared by the HTML report and the image files. The axis starts at
+ * zero unless all values lie in a narrow range far above zero; it is then <em>broken</em>, and the chart must show
+ * that.
  *
- * @param step between its marks; {@code from} and {@code to} are such marks
+ * @param step distance between ticks; {@code from} and {@code to} are multiples of it
  */
 public record Ruler(double from, double to, double step) {
-    /** From which share of the largest value on all values lie so close that an axis from zero would hide their differences. */
+    /**
+     * If the smallest value exceeds this share of the largest, the axis does not start at zero, which would hide the
+     * differences.
+     */
     private static final double FAR_UP = 0.7;
 
-    /** An interval that reaches further than so many times the largest mean leaves the picture, or the means would lie on one line. */
+    /**
+     * Maximum end of the axis, as a multiple of the largest mean. Wider confidence intervals are cut off, so that they
+     * do not flatten the curves.
+     */
     private static final double MOST_ROOM = 2.5;
 
     /**
-     * A start so many times as high as anything later leaves the picture too: while peers have links by lot only, some are out of
-     * reach, which counts as much as all the rest.
+     * The first epoch is cut off if its value exceeds all later ones by this factor. The initial random links may
+     * leave peers unreachable, and their penalty would flatten the rest of the curve.
      */
     private static final double FAR_START = 10;
 
@@ -65,7 +72,7 @@ public record Ruler(double from, double to, double step) {
         return figure.id().endsWith("-time") && later > 0 && start > FAR_START * later;
     }
 
-    /** With round marks around both ends. */
+    /** Returns an axis with round tick values that covers the given range. */
     public static Ruler between(double least, double most) {
         if (!(most > least)) {
             double room = most == 0 ? 1 : Math.abs(most) / 10;
@@ -78,7 +85,7 @@ public record Ruler(double from, double to, double step) {
         return new Ruler(step * Math.floor(least / step + 1e-9), step * Math.ceil(most / step - 1e-9), step);
     }
 
-    /** Whether it does not begin at zero. */
+    /** Returns whether the axis starts above zero. */
     public boolean isBroken() {
         return from > 0;
     }

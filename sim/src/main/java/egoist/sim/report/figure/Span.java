@@ -2,11 +2,11 @@ package egoist.sim.report.figure;
 
 import egoist.sim.report.Numbers;
 
-/** Virtual time for people. */
+/** Formats durations of virtual time for display. */
 public final class Span {
     private Span() {}
 
-    /** {@code 45 s}, {@code 10 min}, {@code 1 h 30 min}. */
+    /** Formats a duration, for example as {@code 45 s}, {@code 10 min} or {@code 1 h 30 min}. */
     public static String text(double seconds) {
         if (seconds < 120) {
             return Numbers.text(Math.round(seconds * 1000) / 1000.0) + " s";

@@ -5,8 +5,8 @@ import egoist.sim.report.Summary;
 import java.util.function.Function;
 
 /**
- * A quantity that has one value for each row of the summary, with the texts of its figures.
+ * A quantity to plot, with its chart texts and a function that reads it from a row of the summary.
  *
- * @param label of the y axis
+ * @param label label of the y axis
  */
 record Subject(String id, String title, String caption, String label, Function<Summary.Row, Interval> value) {}

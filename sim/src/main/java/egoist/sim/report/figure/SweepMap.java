@@ -10,12 +10,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The cost of each policy, or its ratio to best response, over two of the dimensions a run varies: the axes of a sweep, n and k.
- * The other dimensions are held. The numbers of all heat maps, on the page and as pictures.
+ * The data of a heat map: each policy's cost, or its ratio to best response, over two dimensions of a run (swept
+ * settings, n or k). All other dimensions are fixed.
  *
  * @param value {@code cost} or {@code ratio}
- * @param columns values of the dimension {@code x}, {@code rows} those of {@code y}
- * @param held the values of the other dimensions that vary, in their order
+ * @param columns values of the dimension {@code x}
+ * @param rows values of the dimension {@code y}
+ * @param held the fixed values of the run's other dimensions, in order
  * @param penalty whether the costs include the penalty for pairs without a path
  */
 public record SweepMap(
@@ -28,7 +29,7 @@ public record SweepMap(
         Map<String, String> held,
         List<Layer> layers,
         boolean penalty) {
-    /** A map of costs that include no penalty. */
+    /** Creates a heat map whose costs include no penalty. */
     public SweepMap(
             String value,
             String metric,
@@ -41,19 +42,19 @@ public record SweepMap(
         this(value, metric, x, y, columns, rows, held, layers, false);
     }
 
-    /** The fields of one policy. */
+    /** The heat map cells of one policy. */
     public record Layer(String policy, List<Field> fields) {}
 
     /**
-     * A mean over the seeds in a column and a row, both counted from 0.
+     * One cell of a heat map: a mean over the seeds, at a zero-based column and row.
      *
-     * @param half half width of its 95 % confidence interval, NaN where there is none
+     * @param half half-width of the 95 % confidence interval; NaN if there is none
      */
     public record Field(int column, int row, double value, double half) {}
 
     private record Page(String metric, Map<String, String> held) {}
 
-    /** The figures a map can show. */
+    /** The quantities that a heat map can show. */
     private enum Value {
         RATIO,
         COST;
@@ -70,17 +71,20 @@ public record SweepMap(
         layers = List.copyOf(layers);
     }
 
-    /** The names of what a run varies: its axes, then n and k. */
+    /** Returns the names of the dimensions that a run varies: the swept settings, then n and k. */
     public static List<String> dimensions(List<Summary.Row> rows) {
         return Dimension.of(rows).stream().map(Dimension::name).toList();
     }
 
-    /** Where a row is on a dimension. */
+    /** Returns a row's value of the named dimension. */
     public static String at(Summary.Row row, String dimension) {
         return Dimension.at(row, dimension);
     }
 
-    /** All maps over two dimensions; ratios before costs. */
+    /**
+     * Returns the heat maps over two dimensions: a ratio map and a cost map for each combination of the other
+     * dimensions.
+     */
     public static List<SweepMap> of(List<Summary.Row> rows, String x, String y) {
         List<String> others = dimensions(rows).stream()
                 .filter(name -> !name.equals(x) && !name.equals(y))
@@ -134,12 +138,12 @@ public record SweepMap(
                 Figures.hasPenalty(rows));
     }
 
-    /** {@code Mean cost (ms) over loss and k}. */
+    /** Returns a title such as {@code Mean cost (ms) over loss and k}. */
     public String title() {
         return (value.equals("ratio") ? "Ratio to best response" : label()) + " over " + x + " and " + y;
     }
 
-    /** What the numbers are: {@code mean cost (ms)}, or a ratio, which has no unit. */
+    /** Returns the label of the colour scale, such as {@code Mean cost (ms)}. */
     public String label() {
         String including = penalty ? " including penalty" : "";
         return value.equals("ratio")

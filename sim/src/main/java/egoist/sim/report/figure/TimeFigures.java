@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Cost, rewirings, efficiency and lost pairs epoch by epoch. A game that came to rest before the others keeps its last figures;
- * runs longer than {@value #MOST_POINTS} epochs are averaged over spans of equally many epochs.
+ * Builds charts over time of cost, rewirings, efficiency and unreachable pairs. A game that converged early keeps its
+ * last values. In runs of more than {@value #MOST_POINTS} epochs, each point averages several epochs.
  */
 final class TimeFigures {
     static final int MOST_POINTS = 300;
@@ -19,7 +19,11 @@ final class TimeFigures {
 
     private TimeFigures() {}
 
-    /** @param warmupSeconds NaN if the results do not record it */
+    /**
+     * Returns the charts of each setting.
+     *
+     * @param warmupSeconds length of the warm-up; NaN if the results do not record it
+     */
     static List<Figure> of(List<Sample> samples, double warmupSeconds) {
         List<Figure> figures = new ArrayList<>();
         for (Map.Entry<Treatment.Setting, List<Sample>> group :
@@ -47,7 +51,8 @@ final class TimeFigures {
                         "Cost of existing paths over time",
                         "Mean over the pairs that have a path at the end of the epoch, without any penalty.",
                         Figures.pathCostLabel(metric),
-                        sample -> penalty ? sample.pathCost() : Double.NaN), // else it equals the cost
+                        // Without a penalty, this chart would repeat the cost chart.
+                        sample -> penalty ? sample.pathCost() : Double.NaN),
                 new Quantity(
                         "rewired-time",
                         "Rewirings over time",

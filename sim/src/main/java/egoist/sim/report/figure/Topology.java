@@ -15,26 +15,29 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The links of one replication of a policy, from epoch to epoch where its rewirings are known, else at the end of the run only.
+ * The links of one replication: in every epoch if its rewirings were recorded, otherwise only at the end.
  *
- * @param log its rewirings, in their order; empty if they are not known
- * @param finals its links at the end
+ * @param log the rewirings in order; empty if they were not recorded
+ * @param finals the links at the end of the run
  */
 public record Topology(Treatment treatment, World world, List<RewiringRow> log, List<FinalLink> finals) {
-    /** Of how many links of a replication all are drawn; of more, those of some peers, about {@link #SOME_LINKS}. */
+    /**
+     * Maximum number of links that are all drawn. Larger overlays show only the links of a sample of peers, about
+     * {@link #SOME_LINKS} in all.
+     */
     private static final int MOST_LINKS = 1500;
 
     private static final int SOME_LINKS = 300;
 
     private record WorldKey(Point point, int peers, int seed) {}
 
-    /** A replication of a treatment. */
+    /** Identifies a replication by treatment and seed. */
     private record Drawn(Treatment treatment, int seed) {}
 
     /**
-     * Of the first replication of each policy in each setting. Full meshes are left out: every pair is linked.
+     * Returns the topology of the first replication of each policy and setting, omitting full meshes.
      *
-     * @param at the points of a sweep to take
+     * @param at selects the points of the sweep to include
      */
     public static List<Topology> of(ResultFolder folder, Predicate<Point> at) {
         Map<Treatment, Topology> first = new LinkedHashMap<>();
@@ -44,7 +47,7 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
         return List.copyOf(first.values());
     }
 
-    /** Of every replication; full meshes are left out here as well. */
+    /** Returns the topology of every replication, omitting full meshes. */
     public static List<Topology> all(ResultFolder folder, Predicate<Point> at) {
         Map<Drawn, List<RewiringRow>> rewirings =
                 Figures.groups(folder.rewirings(), row -> new Drawn(row.treatment(), row.seed()));
@@ -70,7 +73,7 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
         return all;
     }
 
-    /** Runs of older versions do not tell what the other way of a link cost at the time. */
+    /** Adds reverse links of unknown cost to the rewirings of older versions, which did not record them. */
     private static List<RewiringRow> withBack(List<RewiringRow> log) {
         return log.stream()
                 .map(row -> row.back().isEmpty()
@@ -86,7 +89,7 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
         return links == peers * (peers - 1) && treatment.degree() < peers - 1;
     }
 
-    /** The recorded links: those after each rewiring, or the final ones. */
+    /** Returns the number of recorded links: summed over all rewirings, or the final links if there are none. */
     public int size() {
         return log.isEmpty()
                 ? finals.size()
@@ -95,14 +98,14 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
                         .sum();
     }
 
-    /** The last epoch in which a peer rewired; 0 where that is not known. */
+    /** Returns the last epoch in which a peer rewired, or 0 if no rewirings were recorded. */
     public int lastEpoch() {
         return log.stream().mapToInt(RewiringRow::epoch).max().orElse(0);
     }
 
     /**
-     * The links of each peer at the end of an epoch, one that is used both ways at both ends; the final ones where the rewirings
-     * are not known.
+     * Returns each peer's links at the end of an epoch, with two-way links listed at both ends. Returns the final
+     * links if no rewirings were recorded.
      */
     public Map<Integer, List<Link>> linksAfter(int epoch) {
         if (log.isEmpty()) {
@@ -119,7 +122,7 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
         return Link.atBothEnds(chosen, back);
     }
 
-    /** The same at the end of the run. */
+    /** Returns each peer's links at the end of the run, with two-way links listed at both ends. */
     public Map<Integer, List<Link>> linksAtEnd() {
         Map<Integer, List<Link>> chosen = new LinkedHashMap<>();
         Map<Integer, List<Link>> back = new LinkedHashMap<>();
@@ -137,8 +140,8 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
     }
 
     /**
-     * Peers whose links are drawn, the same in every epoch: all where there are few links, else some, by a hash of their number.
-     * The page draws the same.
+     * Returns the peers whose links are drawn: all in a small overlay, otherwise a sample chosen by a hash of the id.
+     * The HTML report uses the same sample.
      */
     public List<Integer> drawnPeers() {
         List<Integer> drawn = new ArrayList<>();

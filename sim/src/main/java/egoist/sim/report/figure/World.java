@@ -6,28 +6,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where the peers of a world are drawn: at their places where all have one, else evenly on a circle, clockwise in the order of
- * their numbers from the top.
+ * The positions at which the peers of one network are drawn. If any location is unknown, the peers are spaced evenly
+ * on a circle, clockwise by id from the top.
  *
- * @param xs degrees of longitude, or units of the model's plane
- * @param ys degrees of latitude, or units of the model's plane
- * @param names of the places; empty where unknown
+ * @param xs longitudes in degrees, or x in the model's plane
+ * @param ys latitudes in degrees, or y in the model's plane
+ * @param names names of the locations; empty strings if unknown
  */
 public record World(Point point, int seed, Kind kind, List<Double> xs, List<Double> ys, List<String> names) {
-    /** What the coordinates are of. */
+    /** The coordinate system of the positions. */
     public enum Kind {
-        /** The earth. */
+        /** Longitude and latitude on the Earth. */
         GEO,
-        /** A plane of the model. */
+        /** Coordinates in the plane of a network model. */
         PLANE,
-        /** None: the circle. */
+        /** Positions on a circle, used when locations are unknown. */
         CIRCLE
     }
 
     /**
-     * The world of {@code peers} peers.
+     * Computes the positions of {@code peers} peers.
      *
-     * @param places of all of them, in order, or nothing
+     * @param places the locations of all peers in order of id, or an empty list
      */
     static World of(Point point, int peers, int seed, List<PeerPlace> places) {
         boolean named = places.size() == peers;
@@ -49,7 +49,7 @@ public record World(Point point, int seed, Kind kind, List<Double> xs, List<Doub
         return new World(point, seed, earth ? Kind.GEO : known ? Kind.PLANE : Kind.CIRCLE, xs, ys, names);
     }
 
-    /** Number of peers. */
+    /** Returns the number of peers. */
     public int peers() {
         return xs.size();
     }

@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writes {@code report.html} from the files of a run: data, drawing library, style and scripts in one file. Its content
- * security policy names the scripts by their hashes and allows no request at all, so the page works without a network and
- * cannot tell anyone that it is read. Equal results give equal bytes.
+ * Writes {@code report.html}, a single file with a run's data, the chart library, styles and scripts. Its content
+ * security policy lists the scripts by hash and forbids all requests, so the page works offline and cannot reveal that
+ * it was opened. Equal results give identical bytes.
  */
 public final class HtmlReport {
-    /** The file's name in the folder of a run. */
+    /** Name of the report in a results folder. */
     public static final String FILE = "report.html";
 
     private static final String LIBRARY = "/META-INF/resources/webjars/echarts/5.5.0/echarts.min.js";
@@ -31,10 +31,10 @@ public final class HtmlReport {
     private HtmlReport() {}
 
     /**
-     * Writes the report of the run in a folder, into that folder.
+     * Writes the report into a results folder.
      *
      * @return the file written
-     * @throws egoist.sim.report.results.InvalidResultsException if the folder holds no run or its files are not as they should be
+     * @throws egoist.sim.report.results.InvalidResultsException if the folder has no results or invalid ones
      * @throws IOException if the report cannot be written
      */
     public static Path write(Path directory) throws IOException {
@@ -43,7 +43,7 @@ public final class HtmlReport {
         return file;
     }
 
-    /** The page. */
+    /** Returns the HTML of the report. */
     public static String of(ResultFolder folder) {
         String library = resource(LIBRARY);
         StringBuilder script = new StringBuilder();
@@ -71,7 +71,10 @@ public final class HtmlReport {
         return matcher.appendTail(page).toString();
     }
 
-    /** Keeps a text from ending the script element it stands in; {@code <\/} means the same in JSON and in script strings. */
+    /**
+     * Escapes text so that it cannot end its script element. The escapes do not change the meaning of JSON or
+     * JavaScript strings.
+     */
     private static String insideScript(String text) {
         return text.replace("</", "<\\/").replace("<!--", "<\\u0021--");
     }
@@ -89,7 +92,7 @@ public final class HtmlReport {
         }
     }
 
-    /** A text that ships with the program, by its path or its name in this package; line ends as in its source. */
+    /** Reads a bundled text resource, by absolute path or by its name in this package, with LF line endings. */
     private static String resource(String name) {
         try (InputStream in = HtmlReport.class.getResourceAsStream(name)) {
             if (in == null) {

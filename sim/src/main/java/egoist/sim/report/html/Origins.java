@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** Where the results of a run are from, by its manifest: the data it was played on and the command that gives it again. */
+/** Extracts a run's provenance from its manifest: the input data, and the command that reproduces the run. */
 final class Origins {
-    /** The launcher of a checkout, or else an installed one. */
+    /** Shell expression for the launcher: {@code ./egoist} in a checkout, otherwise the installed command. */
     private static final String EGOIST = "$(command -v ./egoist || echo egoist)";
 
     private Origins() {}
 
-    /** A row for each data file; of a generated network one with its models. */
+    /** Returns one table row for each data file, or a single row that describes a generated network. */
     static List<Map<String, Object>> data(JsonNode manifest, int peers) {
         List<Map<String, Object>> rows = new ArrayList<>();
         for (JsonNode file : manifest.path("data")) {
@@ -61,8 +61,9 @@ final class Origins {
     }
 
     /**
-     * What a shell needs to run the scenario again from the folder where it was started, the scenario's text included. Where that names
-     * files it is put beside the scenario it was, so that their paths are right.
+     * Returns shell commands that repeat the run from the folder where it was started. They contain the scenario's
+     * text. If the scenario refers to files, they write the text next to the original scenario, so that relative paths
+     * still resolve.
      */
     static String command(JsonNode manifest, Path results) {
         String scenario = manifest.path("scenario").asString("");
@@ -102,7 +103,10 @@ final class Origins {
         return path.startsWith("~/") ? "~/" + quoted(path.substring(2)) : quoted(path);
     }
 
-    /** Whether data or programs were used that {@code --set} did not bring. Shipped scenarios may lie where nobody can write. */
+    /**
+     * Returns whether the scenario itself, and not only {@code --set}, refers to data files or programs. Otherwise no
+     * copy is written, because bundled scenarios may be in a read-only folder.
+     */
     private static boolean namesFiles(JsonNode manifest) {
         List<String> names = new ArrayList<>();
         manifest.path("data_sha256").propertyNames().forEach(file -> names.add(name(file)));

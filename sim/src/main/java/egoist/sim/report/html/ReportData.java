@@ -23,11 +23,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** The data of the page, as maps and lists that become JSON. Equal runs give equal data. */
+/** Builds the data of the HTML report as maps and lists, ready for JSON. Equal results give equal data. */
 final class ReportData {
     private static final MathContext SIX_DIGITS = new MathContext(6, RoundingMode.HALF_EVEN);
 
-    /** Of how many fields the page has maps; some thirty bytes each, twice: ratio and cost. */
+    /** Maximum number of heat map cells in the page. Each takes about 30 bytes for the ratio and 30 for the cost. */
     private static final long MOST_FIELDS = 20_000;
 
     private ReportData() {}
@@ -101,7 +101,7 @@ final class ReportData {
         return map;
     }
 
-    /** Of each metric, of each column. */
+    /** Returns the number of decimals to show, by metric and column. */
     private static Map<String, Map<String, Integer>> decimals(List<Summary.Row> summary) {
         Map<String, Map<String, Integer>> decimals = new LinkedHashMap<>();
         Figures.groups(summary, Summary.Row::metric).forEach((metric, rows) -> {
@@ -177,7 +177,7 @@ final class ReportData {
         return map;
     }
 
-    /** Maps over every two dimensions of the run, the first two first, as long as they do not bloat the page. */
+    /** Returns heat maps for each pair of dimensions, starting with the first two, until the size limit is reached. */
     private static List<Map<String, Object>> maps(List<Summary.Row> summary) {
         List<String> dimensions = SweepMap.dimensions(summary);
         List<Map<String, Object>> maps = new ArrayList<>();
@@ -225,7 +225,7 @@ final class ReportData {
         return list;
     }
 
-    /** Six significant digits, null for NaN. */
+    /** Rounds to six significant digits. Returns null for NaN and infinity. */
     static @Nullable BigDecimal number(double value) {
         if (Double.isNaN(value) || Double.isInfinite(value)) {
             return null;

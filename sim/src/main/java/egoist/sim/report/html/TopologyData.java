@@ -19,14 +19,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The links of one replication per policy and setting, as the changes from epoch to epoch, and where the peers sit. Where the
- * rewirings of a cell are not known its final links are given. Full meshes are not drawn: every pair is linked.
+ * The data for the report's topology view: the peers' positions and, for one seed of each policy and setting, the link
+ * changes of each epoch. If no rewirings were recorded, the final links are given instead. Full meshes are omitted.
  *
- * @param omitted a sentence on omitted links, or empty
+ * @param omitted a note for the reader if links were omitted to limit the page's size; otherwise empty
  */
 record TopologyData(
         List<Map<String, Object>> worlds, List<Map<String, Object>> runs, String omitted, boolean needsLand) {
-    /** Links in the page, over all runs and epochs; about ten bytes each. */
+    /** Maximum number of links in the page, over all runs and epochs. Each takes about ten bytes. */
     private static final int MOST_LINKS = 250_000;
 
     static TopologyData of(ResultFolder folder) {
@@ -69,7 +69,7 @@ record TopologyData(
         return run;
     }
 
-    /** The text of the time of each epoch from 0 to the last in the log. */
+    /** Returns the formatted virtual time of each epoch, from epoch 0 to the last one in the log. */
     private static List<String> times(List<RewiringRow> log) {
         Map<Integer, String> known = new TreeMap<>();
         for (RewiringRow row : log) {
@@ -86,8 +86,8 @@ record TopologyData(
     }
 
     /**
-     * Epoch, peer, first letter of the cause, cost and targets lost before and after, links after; then the other way of these, where
-     * they are used both ways.
+     * Encodes a rewiring as a list: epoch, peer, first character of the cause, cost before and after, unreachable
+     * peers before and after, the new links, and their reverse directions if links are two-way.
      */
     private static List<@Nullable Object> entry(RewiringRow row) {
         List<@Nullable Object> entry = new ArrayList<>();

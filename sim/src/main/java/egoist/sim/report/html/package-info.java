@@ -1,6 +1,10 @@
 /**
- * {@code report.html}: one page that shows a run to people and reaches for nothing outside itself. Start at
- * {@link egoist.sim.report.html.HtmlReport}; the page's own scripts are resources beside this package.
+ * Writes {@code report.html}, a self-contained interactive page about a run. Start at
+ * {@link egoist.sim.report.html.HtmlReport}, which assembles the page from the scripts and styles in this package's
+ * resources. {@code ReportData} builds the page's JSON, with {@code TopologyData} for links and {@code Origins} for
+ * provenance.
+ *
+ * <p>The page makes no network requests, users' text in it is escaped, and equal results give identical bytes.
  */
 @NullMarked
 package egoist.sim.report.html;

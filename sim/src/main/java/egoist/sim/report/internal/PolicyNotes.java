@@ -16,14 +16,17 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Where the policies of a scenario do not compete on equal terms, or are not quite what their names suggest. */
+/**
+ * Writes notes on a scenario's policies where they do not compete on equal terms or differ from what their names
+ * suggest.
+ */
 public final class PolicyNotes {
     private static final Set<String> RIVALS =
             RivalPolicies.addTo(new Registry<>("policy")).names();
 
     private PolicyNotes() {}
 
-    /** The notes for all points of a sweep, each once. */
+    /** Returns the notes for all points of a sweep, without duplicates. */
     public static List<String> of(Sweep sweep) {
         return sweep.scenarios().values().stream()
                 .filter(scenario -> !scenario.floods())
@@ -63,7 +66,7 @@ public final class PolicyNotes {
         return policy.made().linkUse() == WiringPolicy.LinkUse.ONE_WAY && knowledge(policy) != Knowledge.MESH;
     }
 
-    /** A user's own policy is given the whole problem. */
+    /** Returns the information that a policy decides with. A user's own policy receives the full link state. */
     private static Knowledge knowledge(Scenario.Chosen<WiringPolicy> policy) {
         boolean onlyRandom = policy.name().equals("close-random")
                 && String.valueOf(policy.selection().values().get("close")).matches("0(\\.0*)?");

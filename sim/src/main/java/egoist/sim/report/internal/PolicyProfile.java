@@ -4,14 +4,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a reader needs to judge a comparison with a built-in policy.
+ * The background that a reader needs to judge a comparison with a built-in policy.
  *
- * @param source the publication or program that the rule comes from
- * @param knows what a peer uses to decide
+ * @param source the publication or program that the policy comes from
+ * @param knows the information that a peer decides with
  * @param differences how this implementation differs from the source
  */
 public record PolicyProfile(String source, Knowledge knows, String differences) {
-    /** What a peer uses to decide. */
+    /** The information that a peer uses to choose its links. */
     public enum Knowledge {
         MEMBERS("only the list of members"),
         SAMPLED_COSTS("its own link costs to a few peers at a time"),
@@ -187,7 +187,7 @@ public record PolicyProfile(String source, Knowledge knows, String differences) 
         return Map.entry(name, new PolicyProfile(source, knows, differences));
     }
 
-    /** The profile of a built-in policy; empty for any other name. */
+    /** Returns the profile of a built-in policy, or empty for any other name. */
     public static Optional<PolicyProfile> of(String policy) {
         return Optional.ofNullable(PROFILES.get(policy));
     }

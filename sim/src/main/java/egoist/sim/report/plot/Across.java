@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The axis along the bottom of a chart.
+ * The x axis of a chart.
  *
- * @param byPowers whether equal distances are equal ratios
- * @param marks names of places on it
+ * @param byPowers whether the scale is logarithmic
+ * @param marks tick labels by x value
  */
 record Across(double from, double to, boolean byPowers, Map<Double, String> marks) {
-    /** How much wider the range of a number of peers must be for an axis by powers. */
+    /** Ratio of the largest to the smallest number of peers from which the axis is logarithmic. */
     private static final double WIDE = 20;
 
-    /** Whole numbers that all have a mark. */
+    /** Largest range of integers in which every integer gets a tick. */
     private static final int FEW = 10;
 
     private static final double[] OF_TEN = {1, 2, 5};
 
-    /** Between two values, as far as the figure's places have no names. */
+    /** Returns an axis for the chart's categories or, if x is numeric, for the given range. */
     static Across of(Figure figure, double least, double most) {
         List<String> names = figure.categories();
         if (!names.isEmpty()) {
@@ -52,7 +52,10 @@ record Across(double from, double to, boolean byPowers, Map<Double, String> mark
         return new Across(least - room, most + room, false, marks);
     }
 
-    /** From zero, whatever the shortest path, so that lengths can be compared. */
+    /**
+     * Returns the axis of a distribution. It starts at zero, so that distances along it are proportional to the
+     * values.
+     */
     private static Across paths(double most) {
         Ruler ruler = Ruler.between(0, most);
         Map<Double, String> marks = new LinkedHashMap<>();
@@ -74,7 +77,7 @@ record Across(double from, double to, boolean byPowers, Map<Double, String> mark
         return new Across(from, to, true, marks);
     }
 
-    /** 0 at its beginning, 1 at its end. */
+    /** Returns the position of a value on the axis, from 0 at the left end to 1 at the right. */
     double share(double x) {
         return byPowers ? Math.log(x / from) / Math.log(to / from) : to > from ? (x - from) / (to - from) : 0.5;
     }

@@ -12,7 +12,7 @@ import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
 import java.util.Map;
 
-/** Where the values of a chart are in its picture, and the axes that tell so. */
+/** Maps a chart's values to pixels, and draws its axes and grid. */
 final class Axes {
     private static final Color GRID = new Color(0xd5dae0);
     private static final int LETTERS = 12;
@@ -24,7 +24,7 @@ final class Axes {
     private final boolean turned;
     private final Rectangle2D.Double area;
 
-    /** Fills a picture or a part of it from {@code top} on. */
+    /** Lays out the axes in an area of the given size, starting {@code top} pixels below its upper edge. */
     Axes(Across across, Ruler up, int top, int width, int height) {
         this.across = across;
         this.up = up;
@@ -47,7 +47,7 @@ final class Axes {
         return widest;
     }
 
-    /** Without the dust of adding up steps. */
+    /** Formats a tick value, removing the rounding error from adding up steps. */
     private static String text(double value, Ruler up) {
         return Numbers.text(Math.rint(value / up.step() * 1000) / 1000 * up.step());
     }
@@ -64,7 +64,7 @@ final class Axes {
         return area.y + area.height * (1 - (value - up.from()) / (up.to() - up.from()));
     }
 
-    /** Marks, names and lines, behind what is drawn. */
+    /** Draws the grid, axes, ticks and labels. Call this before drawing the data. */
     void paint(Graphics2D graphics, Figure.Words words) {
         double foot = area.y + area.height;
         graphics.setStroke(new BasicStroke(1f));
@@ -119,7 +119,7 @@ final class Axes {
         graphics.setTransform(before);
     }
 
-    /** A zigzag at the foot of an axis that does not begin at zero. */
+    /** Draws a zigzag at the bottom of a y axis that does not start at zero. */
     private void paintBreak(Graphics2D graphics, double foot) {
         graphics.setColor(Color.WHITE);
         graphics.fill(new Rectangle2D.Double(area.x - 2, foot - 18, 4, 12));

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Stacked bars.
+ * Draws a chart of stacked bars.
  *
- * @param layers names of the layers of all such drawings of a run, so that each has one colour in all of them
+ * @param layers names of the layers in all bar charts of the run, so that a layer has the same colour in each
  */
 record BarDrawing(Figure figure, List<String> layers) implements Drawing {
-    /** Dark and light ones in turn, so that neighbours differ without colour too. */
+    /** Colours of the layers, alternately dark and light so that adjacent layers also differ in greyscale. */
     private static final Color[] COLORS = {
         new Color(0x2f86c9), new Color(0xf2b48a), new Color(0x00785a), new Color(0xdcb6dc),
         new Color(0x8a6200), new Color(0xa8dbe4), new Color(0x5e4526), new Color(0xc3c8cd)
     };
 
-    /** Of each colour: those that are alike in grey differ by their lines. */
+    /** Hatch pattern for each colour, which distinguishes colours that look alike in greyscale. */
     private static final Hatch[] HATCHES = {
         Hatch.NONE, Hatch.NONE, Hatch.RISING, Hatch.FALLING, Hatch.LEVEL, Hatch.UPRIGHT, Hatch.NONE, Hatch.RISING
     };

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Curves with their intervals, in the colours, dashes and markers of the report.
+ * Draws curves with their confidence intervals, in the styles of the HTML report.
  *
- * @param styles of all policies of the run
- * @param focus the policy of the panel, with the others in grey; empty to draw all alike
+ * @param styles style of each policy of the run
+ * @param focus the policy to highlight, with the others in grey; empty to draw all in colour
  */
 record CurveDrawing(Figure figure, Map<String, PolicyStyle> styles, String focus) implements Drawing {
     private static final int MOST_MARKERS = 15;
@@ -135,7 +135,10 @@ record CurveDrawing(Figure figure, Map<String, PolicyStyle> styles, String focus
         return figure.isDistribution() || (figure.categories().isEmpty() && series.x().length > MOST_MARKERS);
     }
 
-    /** Returns whether a point has a marker and an error bar. Dense curves have a few each, and take turns. */
+    /**
+     * Returns whether a point gets a marker and an error bar. Dense curves mark only a few points, staggered between
+     * curves.
+     */
     private boolean isMarked(Figure.Series series, int point) {
         int step = (series.x().length + 5) / 6;
         int turn = (2 * figure.series().indexOf(series) + 1)
@@ -177,7 +180,10 @@ record CurveDrawing(Figure figure, Map<String, PolicyStyle> styles, String focus
         }
     }
 
-    /** Draws a band along a curve, or error bars if these are asked for or there is only one point. */
+    /**
+     * Draws a curve's confidence intervals as a band, or as error bars if {@code bars} is set or there is only one
+     * point.
+     */
     private void paintIntervals(Graphics2D graphics, Axes axes, Figure.Series series, boolean bars) {
         List<double[]> edges = new ArrayList<>();
         for (int i = 0; i < series.x().length; i++) {

@@ -5,44 +5,49 @@ import java.awt.geom.AffineTransform;
 import java.util.List;
 import java.util.Map;
 
-/** One thing of a run that can be drawn, by itself or as a panel beside others of its kind. */
+/** A chart, heat map or topology that can be drawn alone or as one of several panels. */
 interface Drawing {
-    /** What kind it is of, for example {@code cost-k}: with {@link #at} the name of its file. */
+    /**
+     * Returns the type of the drawing, such as {@code cost-k}. Together with {@link #at} it determines the file name.
+     */
     String id();
 
-    /** Its title, without its setting. */
+    /** Returns the title, without the setting. */
     String title();
 
-    /** What it holds for: {@code metric}, {@code n}, {@code k}, the axes of a sweep and {@code policy}, as far as they apply. */
+    /**
+     * Returns the setting shown: the values of {@code metric}, {@code n}, {@code k}, the swept settings and
+     * {@code policy}, where they apply.
+     */
     Map<String, String> at();
 
-    /** Of a drawing that shows several policies, one for each; else nothing. */
+    /** Returns one drawing per policy if this drawing shows several; otherwise an empty list. */
     default List<Drawing> byPolicy() {
         return List.of();
     }
 
-    /** What its own numbers need. */
+    /** Returns the range of values that this drawing needs. */
     Scale scale();
 
-    /** What its key explains, if that is names with looks. */
+    /** Returns the entries of the legend, or an empty list if the drawing has none or draws its own. */
     default List<Key.Entry> key() {
         return List.of();
     }
 
-    /** How much room {@link #paintKey} needs. */
+    /** Returns the height in pixels that {@link #paintKey} needs. */
     default int keyHeight(int width) {
         return Key.height(key(), width);
     }
 
-    /** Draws the key of panels on one scale. */
+    /** Draws the legend for panels that share a scale. */
     default void paintKey(Graphics2D graphics, int width, Scale shared) {
         Key.paint(graphics, key(), width);
     }
 
-    /** Draws it without title and key, on a scale that other panels share. */
+    /** Draws the content without title and legend, on a scale that other panels may share. */
     void paintPanel(Graphics2D graphics, int width, int height, Scale shared);
 
-    /** Draws it with everything a reader needs; without a title if that is empty. */
+    /** Draws the title (unless it is empty), the legend and the content. */
     default void paint(Graphics2D graphics, String title, int width, int height) {
         AffineTransform before = graphics.getTransform();
         int top = title.isEmpty() ? 4 : Key.TITLE;

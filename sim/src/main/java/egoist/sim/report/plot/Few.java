@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Of all drawings of a run one of each main kind and metric: in the setting that the report shows first, and of those that show one policy
- * that of best response, or else of the best.
+ * Selects one drawing of each main type and metric, in the setting that the HTML report shows first. Among drawings of
+ * a single policy, it selects that of best response or, failing that, of the best policy.
  */
 final class Few {
-    /** As in the report: where k varies, this one if it is among them. */
+    /** The value of k to select if the run has it, as the HTML report does. */
     private static final String USUAL_DEGREE = "3";
 
     private static final Set<String> DETAILS =
@@ -36,7 +36,7 @@ final class Few {
         first.put("policy", best || rows.isEmpty() ? "best-response" : best(rows));
     }
 
-    /** The best policy in the first setting that keeps to its k links; the first where all are meshes. */
+    /** Returns the best policy of the first setting, ignoring mesh policies unless there are no others. */
     private static String best(List<Summary.Row> rows) {
         Summary.Row start = rows.get(0);
         double sign = Treatment.widerIsBetter(start.metric()) ? -1 : 1;
@@ -66,7 +66,10 @@ final class Few {
         return few;
     }
 
-    /** Best response's ratio to itself says nothing. */
+    /**
+     * Returns whether a drawing shows the default setting. A heat map of ratios qualifies unless it compares best
+     * response with itself.
+     */
     private boolean isUsual(Drawing drawing) {
         if (drawing.id().startsWith("sweep-ratio")) {
             return !"best-response".equals(drawing.at().get("policy"));

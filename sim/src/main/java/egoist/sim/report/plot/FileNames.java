@@ -4,9 +4,12 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** Makes distinct names for the files of one folder from labels in any script. They are ASCII, so that they work in any locale. */
+/**
+ * Makes distinct names for the files of one folder from labels in any alphabet. The names are ASCII, so that they work
+ * in any locale.
+ */
 final class FileNames {
-    /** Leaves room for a suffix within the 255 bytes that file systems allow. */
+    /** Maximum length of a name. Leaves room for a suffix within the 255 bytes that file systems allow. */
     private static final int MAX_LENGTH = 230;
 
     private final Set<String> taken = new HashSet<>();

@@ -19,14 +19,18 @@ import org.jgrapht.nio.DefaultAttribute;
 import org.jgrapht.nio.graphml.GraphMLExporter;
 import org.jgrapht.nio.graphml.GraphMLExporter.AttributeCategory;
 
-/** Writes overlays as GraphML. Nodes have their numbers as ids, and their places; links have their costs. */
+/** Writes overlays as GraphML. Nodes carry their peer ids and locations, and edges carry their costs. */
 final class GraphFiles {
-    /** A link is itself: two of the same cost are not one. */
+    /** A directed edge. It includes its source, so that equal links from different peers remain distinct. */
     private record Edge(int from, Link link) {}
 
     private GraphFiles() {}
 
-    /** @param epoch after which the links are taken; {@link PlotFiles.Choice#END} for those at the end */
+    /**
+     * Writes one file per topology and returns the files.
+     *
+     * @param epoch the epoch whose links are written, or {@link PlotFiles.Choice#END} for the final links
+     */
     static List<Path> write(List<Topology> topologies, Path directory, int epoch) throws IOException {
         Files.createDirectories(directory);
         List<Path> files = new ArrayList<>();
@@ -47,7 +51,7 @@ final class GraphFiles {
         return files;
     }
 
-    /** One that is used both ways is two. */
+    /** Builds a directed graph, in which a two-way link is two edges. */
     private static Graph<Integer, Edge> graph(int peers, Map<Integer, List<Link>> links) {
         Graph<Integer, Edge> graph = new SimpleDirectedGraph<>(Edge.class);
         for (int peer = 0; peer < peers; peer++) {

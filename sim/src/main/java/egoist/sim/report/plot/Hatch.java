@@ -7,7 +7,7 @@ import java.awt.Shape;
 import java.awt.geom.Line2D;
 import java.awt.geom.Rectangle2D;
 
-/** Lines over an area, which tell it from others of the same tone in grey print. */
+/** A pattern of lines that distinguishes areas of similar brightness in greyscale print. */
 enum Hatch {
     NONE(0, 0),
     RISING(1, -1),
@@ -27,7 +27,7 @@ enum Hatch {
         this.down = down;
     }
 
-    /** Fills an area with a colour and these lines. */
+    /** Fills an area with a colour and this pattern. */
     void fill(Graphics2D graphics, Rectangle2D area, Color color) {
         graphics.setColor(color);
         graphics.fill(area);

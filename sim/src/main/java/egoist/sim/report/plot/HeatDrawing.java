@@ -11,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The fields of one policy on a heat map, in the colours of the report; maps of one sweep share their scale. */
+/**
+ * Draws one policy's heat map in the colours of the HTML report. The heat maps of all policies share a colour scale.
+ */
 record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
     private static final Color[] COLORS = {
         new Color(0xfde725),
@@ -29,7 +31,7 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
     private static final int STEPS = 75;
     private static final int STEP_PIXELS = 2;
 
-    /** From which share of the range of values on a field counts as dark. */
+    /** Position on the colour scale, from 0 to 1, from which a cell is dark enough to need white text. */
     private static final double DARK = 0.55;
 
     @Override
@@ -51,7 +53,7 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
         return at;
     }
 
-    /** Of all policies, so that their pictures can be held side by side. */
+    /** Returns the range of the values of all policies, so that their heat maps are comparable. */
     @Override
     public Scale scale() {
         return Scale.of(
@@ -107,7 +109,7 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
         graphics.setTransform(before);
     }
 
-    /** Every so many of the names that they keep apart. */
+    /** Returns every n-th label by index, with n large enough that the labels do not overlap. */
     private static Map<Integer, String> every(List<String> names, double width, double needed) {
         Map<Integer, String> kept = new LinkedHashMap<>();
         int step = Math.max(1, (int) Math.ceil(needed / width));
@@ -117,7 +119,7 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
         return kept;
     }
 
-    /** A bar of all colours between the least and the largest value. */
+    /** Draws the colour bar, labelled with the smallest and the largest value. */
     @Override
     public void paintKey(Graphics2D graphics, int width, Scale shared) {
         int bar = STEPS * STEP_PIXELS;
@@ -147,7 +149,7 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
         return (int) Math.round(low + part * (high - low));
     }
 
-    /** Three significant digits. */
+    /** Formats a value with three significant digits. */
     private static String text(double value) {
         return Double.isFinite(value)
                 ? new BigDecimal(value).round(new MathContext(3)).toPlainString()

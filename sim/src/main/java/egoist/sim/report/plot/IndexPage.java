@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A page with all pictures of a folder, where they are too many to look through by their names. */
+/** Writes an HTML gallery of a folder's images, for when there are too many to browse by name. */
 final class IndexPage {
     static final String FILE = "index.html";
 

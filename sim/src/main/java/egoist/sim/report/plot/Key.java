@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Titles of pictures, and the strip that explains their colours, dashes and markers. */
+/** Draws chart titles and the legend that explains colours, dashes and markers. */
 final class Key {
     static final int TITLE = 30;
     static final int ROW = 19;
@@ -22,7 +22,7 @@ final class Key {
     private static final int GAP = 16;
     private static final int LETTERS = 12;
 
-    /** A name and its look; {@code stroke} and {@code marker} are null for an area. */
+    /** One entry of a legend. {@code stroke} and {@code marker} are null for a filled area. */
     record Entry(
             String name,
             Color color,
@@ -46,7 +46,7 @@ final class Key {
         return style == null ? PolicyStyle.of(policy, List.copyOf(styles.keySet())) : style;
     }
 
-    /** A policy with all that its curves have. */
+    /** Returns the legend entry of a policy, with its colour, dash pattern and marker. */
     static Entry entry(String policy, PolicyStyle style) {
         return new Entry(policy, Color.decode(style.color()), stroke(style), style.marker());
     }
@@ -60,7 +60,7 @@ final class Key {
                 style.width(), BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 1f, dash.length == 0 ? null : dash, 0f);
     }
 
-    /** A title of a picture or a panel, into a strip {@link #TITLE} high. */
+    /** Draws the title of an image or panel in a strip that is {@link #TITLE} pixels high. */
     static void title(Graphics2D graphics, String title, int width) {
         graphics.setColor(INK);
         Letters.center(graphics, title, 15, width / 2.0, 20, width - 10);
@@ -70,7 +70,7 @@ final class Key {
         return ROW * rows(entries, width).size() + 4;
     }
 
-    /** The entries in as many rows as they need. */
+    /** Draws the legend, wrapping its entries into as many rows as needed. */
     static void paint(Graphics2D graphics, List<Entry> entries, int width) {
         double middle = ROW / 2.0;
         for (List<Entry> row : rows(entries, width)) {

@@ -20,11 +20,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The summary of a run as a table for LaTeX, which needs no package for it. */
+/** Formats the summary of a run as a LaTeX table that needs no packages. */
 public final class LatexTable {
     private LatexTable() {}
 
-    /** One row for each policy and setting; what does not vary is in no column. */
+    /** Returns the table, with one row per policy and setting. Settings that do not vary get no column. */
     public static String of(ResultFolder folder) {
         List<Summary.Row> rows = folder.summary();
         Map<Treatment, Standing> standings = new HashMap<>(Standing.of(folder));

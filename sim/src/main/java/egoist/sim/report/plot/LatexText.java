@@ -11,7 +11,10 @@ import java.util.Map;
  * Chinese ones, appear as their code points: {@code <U+4E2D>}.
  */
 final class LatexText {
-    /** Commands for the Greek letters from alpha to omega; Latin letters stand for those without one. */
+    /**
+     * LaTeX commands for the Greek letters from alpha to omega. Letters without a command use the Latin letter of the
+     * same shape.
+     */
     private static final List<String> GREEK = List.of(
             ("\\alpha \\beta \\gamma \\delta \\epsilon \\zeta \\eta \\theta \\iota \\kappa \\lambda \\mu \\nu \\xi o"
                             + " \\pi \\rho \\varsigma \\sigma \\tau \\upsilon \\phi \\chi \\psi \\omega")
@@ -22,7 +25,7 @@ final class LatexText {
                             + " \\Psi \\Omega")
                     .split(" "));
 
-    /** The combining marks from U+0300 on, as LaTeX's accent commands; a space where there is none. */
+    /** LaTeX's accent command for each combining mark from U+0300 on; a space if there is none. */
     private static final String ACCENTS = "`'^~= u.\" rHv";
 
     private static final char CEDILLA = 0x327;
@@ -57,7 +60,7 @@ final class LatexText {
     static String of(String text) {
         StringBuilder escaped = new StringBuilder();
         Normalizer.normalize(text, Normalizer.Form.NFC).codePoints().forEach(each -> escaped.append(character(each)));
-        // At the start of a row, the line break before it would take these for its arguments.
+        // At the start of a row, LaTeX would read [ or * as an argument of the preceding line break.
         String guard =
                 text.stripLeading().startsWith("[") || text.stripLeading().startsWith("*") ? "{}" : "";
         return guard + escaped.toString().replaceAll("-(?=-)", "-{}");

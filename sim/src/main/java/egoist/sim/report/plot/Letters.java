@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.util.Properties;
 
 /**
- * The font of all pictures: one that comes with the program, so that they are the same on every machine and PDF files can carry it.
- * Texts with characters it lacks are in a font of the machine.
+ * Measures and draws text in a bundled font, so that images are the same on every machine and PDF files can embed the
+ * font. Text with characters that the font lacks uses a system font.
  */
 final class Letters {
     private static final String FILE = "/org/apache/pdfbox/resources/ttf/LiberationSans-Regular.ttf";
@@ -22,7 +22,7 @@ final class Letters {
 
     private Letters() {}
 
-    /** The file of the font. */
+    /** Opens the bundled font file. */
     static InputStream open() {
         InputStream file = Letters.class.getResourceAsStream(FILE);
         if (file == null) {
@@ -51,7 +51,7 @@ final class Letters {
         }
     }
 
-    /** A class of its own, so that a failure to load the font can be caught. */
+    /** Holds the font in a separate class, so that a failure to load it can be caught. */
     private static final class Bundled {
         static final Font FONT = read();
 
@@ -74,7 +74,9 @@ final class Letters {
             }
         }
 
-        /** Java's font system does not start unless it finds a font on the machine, or a configuration that names one. */
+        /**
+         * Registers the bundled font as the only system font. Java's font system does not start without at least one.
+         */
         private static void configureAsOnlyFont() throws IOException {
             Path font = Files.createTempFile("egoist-font", ".ttf");
             Path configuration = Files.createTempFile("egoist-font", ".properties");
@@ -110,7 +112,7 @@ final class Letters {
         return font(text, size).getStringBounds(text, CONTEXT).getWidth();
     }
 
-    /** Writes a text from x on, its foot at y. */
+    /** Draws text that starts at x, with its baseline at y. */
     static void write(Graphics2D graphics, String text, int size, double x, double y) {
         if (!text.isEmpty()) {
             graphics.setFont(font(text, size));
@@ -118,12 +120,12 @@ final class Letters {
         }
     }
 
-    /** The same up to x. */
+    /** Draws text that ends at x, with its baseline at y. */
     static void writeTo(Graphics2D graphics, String text, int size, double x, double y) {
         write(graphics, text, size, x - width(text, size), y);
     }
 
-    /** As much of a text as there is room for. */
+    /** Returns the text, shortened with an ellipsis if it is wider than {@code room} pixels. */
     static String fitting(String text, int size, double room) {
         String shown = text;
         while (shown.length() > 1 && width(shown, size) > room) {
@@ -132,7 +134,7 @@ final class Letters {
         return shown;
     }
 
-    /** Around x; cut to {@code room} where it is longer. */
+    /** Draws text centred on x, shortened if it is wider than {@code room} pixels. */
     static void center(Graphics2D graphics, String text, int size, double x, double y, double room) {
         String shown = fitting(text, size, room);
         write(graphics, shown, size, x - width(shown, size) / 2, y);

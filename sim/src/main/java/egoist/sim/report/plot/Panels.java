@@ -6,9 +6,10 @@ import java.awt.geom.AffineTransform;
 import java.util.List;
 
 /**
- * Drawings of one kind side by side, one for each value of a dimension, on one scale and with one key.
+ * An image with a grid of drawings of one type, one for each value of a dimension. The drawings share a scale and a
+ * legend.
  *
- * @param by the dimension, for example {@code policy} or an axis of a sweep
+ * @param by the dimension, such as {@code policy} or a swept setting
  */
 record Panels(String title, String by, List<Drawing> drawings, Size size) implements Picture {
     private static final int PANEL_WIDTH = 420;

@@ -15,7 +15,7 @@ import org.apache.pdfbox.pdmodel.font.PDType0Font;
 import org.apache.pdfbox.util.Matrix;
 import org.jspecify.annotations.Nullable;
 
-/** A picture as a PDF file of one page: vectors, and text that can be searched, in a font the file carries. */
+/** Writes an image as a one-page PDF file with vector graphics, searchable text and an embedded font. */
 final class PdfFile {
     private PdfFile() {}
 
@@ -29,7 +29,7 @@ final class PdfFile {
             document.addPage(page);
             PdfBoxGraphics2D graphics = new PdfBoxGraphics2D(document, picture.width(), picture.height());
             graphics.setFontTextDrawer(new PdfBoxGraphics2DFontTextDrawer() {
-                /** Text in a font of the machine is drawn as shapes. */
+                /** Returns null for system fonts, so that their text is drawn as outlines. */
                 @Override
                 protected @Nullable PDFont mapFont(Font asked, IFontTextDrawerEnv environment) {
                     return Letters.isOurs(asked) ? font : null;

@@ -9,16 +9,16 @@ import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The names of measured nodes beside their peers, as far as there is room for them. */
+/** Labels the peers of a topology with the names of their locations, where there is room. */
 final class PeerNames {
-    /** Around the circle, more names than that would cover each other. */
+    /** Maximum number of labels around the circle. More would overlap. */
     private static final int MOST_AROUND = 110;
 
     private static final int LONGEST = 16;
     private static final int LETTERS = 9;
     private static final int GAP = 6;
     private static final int DOT = 3;
-    /** Behind names, so that links under them do not hide them. */
+    /** Translucent background of a label, which keeps it legible over links. */
     private static final Color VEIL = new Color(255, 255, 255, 190);
 
     private final World world;
@@ -27,7 +27,7 @@ final class PeerNames {
         this.world = world;
     }
 
-    /** Whether names stand around the circle, which takes room. */
+    /** Returns whether labels are drawn around the circle, which then needs a wider margin. */
     boolean around() {
         return world.kind() == World.Kind.CIRCLE
                 && world.peers() <= MOST_AROUND
@@ -35,9 +35,9 @@ final class PeerNames {
     }
 
     /**
-     * Writes the names inside a picture of that size.
+     * Draws the labels within an image of the given size.
      *
-     * @param places of the peers, in pixels
+     * @param places positions of the peers, in pixels
      */
     void paint(Graphics2D graphics, List<Point2D.Double> places, int width, int height) {
         if (around()) {
@@ -55,7 +55,7 @@ final class PeerNames {
         return name.length() <= LONGEST ? name : name.substring(0, LONGEST - 1) + "\u2026";
     }
 
-    /** Along the line from the middle of the circle through the peer, never upside down. */
+    /** Draws a label radially outwards from the peer, turned so that it is never upside down. */
     private void paintOutwards(Graphics2D graphics, Point2D.Double place, int peer, int width, int height) {
         AffineTransform before = graphics.getTransform();
         boolean left = 2 * peer > world.peers();
@@ -72,12 +72,18 @@ final class PeerNames {
         graphics.setTransform(before);
     }
 
-    /** How far it is to the edge of the picture, of which {@code part} of each step goes along this axis. */
+    /**
+     * Returns the distance along a ray to the image's edge on one axis. {@code part} is the component of the ray's
+     * direction on that axis.
+     */
     private static double way(double from, double part, int edge) {
         return (part > 0 ? edge - from : from) / Math.max(1e-9, Math.abs(part));
     }
 
-    /** Right of the peer, or left of it at the edge of the picture, unless another peer or name is there. */
+    /**
+     * Draws each label to the right of its peer, or to the left near the image's edge. Omits labels that would cover a
+     * peer or another label.
+     */
     private void paintBeside(Graphics2D graphics, List<Point2D.Double> places, int width) {
         List<Rectangle2D> taken = new ArrayList<>();
         places.forEach(at -> taken.add(new Rectangle2D.Double(at.x - DOT, at.y - DOT, 2 * DOT, 2 * DOT)));

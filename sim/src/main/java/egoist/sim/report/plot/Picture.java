@@ -14,21 +14,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import javax.imageio.ImageIO;
 
-/** What fills a file: something of a size in pixels that can be drawn. */
+/** An image with a size in pixels that can be saved as PNG, SVG or PDF. */
 interface Picture {
-    /** Pixels of a PNG file in a point on paper: 300 an inch. */
+    /** PNG pixels per typographic point in images for print, which gives 300 dpi. */
     double FINE = 300 / 72.0;
 
     int width();
 
     int height();
 
-    /** For what it is made. */
+    /** Returns the medium that the image is sized for. */
     Size size();
 
     void paint(Graphics2D graphics);
 
-    /** Writes it as a file of a format. */
+    /** Writes the image in the given format. */
     default void save(OutputStream out, PlotFiles.Format format) throws IOException {
         switch (format) {
             case PDF -> PdfFile.write(this, out);
@@ -50,7 +50,8 @@ interface Picture {
                 .replace(
                         "font-family:&quot;Liberation Sans&quot;",
                         "font-family:Liberation Sans,Arial,Helvetica,sans-serif");
-        text = text.replaceFirst("<svg ", "<svg font-size=\"12px\" "); // which the library leaves out as a default
+        // The SVG library omits this font size because it assumes that it is the default.
+        text = text.replaceFirst("<svg ", "<svg font-size=\"12px\" ");
         return size() == Size.SCREEN
                 ? text
                 : text.replaceFirst("height=\"[0-9.]+px\"", "height=\"" + height() * size().scale() + "pt\"")

@@ -21,18 +21,18 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Writes every figure of a run into a file of its own: {@code cost-k.delay.n50.png}. */
+/** Writes each chart of a run to its own file, such as {@code cost-k.delay.n50.png}. */
 public final class PlotFiles {
-    /** Kinds of files. */
+    /** The output file formats. */
     public enum Format {
         PNG,
         SVG,
-        /** With its font in the file. */
+        /** PDF with an embedded font. */
         PDF,
-        /** The links alone, of every replication, for programs that study graphs. */
+        /** GraphML with the links of every replication, for graph analysis tools. No charts are written. */
         GRAPHML;
 
-        /** As on the command line: {@code svg}. */
+        /** Returns the name used on the command line, such as {@code svg}. */
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
@@ -40,29 +40,30 @@ public final class PlotFiles {
     }
 
     /**
-     * What to draw.
+     * Selects what to draw.
      *
-     * @param at the points of a sweep to take; where there is no sweep there is one, without values
-     * @param dimensions the columns and the rows of the maps; empty for the first two there are
-     * @param panels the dimension whose values stand side by side in one picture; empty for a picture each
-     * @param epoch after which to draw topologies, with its new links emphasized; {@link #END} for the end of the run
-     * @param few whether to draw one figure of each kind only, where there are many for different settings
+     * @param at selects the points of the sweep; a run without a sweep has a single empty point
+     * @param dimensions the dimensions for the columns and rows of heat maps; empty for the run's first two
+     * @param panels the dimension whose values become panels of one image; empty for separate images
+     * @param epoch the epoch whose topologies are drawn, with new links emphasized; {@link #END} for the end of the
+     *     run
+     * @param few whether to draw only one chart of each type instead of one for every setting
      */
     public record Choice(
             Predicate<Point> at, List<String> dimensions, String panels, int epoch, boolean few, Size size) {
-        /** For an epoch: the end of the run. */
+        /** Value of {@code epoch} that selects the end of the run. */
         public static final int END = -1;
 
-        /** Everything, each in a picture of its own, topologies at the end. */
+        /** Selects every chart as a separate image, with the topologies at the end of the run. */
         public static final Choice ALL = new Choice(point -> true, List.of(), "", END, false, Size.SCREEN);
 
-        /** One of each kind. */
+        /** Returns the choice of one chart of each type. */
         public static Choice few(Size size) {
             return new Choice(point -> true, List.of(), "", END, true, size);
         }
     }
 
-    /** More pictures than that get a page that shows them all. */
+    /** If there are more images than this, an HTML gallery is written too. */
     private static final int MANY = 12;
 
     private record Group(String id, Map<String, String> at) {}
@@ -70,11 +71,11 @@ public final class PlotFiles {
     private PlotFiles() {}
 
     /**
-     * Draws all figures of the chosen points of a sweep, the maps over two of its dimensions and the topologies.
+     * Draws the selected charts, heat maps and topologies.
      *
-     * @param directory of the pictures; made if need be
-     * @return the files, in the order of the report; of many the last is a page that shows them all
-     * @throws IllegalArgumentException if the run does not vary the dimensions of the choice
+     * @param directory output folder, which is created if necessary
+     * @return the files, in the order of the HTML report, followed by the gallery page if there is one
+     * @throws IllegalArgumentException if the run does not vary the selected dimensions
      */
     public static List<Path> write(ResultFolder folder, Path directory, Format format, Choice choice)
             throws IOException {
@@ -113,7 +114,7 @@ public final class PlotFiles {
                 new Single(drawing.title() + " (" + Settings.told(drawing.at()) + ")", drawing, size)));
     }
 
-    /** Drawings that differ only in one dimension share a picture. */
+    /** Combines drawings that differ only in the selected dimension into images with several panels. */
     private static void panels(List<Map.Entry<String, Picture>> pictures, List<Drawing> drawings, Choice choice) {
         String by = choice.panels;
         List<Drawing> apart = by.equals("policy")

@@ -2,16 +2,16 @@ package egoist.sim.report.plot;
 
 import java.util.stream.DoubleStream;
 
-/** Between which values the axes or the colours of a picture are; pictures side by side share one. */
+/** The range of values of a drawing's axes or colours. Panels of one image share a scale. */
 record Scale(double xLeast, double xMost, double yLeast, double yMost) {
-    /** Room around the curves, as a share of their range. */
+    /** Margin around the curves, as a share of their range. */
     private static final double ROOM = 0.05;
 
-    /** For drawings without axes. */
+    /** The empty range, which is also the scale of drawings without axes. */
     static final Scale NONE = new Scale(
             Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY);
 
-    /** Of values along y only. */
+    /** Returns the scale whose y range covers the finite values, with an empty x range. */
     static Scale of(DoubleStream values) {
         Scale scale = NONE;
         for (double value : values.filter(Double::isFinite).toArray()) {
@@ -20,7 +20,7 @@ record Scale(double xLeast, double xMost, double yLeast, double yMost) {
         return scale;
     }
 
-    /** Also with a point, of which either part may be NaN. */
+    /** Returns the scale extended to include a point. A coordinate that is NaN is ignored. */
     Scale with(double x, double y) {
         return new Scale(
                 Double.isNaN(x) ? xLeast : Math.min(xLeast, x),
@@ -37,7 +37,7 @@ record Scale(double xLeast, double xMost, double yLeast, double yMost) {
                 Math.max(yMost, other.yMost));
     }
 
-    /** With room on all sides, but not below zero on either axis where all values are above. */
+    /** Returns the scale with a margin on all sides. An axis without negative values is not extended below zero. */
     Scale roomy() {
         double x = room(xLeast, xMost);
         double y = room(yLeast, yMost);
@@ -52,7 +52,7 @@ record Scale(double xLeast, double xMost, double yLeast, double yMost) {
         return most > least ? ROOM * (most - least) : 0.5;
     }
 
-    /** Where a value along y is: 0 for the least, 1 for the most. */
+    /** Returns the position of a value in the y range, from 0 at the minimum to 1 at the maximum. */
     double share(double value) {
         return yMost > yLeast ? (value - yLeast) / (yMost - yLeast) : 0;
     }

@@ -5,11 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What drawings hold for, as names with values: for titles, file names and the choice of panels. */
+/** Describes the setting of a drawing as names and values, for titles, file names and grouping into panels. */
 final class Settings {
     private Settings() {}
 
-    /** Metric, n and k where they are not on an axis, the axes of a sweep, and a policy if it is one's own. */
+    /**
+     * Returns the metric, n and k (unless they are on an axis), the swept settings, and the policy unless it is empty.
+     */
     static Map<String, String> of(Treatment.Setting setting, String policy) {
         Map<String, String> at = new LinkedHashMap<>();
         at.put("metric", setting.metric());
@@ -26,19 +28,19 @@ final class Settings {
         return at;
     }
 
-    /** {@code delay, n = 50, loss = 0.1, best-response}. */
+    /** Formats a setting for a title, such as {@code delay, n = 50, loss = 0.1, best-response}. */
     static String told(Map<String, String> at) {
         return at.entrySet().stream()
                 .map(entry -> told(entry.getKey(), entry.getValue()))
                 .collect(Collectors.joining(", "));
     }
 
-    /** {@code loss = 0.1}; metric and policy speak for themselves. */
+    /** Formats one value, such as {@code loss = 0.1}. A metric or policy is given without a name. */
     static String told(String name, String value) {
         return speaks(name) ? value : name + " = " + value;
     }
 
-    /** {@code cost-k.delay.n50.loss-0.1}: a name for a file. */
+    /** Returns a file name without extension, such as {@code cost-k.delay.n50.loss-0.1}. */
     static String fileName(String id, Map<String, String> at) {
         return at.entrySet().stream()
                 .map(entry -> switch (entry.getKey()) {

@@ -3,7 +3,7 @@ package egoist.sim.report.plot;
 import java.awt.Color;
 import java.awt.Graphics2D;
 
-/** One drawing that fills its picture. */
+/** An image that contains a single drawing. */
 record Single(String title, Drawing drawing, Size size) implements Picture {
     @Override
     public int width() {

@@ -2,13 +2,16 @@ package egoist.sim.report.plot;
 
 import java.util.Locale;
 
-/** For what a picture is made. Drawings are laid out in pixels; on paper these are smaller, so that letters have about 8 points. */
+/**
+ * The medium that an image is sized for. Drawings are laid out in pixels and scaled down for print, so that text is
+ * about 8 points high.
+ */
 public enum Size {
-    /** Slides and screens, with a title. */
+    /** For slides and screens, with a title. */
     SCREEN(900, 560, 1),
-    /** One of the two columns of a paper: 3.5 inches; its title is the caption's work. */
+    /** One column of a two-column paper, 3.5 inches wide. The title is left to the paper's caption. */
     COLUMN(430, 300, 252.0 / 430),
-    /** Both columns of a paper: 7.16 inches. */
+    /** The full width of a two-column paper, 7.16 inches. */
     PAGE(880, 400, 515.5 / 880);
 
     private final int width;
@@ -29,12 +32,12 @@ public enum Size {
         return height;
     }
 
-    /** Points of a page in a pixel of a drawing. */
+    /** Returns the number of typographic points per pixel of a drawing. */
     double scale() {
         return scale;
     }
 
-    /** As on the command line: {@code column}. */
+    /** Returns the name used on the command line, such as {@code column}. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

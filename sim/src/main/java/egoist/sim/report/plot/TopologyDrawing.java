@@ -23,12 +23,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The links of a policy at the end of an epoch: peers at their places on the earth or the model's plane, or on a circle where
- * they have none.
+ * Draws a policy's links at the end of an epoch. Peers are placed on a world map, in the model's plane or, if their
+ * locations are unknown, on a circle.
  *
- * @param told whether links new in that epoch are strong and the others light
- * @param styles of all policies of the run
- * @param land to draw under peers on the earth
+ * @param told whether to emphasize the links that are new in the epoch
+ * @param styles style of each policy of the run
+ * @param land outlines for the world map
  */
 record TopologyDrawing(Topology topology, int epoch, boolean told, Map<String, PolicyStyle> styles, Land land)
         implements Drawing {
@@ -39,10 +39,13 @@ record TopologyDrawing(Topology topology, int epoch, boolean told, Map<String, P
     private static final int LINE = 16;
     private static final int LETTERS = 12;
 
-    /** How far a link bends to its side, as a share of its length: it separates the two links of a pair. */
+    /**
+     * Sideways bend of a link, as a share of its length. The bend separates the two directions between a pair of
+     * peers.
+     */
     private static final double BEND = 0.12;
 
-    /** How coordinates come to be pixels. */
+    /** Maps the peers' coordinates to pixels. */
     private record Frame(double left, double top, double pixels) {
         Point2D.Double at(double x, double y) {
             return new Point2D.Double((x - left) * pixels, (top - y) * pixels);
@@ -85,7 +88,7 @@ record TopologyDrawing(Topology topology, int epoch, boolean told, Map<String, P
         }
     }
 
-    /** What the places mean, in as many lines as that needs. */
+    /** Returns the caption that explains positions and link directions, in one or two lines. */
     private List<String> caption(int width) {
         String places = switch (topology.world().kind()) {
             case GEO -> "peers at their places on the earth";
@@ -188,7 +191,9 @@ record TopologyDrawing(Topology topology, int epoch, boolean told, Map<String, P
         }
     }
 
-    /** All peers with some room around, in the middle; the same frame for every policy of a world. */
+    /**
+     * Returns the mapping that centres all peers with a margin. It is the same for every policy on the same network.
+     */
     private Frame frame(int width, int height) {
         List<Double> xs = topology.world().xs();
         List<Double> ys = topology.world().ys();

@@ -1,4 +1,23 @@
-/** The figures of a run as picture files for papers and slides. Start at {@link egoist.sim.report.plot.PlotFiles}. */
+/**
+ * Draws a run's charts as image files for papers and slides, and exports tables and graphs. Start at
+ * {@link egoist.sim.report.plot.PlotFiles}.
+ *
+ * <h2>Classes</h2>
+ *
+ * <ul>
+ *   <li>Content: {@code Drawing}, implemented by {@code CurveDrawing}, {@code BarDrawing}, {@code HeatDrawing} and
+ *       {@code TopologyDrawing}. {@code Few} selects the main ones.
+ *   <li>Parts of a drawing: {@code Axes}, {@code Across}, {@code Scale}, {@code Key}, {@code Hatch},
+ *       {@code PeerNames}, {@code Letters}.
+ *   <li>Images: {@code Picture}, implemented by {@code Single} and {@code Panels}, in a {@code Size}.
+ *   <li>Files: {@code PdfFile}, {@code IndexPage}, {@code GraphFiles}, and their names from {@code Settings} and
+ *       {@code FileNames}.
+ *   <li>LaTeX: {@code LatexTable}, {@code LatexText}.
+ * </ul>
+ *
+ * <p>Drawing happens on the caller's thread and needs no display. The numbers come from the package {@code figure}, so
+ * images agree with the HTML report. Every chart must remain readable in greyscale.
+ */
 @NullMarked
 package egoist.sim.report.plot;
 

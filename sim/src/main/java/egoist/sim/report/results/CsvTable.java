@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** A CSV file with a header, read row by row into records of our own. */
+/** Reads a CSV file that has a header, converting each row to a record. */
 final class CsvTable {
     private CsvTable() {}
 
     /**
-     * All rows of a file; none if it does not exist.
+     * Returns all rows of a file, or an empty list if the file does not exist.
      *
-     * @param axes columns that hold the point of the sweep
-     * @throws InvalidResultsException if it is no CSV file or {@code parse} refuses a field
+     * @param axes names of the columns that hold the point of the sweep
+     * @throws InvalidResultsException if the file is not valid CSV or {@code parse} rejects a field
      */
     static <T> List<T> read(List<String> axes, Path file, Function<Row, T> parse) {
         List<T> rows = new ArrayList<>();
@@ -43,7 +43,7 @@ final class CsvTable {
         return rows;
     }
 
-    /** One row, its fields asked for by the name of the column. */
+    /** One row of a CSV file, with access to its fields by column name. */
     static final class Row {
         private final List<String> axes;
         private final Path file;
@@ -71,19 +71,22 @@ final class CsvTable {
             }
         }
 
-        /** NaN where the field is empty: the figure does not apply. */
+        /** Returns a field as a number, or NaN if it is empty because the quantity does not apply. */
         double number(String column) {
             String text = text(column);
             return text.isEmpty() ? Double.NaN : parse(column, text);
         }
 
-        /** As {@link #number}, NaN also where an older file has no such column. */
+        /** Returns a field as a number, or NaN if it is empty or the file predates the column. */
         double numberIfAny(String column) {
             String text = line.findField(column).orElse("");
             return text.isEmpty() ? Double.NaN : parse(column, text);
         }
 
-        /** Figures by the name their column has in this file. */
+        /**
+         * Returns the values of the given quantities. The function {@code name} gives each quantity's column in this
+         * file.
+         */
         Map<ResultColumn, Double> figures(List<ResultColumn> figures, Function<ResultColumn, String> name) {
             Map<ResultColumn, Double> values = new LinkedHashMap<>();
             for (ResultColumn figure : figures) {
@@ -94,12 +97,12 @@ final class CsvTable {
             return values;
         }
 
-        /** As {@link #links}, none also where an older file has no such column. */
+        /** Parses a list of links, which is empty if the file predates the column. */
         List<Link> linksIfAny(String column) {
             return line.findField(column).isPresent() ? links(column) : List.of();
         }
 
-        /** Links as {@code rewirings.csv} writes them: {@code 3:12.5 17*:40}. */
+        /** Parses links in the notation of {@code rewirings.csv}, such as {@code 3:12.5 17*:40}. */
         List<Link> links(String column) {
             String text = text(column);
             List<Link> links = new ArrayList<>();
@@ -125,7 +128,7 @@ final class CsvTable {
             return new Treatment(text("policy"), integer("k"), integer("n"), text("metric"), point());
         }
 
-        /** Where on the axes of the sweep the row belongs. */
+        /** Returns the point of the sweep that the row belongs to. */
         Point point() {
             if (axes.isEmpty()) {
                 return Point.NONE;

@@ -1,6 +1,9 @@
 package egoist.sim.report.results;
 
-/** Files of a run that are missing or invalid; the message names the file, the line and the column. */
+/**
+ * Thrown if a run's result files are missing or invalid. The message names the file and, where known, the line and
+ * column.
+ */
 public final class InvalidResultsException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

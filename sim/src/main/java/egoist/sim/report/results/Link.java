@@ -6,16 +6,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A link of a peer at one moment.
+ * An outgoing link of a peer, as recorded in the results.
  *
- * @param cost in the metric's unit (ms, load, Mbit/s); NaN where there is none
+ * @param cost cost in the metric's unit (ms, load or Mbit/s); NaN if unknown
  */
 public record Link(int neighbour, boolean donated, double cost) {
     /**
-     * The links that each peer has: those it chose, and the other way of those that others chose and that are used both ways.
+     * Returns each peer's outgoing links: those that it chose, and the reverse direction of two-way links that other
+     * peers chose.
      *
-     * @param chosen by each peer
-     * @param back the other way of these, by the peer that chose them, at the cost of that way
+     * @param chosen the links that each peer chose
+     * @param back the two-way links that each peer chose, with the cost of their reverse direction
      */
     public static Map<Integer, List<Link>> atBothEnds(Map<Integer, List<Link>> chosen, Map<Integer, List<Link>> back) {
         Map<Integer, List<Link>> all = new LinkedHashMap<>(chosen);

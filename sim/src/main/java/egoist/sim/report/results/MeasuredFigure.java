@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** A measure of {@code measures.csv} as a figure of each run, so that runs can be compared by it. */
+/**
+ * Exposes a measure from {@code measures.csv} like a column of {@code runs.csv}, so that runs can be compared by it.
+ */
 public final class MeasuredFigure {
     private record Replication(Treatment treatment, int seed) {}
 
@@ -19,10 +21,10 @@ public final class MeasuredFigure {
     private MeasuredFigure() {}
 
     /**
-     * A folder whose runs have that measure too.
+     * Returns a view of the results in which each replication also has the given measure.
      *
-     * @param figure called as the measure; what it is of, if anything, stands behind a colon
-     * @throws InvalidResultsException naming the nearest measure, if the run has no such one
+     * @param figure a column named {@code measure}, or {@code measure:at} for a measure with an {@code at} field
+     * @throws InvalidResultsException if the run has no such measure; the message suggests the nearest name
      */
     public static ResultFolder open(ResultFolder folder, ResultColumn figure) {
         TreeSet<String> names = new TreeSet<>();
@@ -38,7 +40,7 @@ public final class MeasuredFigure {
         return new ResultFolder(folder.directory(), figures);
     }
 
-    /** The figure for a measure. */
+    /** Returns a result column that stands for the named measure. */
     public static ResultColumn named(String name, boolean moreIsBetter) {
         return new ResultColumn(
                 name,
@@ -54,7 +56,10 @@ public final class MeasuredFigure {
                 run -> Double.NaN);
     }
 
-    /** The runs with the values of those figures of the folder that are measures. */
+    /**
+     * Returns the replications with added values for those of the folder's columns that come from
+     * {@code measures.csv}.
+     */
     static List<Run> addTo(List<Run> runs, ResultFolder folder) {
         List<ResultColumn> measures = folder.figures().stream()
                 .filter(figure -> !ResultColumn.ALL.contains(figure))

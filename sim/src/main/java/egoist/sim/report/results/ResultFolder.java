@@ -18,21 +18,21 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * The folder a run left. Each file is read when it is asked for; files a run may do without give no rows.
+ * Reads the results folder of a run. Each call reads its file again, and a missing optional file gives no rows.
  *
- * @param directory holds at least {@code runs.csv}
- * @param figures to read; NaN where the files of an older run have no such column
+ * @param directory the folder, which contains at least {@code runs.csv}
+ * @param figures the quantities to read; a value is NaN if the files predate its column
  */
 public record ResultFolder(Path directory, List<ResultColumn> figures) {
-    /** With the figures that every run has. */
+    /** Creates a reader for the standard quantities. */
     public ResultFolder(Path directory) {
         this(directory, ResultColumn.ALL);
     }
 
     /**
-     * Opens the folder of a run.
+     * Opens a results folder.
      *
-     * @throws InvalidResultsException if it is none
+     * @throws InvalidResultsException if the path is not a folder with {@code runs.csv}
      */
     public static ResultFolder open(Path directory) {
         if (!Files.isDirectory(directory)) {
@@ -46,7 +46,7 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
         return new ResultFolder(directory);
     }
 
-    /** The manifest, an empty object if there is none. */
+    /** Returns the contents of {@code manifest.json}, or an empty object if the file is missing. */
     public JsonNode manifest() {
         Path file = directory.resolve("manifest.json");
         if (!Files.exists(file)) {
@@ -61,14 +61,14 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
         }
     }
 
-    /** The names of the swept axes, from the manifest. */
+    /** Returns the names of the swept settings, from the manifest. */
     public List<String> axes() {
         List<String> axes = new ArrayList<>();
         manifest().path("axes").forEach(axis -> axes.add(axis.asString("")));
         return axes;
     }
 
-    /** What the run is called. */
+    /** Returns the run's name from the manifest, or else the folder's name. */
     public String name() {
         String name = manifest().path("name").asString("");
         return name.isEmpty()
@@ -76,7 +76,7 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
                 : name;
     }
 
-    /** The replications, in their order. */
+    /** Returns the rows of {@code runs.csv}, one per replication. */
     public List<ResultRows.Run> runs() {
         List<ResultRows.Run> runs = CsvTable.read(
                 axes(),
@@ -89,7 +89,7 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
         return MeasuredFigure.addTo(runs, this);
     }
 
-    /** The summary, in its order; empty if the run was cut short. */
+    /** Returns the rows of {@code summary.csv}, or an empty list if the run was interrupted. */
     public List<Summary.Row> summary() {
         Map<Treatment, List<ResultRows.Run>> runs = new HashMap<>();
         runs().forEach(run -> runs.computeIfAbsent(run.treatment(), treatment -> new ArrayList<>())
@@ -100,7 +100,11 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
                 row -> summaryRow(row, runs.getOrDefault(row.treatment(), List.of())));
     }
 
-    /** @param runs of its policy and setting: they have the intervals that summaries of older versions lack */
+    /**
+     * Parses a row of {@code summary.csv}.
+     *
+     * @param runs the row's replications, from which the intervals are computed because older summaries lack them
+     */
     private Summary.Row summaryRow(Row row, List<ResultRows.Run> runs) {
         int seeds = row.integer("seeds");
         double ratio = row.number("ratio_to_br");
@@ -133,7 +137,7 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
         return intervals;
     }
 
-    /** The epochs of all replications. */
+    /** Returns the rows of {@code timeseries.csv}, one per replication and epoch. */
     public List<ResultRows.Sample> samples() {
         return CsvTable.read(
                 axes(),
@@ -152,7 +156,7 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
                         row.numberIfAny("unreachable_share")));
     }
 
-    /** The means of all further measures over the seeds. */
+    /** Returns the rows of {@code measures-summary.csv}: the mean of each additional measure over the seeds. */
     public List<ResultRows.MeasureMean> measureMeans() {
         return CsvTable.read(
                 axes(),
@@ -164,7 +168,7 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
                         new Interval(row.integer("seeds"), row.number("mean"), row.number("ci95"))));
     }
 
-    /** How path costs are distributed. */
+    /** Returns the rows of {@code paths.csv}: the quantiles of the path costs. */
     public List<ResultRows.PathLevel> paths() {
         return CsvTable.read(
                 axes(),
@@ -173,7 +177,7 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
                         row.treatment(), row.integer("seed"), row.number("level"), row.number("path_cost")));
     }
 
-    /** Where the peers sit. */
+    /** Returns the rows of {@code peers.csv}: the location of each peer. */
     public List<ResultRows.PeerPlace> places() {
         return CsvTable.read(axes(), directory.resolve("peers.csv"), row -> {
             double x = row.numberIfAny("longitude");
@@ -189,7 +193,7 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
         });
     }
 
-    /** The links at the end. */
+    /** Returns the rows of {@code wirings.csv}: the links at the end of each replication. */
     public List<ResultRows.FinalLink> finalLinks() {
         return CsvTable.read(
                 axes(),
@@ -202,7 +206,7 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
                         row.numberIfAny("back_cost")));
     }
 
-    /** What messages cost, by kind. */
+    /** Returns the rows of {@code overhead.csv}: the control traffic by kind of message. */
     public List<ResultRows.Overhead> overhead() {
         return CsvTable.read(
                 axes(),
@@ -215,7 +219,7 @@ public record ResultFolder(Path directory, List<ResultColumn> figures) {
                         row.number("forwarded_bits_per_s")));
     }
 
-    /** Who changed links when and why. */
+    /** Returns the rows of {@code rewirings.csv}: each change of a peer's links, with its time and cause. */
     public List<ResultRows.RewiringRow> rewirings() {
         return CsvTable.read(
                 axes(),

@@ -6,13 +6,16 @@ import egoist.sim.sweep.Point;
 import java.util.List;
 import java.util.Map;
 
-/** The rows of the files of a run; figures that do not apply are NaN, costs are in the metric's unit. */
+/**
+ * Record types for the rows of a run's CSV files. Costs are in the metric's unit, and values that do not apply are
+ * NaN.
+ */
 public final class ResultRows {
     private ResultRows() {}
 
-    /** One row of {@code runs.csv}: a replication. */
+    /** One row of {@code runs.csv}: a replication, which is one policy in one setting with one seed. */
     public record Run(Treatment treatment, int seed, Map<ResultColumn, Double> figures, String traceHash) {
-        /** NaN where the figure does not apply. */
+        /** Returns the value of a quantity, or NaN if it does not apply. */
         public double value(ResultColumn column) {
             return figures.getOrDefault(column, Double.NaN);
         }
@@ -31,7 +34,10 @@ public final class ResultRows {
             double unreachablePairs,
             double pathCost,
             double unreachableShare) {
-        /** A row in which the cost of existing paths is known only if every pair has one. */
+        /**
+         * Creates a row without separate path statistics. They are derived if every pair has a path, and NaN
+         * otherwise.
+         */
         public Sample(
                 Treatment treatment,
                 int seed,
@@ -60,38 +66,42 @@ public final class ResultRows {
     /**
      * One row of {@code measures-summary.csv}.
      *
-     * @param value over the seeds that have one
+     * @param value mean and confidence interval over the seeds that have a value
      */
     public record MeasureMean(Treatment treatment, String measure, String at, Interval value) {}
 
-    /** One row of {@code paths.csv}: this share of the pairs has a path of at most this cost; NaN where they have none. */
+    /**
+     * One row of {@code paths.csv}: the share {@code level} of all pairs has a path that costs at most {@code cost}.
+     * The cost is NaN if fewer pairs have a path.
+     */
     public record PathLevel(Treatment treatment, int seed, double level, double cost) {}
 
     /**
      * One row of {@code peers.csv}.
      *
-     * @param name of its place, may be empty
-     * @param longitude in degrees, or a coordinate of a plane; NaN where unknown
-     * @param latitude in degrees, or a coordinate of a plane; NaN where unknown
-     * @param point of the sweep the world belongs to
+     * @param name name of the peer's location, or empty
+     * @param longitude longitude in degrees, or x in the model's plane; NaN if unknown
+     * @param latitude latitude in degrees, or y in the model's plane; NaN if unknown
+     * @param point the point of the sweep that the network belongs to
      */
     public record PeerPlace(
             int seed, int peers, int peer, String name, double longitude, double latitude, Point point) {}
 
     /**
-     * One row of {@code wirings.csv}: a final link.
+     * One row of {@code wirings.csv}: a link at the end of a replication.
      *
-     * @param back cost of the other way, where the link is used both ways; else NaN
+     * @param back cost of the reverse direction of a two-way link; otherwise NaN
      */
     public record FinalLink(Treatment treatment, int seed, int peer, Link link, double back) {}
 
-    /** One row of {@code overhead.csv}: the traffic of a kind of message, per present peer and second. */
+    /** One row of {@code overhead.csv}: the traffic of one kind of message, in bit/s per online peer. */
     public record Overhead(Treatment treatment, int seed, String kind, double originatedBits, double forwardedBits) {}
 
     /**
-     * One row of {@code rewirings.csv}.
+     * One row of {@code rewirings.csv}: a change of one peer's links.
      *
-     * @param back the other way of the links after, from their far ends, where they are used both ways; else empty
+     * @param back the links in {@code after} with the costs of their reverse direction, if links are two-way;
+     *     otherwise empty
      */
     public record RewiringRow(
             Treatment treatment,
@@ -107,7 +117,7 @@ public final class ResultRows {
             int unreachableBefore,
             int unreachableAfter,
             List<Link> back) {
-        /** The same with other links back. */
+        /** Returns a copy with the given reverse links. */
         public RewiringRow withBack(List<Link> others) {
             return new RewiringRow(
                     treatment,

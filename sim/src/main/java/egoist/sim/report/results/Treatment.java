@@ -5,26 +5,30 @@ import egoist.sim.sweep.Point;
 import java.util.Set;
 
 /**
- * A policy with its number of links k among n peers under a metric. Comparisons are between treatments, over seeds.
+ * A policy in one setting: k links per peer, n peers, a metric and a point of the sweep. Comparisons are made between
+ * treatments, using the seeds as samples.
  *
- * @param point its values on the axes of the sweep
+ * @param point the values of the swept settings
  */
 public record Treatment(String policy, int degree, int peers, String metric, Point point) {
     private static final Set<String> MESHES = Set.of("full-mesh", "one-relay", "quorum-mesh", "direct");
 
-    /** Of a run without axes. */
+    /** Creates a treatment of a run without a sweep. */
     public Treatment(String policy, int degree, int peers, String metric) {
         this(policy, degree, peers, metric, Point.NONE);
     }
 
-    /** What all policies of one comparison share. */
+    /** Returns the treatment's setting, which is everything except the policy. */
     public Setting setting() {
         return new Setting(metric, peers, degree, point);
     }
 
-    /** Metric, number of peers, number of links and point of the sweep: policies are compared within one. */
+    /**
+     * The conditions under which policies are compared: metric, number of peers, links per peer, and point of the
+     * sweep.
+     */
     public record Setting(String metric, int peers, int degree, Point point) {
-        /** {@code delay, n = 50, k = 3, loss = 0.1}. */
+        /** Returns a text such as {@code delay, n = 50, k = 3, loss = 0.1}. */
         @Override
         public String toString() {
             return metric + ", n = " + peers + ", k = " + degree
@@ -32,22 +36,25 @@ public record Treatment(String policy, int degree, int peers, String metric, Poi
         }
     }
 
-    /** Whether a policy by its usual name links to everybody, whatever k is: it is shown, but does not compete. */
+    /**
+     * Returns whether a label is that of a built-in policy that links to all peers regardless of k. Reports show such
+     * policies but do not rank them.
+     */
     public static boolean isMesh(String policy) {
         return MESHES.contains(policy);
     }
 
-    /** Whether more of the cost of this metric is better. */
+    /** Returns whether higher values of this treatment's metric are better, as for bandwidth. */
     public boolean widerIsBetter() {
         return widerIsBetter(metric);
     }
 
-    /** Whether more of the cost of a metric is better. */
+    /** Returns whether higher values of the named metric are better, as for bandwidth. */
     public static boolean widerIsBetter(String metric) {
         return Metrics.widerIsBetter(metric);
     }
 
-    /** Unit of a metric's cost; empty for load, which has none. */
+    /** Returns the unit of a metric's cost, or an empty string if it has none. */
     public static String unit(String metric) {
         return Metrics.unit(metric);
     }

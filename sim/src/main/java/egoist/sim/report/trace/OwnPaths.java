@@ -13,14 +13,17 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A peer's best paths over its own given links and those of all others.
+ * One peer's best paths to all other peers, computed from recorded links.
  *
- * @param costs for each peer the path cost in thousandths of the metric's unit
- * @param via for each peer the own neighbour its path begins with; -1 without a path and at the peer itself
+ * @param costs path cost to each peer, in thousandths of the metric's unit
+ * @param via first hop of the path to each peer; -1 for unreachable peers and for the peer itself
  */
 record OwnPaths(PathAlgebra algebra, int peer, List<Link> links, long[] costs, int[] via) {
     private static final int TOLD = 3;
-    /** The run rounds to nine digits, the replay to thousandths. */
+    /**
+     * Relative tolerance between recorded costs, which have nine digits, and recomputed ones, which are rounded to
+     * thousandths.
+     */
     private static final double TOLERANCE = 1e-6;
 
     static OwnPaths of(Treatment treatment, int peer, Map<Integer, List<Link>> all) {
@@ -62,7 +65,10 @@ record OwnPaths(PathAlgebra algebra, int peer, List<Link> links, long[] costs, i
         return (int) Math.round(link.cost() * 1000);
     }
 
-    /** Whether these are the run's paths: their mean is the recorded cost, and every peer is reachable. */
+    /**
+     * Returns whether these paths match the recorded result: every peer is reachable, and the mean equals the recorded
+     * cost.
+     */
     boolean agrees(double cost, int unreachable) {
         double sum = 0;
         for (int target = 0; target < costs.length; target++) {
@@ -77,7 +83,7 @@ record OwnPaths(PathAlgebra algebra, int peer, List<Link> links, long[] costs, i
         return unreachable == 0 && Math.abs(mean - cost) <= TOLERANCE * Math.max(1, Math.abs(cost));
     }
 
-    /** How many targets are reached by way of each link. */
+    /** Returns a sentence that gives the number of targets reached through each link. */
     String shares(IntFunction<String> name) {
         String shares = links.stream()
                 .map(link -> {
@@ -90,7 +96,7 @@ record OwnPaths(PathAlgebra algebra, int peer, List<Link> links, long[] costs, i
         return " Of its links " + shares + " of " + (costs.length - 1) + " peers.";
     }
 
-    /** The targets that gained or lost most by these paths over others. */
+    /** Returns a sentence about the targets whose path cost differs most from {@code before}. */
     String gains(OwnPaths before, IntFunction<String> name, String unit) {
         int[] order = IntStream.range(0, costs.length)
                 .filter(target -> target != peer && costs[target] != before.costs[target])

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What one peer of a run held, weighed and did, told from {@code rewirings.csv}. The links of everybody else are replayed up to
- * each moment; what the peer's own links are worth is worked out again from them and told only where it agrees with what the
- * run wrote down, which it need not where link costs changed in between.
+ * Describes in prose how one peer changed its links during a run, from {@code rewirings.csv}. The links of all peers
+ * are replayed up to each change, and the peer's paths are recomputed from them. Paths are described only if they
+ * match the recorded cost, which they may not if link costs have changed in between.
  */
 public final class PeerStory {
     private final Treatment treatment;
@@ -34,7 +34,7 @@ public final class PeerStory {
         this.unit = name.isEmpty() ? "" : " " + name;
     }
 
-    /** The treatments with recorded rewirings, in the order of the run. */
+    /** Returns the treatments (a policy in a setting) that have recorded rewirings, in the order of the run. */
     public static List<Treatment> known(ResultFolder folder) {
         return folder.rewirings().stream()
                 .map(RewiringRow::treatment)
@@ -43,10 +43,10 @@ public final class PeerStory {
     }
 
     /**
-     * The story of a peer, a paragraph per rewiring, from one virtual time to another.
+     * Returns one paragraph for each rewiring of a peer between two virtual times, and a closing summary.
      *
      * @param treatment one of {@link #known}
-     * @param peer 0 to n-1
+     * @param peer id of the peer, from 0 to n-1
      * @throws IllegalArgumentException if there is no such peer
      */
     public static List<String> of(
@@ -84,7 +84,7 @@ public final class PeerStory {
         return story;
     }
 
-    /** The links of all peers where those of the one told of are given. */
+    /** Returns the links of all peers, with {@code own} as the links of the traced peer. */
     private Map<Integer, List<Link>> with(
             List<Link> own, Map<Integer, List<Link>> links, Map<Integer, List<Link>> back) {
         Map<Integer, List<Link>> all = new HashMap<>(links);
@@ -93,8 +93,10 @@ public final class PeerStory {
     }
 
     /**
-     * @param linksBefore of all peers, those used both ways at both ends
-     * @param linksAfter the same right after the change
+     * Describes one rewiring.
+     *
+     * @param linksBefore links of all peers before the change, with two-way links listed at both ends
+     * @param linksAfter links of all peers after the change
      */
     private String paragraph(
             RewiringRow row, Map<Integer, List<Link>> linksBefore, Map<Integer, List<Link>> linksAfter) {

@@ -7,9 +7,10 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
 /**
- * Converts between absolute paths and their form in a manifest, which is relative to the results folder and has forward slashes. A
- * path that leads into the home folder from outside begins with {@code ~} instead, because its relative form would contain the
- * user's name. Manifests of commits 915b121 and 3876b80 hold absolute paths, which resolve to themselves.
+ * Converts between absolute paths and the paths in a manifest, which are relative to the results folder and use
+ * forward slashes. A path that leads into the home folder from outside begins with {@code ~} instead, because the
+ * relative path would contain the user's name. Manifests of commits 915b121 and 3876b80 hold absolute paths, which
+ * resolve to themselves.
  */
 public final class ManifestPaths {
     private static final String HOME = "~";
@@ -17,7 +18,7 @@ public final class ManifestPaths {
     private final Path folder;
     private final Path home;
 
-    /** Creates the conversion for a results folder and this user. */
+    /** Creates a converter for a results folder and the current user's home folder. */
     public ManifestPaths(Path results) {
         this(results, Path.of(System.getProperty("user.home")));
     }
@@ -41,7 +42,7 @@ public final class ManifestPaths {
         return folder;
     }
 
-    /** Returns the recorded form of a path. */
+    /** Returns a path as it is written in the manifest. */
     public String record(Path path) {
         Path absolute = path.toAbsolutePath().normalize();
         Path recorded = absolute;
@@ -53,14 +54,14 @@ public final class ManifestPaths {
         return recorded.toString().isEmpty() ? "." : recorded.toString().replace(File.separatorChar, '/');
     }
 
-    /** Returns a text with {@code ~} in place of the home folder, if it is a path below that. */
+    /** Replaces the home folder by {@code ~} if the text is a path inside the home folder. */
     public String withoutHome(String text) {
         return text.startsWith(home + File.separator)
                 ? HOME + text.substring(home.toString().length())
                 : text;
     }
 
-    /** Returns the absolute path that a recorded one stands for here. */
+    /** Converts a path from the manifest to an absolute path on this machine. */
     public Path resolve(String recorded) {
         return (recorded.equals(HOME) || recorded.startsWith(HOME + "/")
                         ? home.resolve(parse("." + recorded.substring(HOME.length())))
