@@ -21,7 +21,7 @@ final class Broadcast implements Application {
      * Largest overlay that is measured. Beyond it, simulating the chunks and computing all maximum flows takes
      * minutes.
      */
-    private static final int MOST_PEERS = 200;
+    private static final int MAX_PEERS = 200;
 
     private final int chunks;
     private final double fileKbit;
@@ -38,14 +38,14 @@ final class Broadcast implements Application {
     }
 
     @Override
-    public List<Measured> measure(Surroundings setting) {
-        int[] present = setting.present();
+    public List<Measured> measure(Surroundings surroundings) {
+        int[] present = surroundings.present();
         int peers = present.length;
-        if (peers < 2 || setting.peers() > MOST_PEERS) {
+        if (peers < 2 || surroundings.peers() > MAX_PEERS) {
             return List.of();
         }
-        Overlay links = setting.inBandwidth();
-        double[][] finished = Swarm.finishedSeconds(links, chunks, fileKbit, setting.silent());
+        Overlay links = surroundings.inBandwidth();
+        double[][] finished = Swarm.finishedSeconds(links, chunks, fileKbit, surroundings.silent());
         double pairs = 0;
         double files = 0;
         double worst = 0;
@@ -62,8 +62,8 @@ final class Broadcast implements Application {
                 finish("pairs", pairs / peers / (peers - 1)),
                 finish("files", files / peers),
                 finish("worst", worst),
-                flow("least", setting, links, true),
-                flow("mean", setting, links, false));
+                flow("least", surroundings, links, true),
+                flow("mean", surroundings, links, false));
     }
 
     private static Measured finish(String at, double seconds) {
@@ -74,16 +74,16 @@ final class Broadcast implements Application {
      * Takes the minimum or the mean of each source's maximum flows to all other peers, and averages it over the
      * sources, in Mbit/s.
      */
-    private static Measured flow(String at, Surroundings setting, Overlay links, boolean least) {
+    private static Measured flow(String at, Surroundings surroundings, Overlay links, boolean minimum) {
         double sum = 0;
-        for (int from : setting.present()) {
-            var flow =
-                    new PushRelabelMFImpl<>(new OverlayGraphView(setting.carrying(links, from), ShortestPaths.NOBODY));
-            var flows = IntStream.of(setting.present())
+        for (int from : surroundings.present()) {
+            var flow = new PushRelabelMFImpl<>(
+                    new OverlayGraphView(surroundings.carrying(links, from), ShortestPaths.NOBODY));
+            var flows = IntStream.of(surroundings.present())
                     .filter(target -> target != from)
                     .mapToDouble(target -> flow.getMaximumFlowValue(from, target));
-            sum += (least ? flows.min() : flows.average()).orElse(0);
+            sum += (minimum ? flows.min() : flows.average()).orElse(0);
         }
-        return new Measured("broadcast-flow-mbps", at, sum / setting.present().length / 1000);
+        return new Measured("broadcast-flow-mbps", at, sum / surroundings.present().length / 1000);
     }
 }

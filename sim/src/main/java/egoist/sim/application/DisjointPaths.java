@@ -13,15 +13,16 @@ import org.jgrapht.alg.flow.EdmondsKarpMFImpl;
  */
 final class DisjointPaths implements Application {
     @Override
-    public List<Measured> measure(Surroundings setting) {
-        int peers = setting.peers();
+    public List<Measured> measure(Surroundings surroundings) {
+        int peers = surroundings.peers();
         double edgeDisjoint = 0;
         double nodeDisjoint = 0;
         int pairs = 0;
-        for (Pairs.Source source : Pairs.among(setting.present())) {
-            Overlay links = setting.carrying(setting.overlay(), source.from());
-            var edgeFlow = new EdmondsKarpMFImpl<>(new OverlayGraphView(ones(links), ShortestPaths.NOBODY));
-            var nodeFlow = new EdmondsKarpMFImpl<>(new OverlayGraphView(split(links), ShortestPaths.NOBODY));
+        for (Pairs.Source source : Pairs.among(surroundings.present())) {
+            Overlay links = surroundings.carrying(surroundings.overlay(), source.from());
+            var edgeFlow =
+                    new EdmondsKarpMFImpl<>(new OverlayGraphView(withUnitCapacities(links), ShortestPaths.NOBODY));
+            var nodeFlow = new EdmondsKarpMFImpl<>(new OverlayGraphView(withSplitPeers(links), ShortestPaths.NOBODY));
             for (int target : source.to()) {
                 edgeDisjoint += edgeFlow.getMaximumFlowValue(source.from(), target);
                 nodeDisjoint += nodeFlow.getMaximumFlowValue(peers + source.from(), target);
@@ -35,22 +36,22 @@ final class DisjointPaths implements Application {
                         new Measured("node-disjoint-paths", nodeDisjoint / pairs));
     }
 
-    private static Overlay ones(Overlay overlay) {
-        Overlay ones = new Overlay(overlay.peers(), overlay.stride());
+    private static Overlay withUnitCapacities(Overlay overlay) {
+        Overlay unit = new Overlay(overlay.peers(), overlay.stride());
         for (int from = 0; from < overlay.peers(); from++) {
             int first = from * overlay.stride();
             for (int link = first; link < first + overlay.degree(from); link++) {
-                ones.add(from, overlay.targets()[link], 1);
+                unit.add(from, overlay.targets()[link], 1);
             }
         }
-        return ones;
+        return unit;
     }
 
     /**
      * Splits each peer into an entry vertex (its id) and an exit vertex (its id + n), joined by an edge of capacity 1.
      * A maximum flow in the result counts node-disjoint paths.
      */
-    private static Overlay split(Overlay overlay) {
+    private static Overlay withSplitPeers(Overlay overlay) {
         int peers = overlay.peers();
         Overlay split = new Overlay(2 * peers, overlay.stride());
         for (int from = 0; from < peers; from++) {

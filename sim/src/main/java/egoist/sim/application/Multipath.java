@@ -20,22 +20,22 @@ import org.jgrapht.alg.flow.PushRelabelMFImpl;
  */
 final class Multipath implements Application {
     @Override
-    public List<Measured> measure(Surroundings setting) {
-        Overlay links = setting.inBandwidth();
+    public List<Measured> measure(Surroundings surroundings) {
+        Overlay links = surroundings.inBandwidth();
         double gains = 0;
         double bounds = 0;
         double carried = 0;
         double bounding = 0;
         double directly = 0;
         int pairs = 0;
-        for (Pairs.Source target : Pairs.among(setting.present())) {
-            Overlay redirecting = withDirectPathsTo(links, target.from(), setting);
+        for (Pairs.Source target : Pairs.among(surroundings.present())) {
+            Overlay redirecting = withDirectPathsTo(links, target.from(), surroundings);
             for (int source : target.to()) {
-                int direct = setting.bandwidths().cost(source, target.from(), setting.atMicros());
+                int direct = surroundings.bandwidths().cost(source, target.from(), surroundings.atMicros());
                 if (direct > 0) {
-                    double together = sessions(links, source, target.from(), setting);
+                    double together = sessions(links, source, target.from(), surroundings);
                     OverlayGraphView graph =
-                            new OverlayGraphView(setting.carrying(redirecting, source), ShortestPaths.NOBODY);
+                            new OverlayGraphView(surroundings.carrying(redirecting, source), ShortestPaths.NOBODY);
                     double bound = flow(graph, links, source, target.from(), direct);
                     gains += together / direct;
                     bounds += bound / direct;
@@ -56,14 +56,16 @@ final class Multipath implements Application {
     }
 
     /** Returns the total bandwidth of the sessions through the source's neighbours, in kbit/s. */
-    private static long sessions(Overlay links, int source, int target, Surroundings setting) {
+    private static long sessions(Overlay links, int source, int target, Surroundings surroundings) {
         long sum = 0;
         int first = source * links.stride();
         for (int link = first; link < first + links.degree(source); link++) {
             int relay = links.targets()[link];
             int onward = relay == target
                     ? PathAlgebra.MAX_WIDTH
-                    : setting.silent().get(relay) ? 0 : setting.bandwidths().cost(relay, target, setting.atMicros());
+                    : surroundings.silent().get(relay)
+                            ? 0
+                            : surroundings.bandwidths().cost(relay, target, surroundings.atMicros());
             sum += Math.max(0, Math.min(links.costs()[link], onward));
         }
         return sum;
@@ -81,15 +83,16 @@ final class Multipath implements Application {
     }
 
     /** Returns a copy of the overlay with an added direct link from each peer to the target. */
-    private static Overlay withDirectPathsTo(Overlay links, int target, Surroundings setting) {
+    private static Overlay withDirectPathsTo(Overlay links, int target, Surroundings surroundings) {
         Overlay wider = new Overlay(links.peers(), links.stride() + 1);
         for (int from = 0; from < links.peers(); from++) {
             int first = from * links.stride();
             for (int link = first; link < first + links.degree(from); link++) {
                 wider.add(from, links.targets()[link], links.costs()[link]);
             }
-            int direct =
-                    from == target ? PathAlgebra.NO_LINK : setting.bandwidths().cost(from, target, setting.atMicros());
+            int direct = from == target
+                    ? PathAlgebra.NO_LINK
+                    : surroundings.bandwidths().cost(from, target, surroundings.atMicros());
             if (direct != PathAlgebra.NO_LINK && links.cost(from, target) == PathAlgebra.NO_LINK) {
                 wider.add(from, target, direct);
             }

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
  * Selects the ordered pairs of peers to measure: all pairs of a small overlay, an evenly spaced sample of a large one.
  */
 final class Pairs {
-    private static final int MOST = 2_500;
+    private static final int MAX_PAIRS = 2_500;
 
     private Pairs() {}
 
@@ -20,7 +20,7 @@ final class Pairs {
      */
     record Source(int from, int[] to) {}
 
-    /** Selects about {@value #MOST} pairs or fewer, with about as many sources as each source has targets. */
+    /** Selects about {@value #MAX_PAIRS} pairs or fewer, with about as many sources as each source has targets. */
     static List<Source> of(int peers) {
         return among(IntStream.range(0, peers).toArray());
     }
@@ -28,7 +28,7 @@ final class Pairs {
     /** Selects pairs among the peers with the given ids, which must be ascending. */
     static List<Source> among(int[] ids) {
         int peers = ids.length;
-        int side = Math.min(peers, (int) Math.sqrt(MOST) + 1);
+        int side = Math.min(peers, (int) Math.sqrt(MAX_PAIRS) + 1);
         List<Source> sources = new ArrayList<>();
         for (int i = 0; i < side; i++) {
             int from = (int) ((long) i * peers / side);

@@ -56,10 +56,10 @@ public record Surroundings(
             LinkCosts bandwidths,
             int @Nullable [] @Nullable [] weights,
             long atMicros) {
-        this(overlay, delays, bandwidths, weights, atMicros, everybody(overlay), 0, peer -> Place.UNKNOWN, null);
+        this(overlay, delays, bandwidths, weights, atMicros, allPeers(overlay), 0, peer -> Place.UNKNOWN, null);
     }
 
-    private static int[] everybody(Overlay overlay) {
+    private static int[] allPeers(Overlay overlay) {
         return IntStream.range(0, overlay.peers()).toArray();
     }
 
@@ -75,8 +75,9 @@ public record Surroundings(
     }
 
     /** Returns a copy in which only the given peers are online and messages travel through the running simulation. */
-    public Surroundings alive(int[] there, Carriage takes) {
-        return new Surroundings(overlay, delays, bandwidths, weights, atMicros, there, seed, places, takes, silent);
+    public Surroundings alive(int[] online, Carriage transport) {
+        return new Surroundings(
+                overlay, delays, bandwidths, weights, atMicros, online, seed, places, transport, silent);
     }
 
     /** Returns a copy in which the given peers relay nothing. */
@@ -103,26 +104,26 @@ public record Surroundings(
 
     /** Returns the overlay with each link's delay as its cost. */
     public Overlay inDelay() {
-        return at(delays);
+        return withCosts(delays);
     }
 
     /** Returns the overlay with each link's bandwidth as its cost. */
     Overlay inBandwidth() {
-        return at(bandwidths);
+        return withCosts(bandwidths);
     }
 
-    private Overlay at(LinkCosts costs) {
-        Overlay priced = new Overlay(peers(), overlay.stride());
+    private Overlay withCosts(LinkCosts costs) {
+        Overlay weighted = new Overlay(peers(), overlay.stride());
         for (int from = 0; from < peers(); from++) {
             int first = from * overlay.stride();
             for (int link = first; link < first + overlay.degree(from); link++) {
                 int to = overlay.targets()[link];
                 int cost = costs.cost(from, to, atMicros);
                 if (cost != PathAlgebra.NO_LINK) {
-                    priced.add(from, to, cost);
+                    weighted.add(from, to, cost);
                 }
             }
         }
-        return priced;
+        return weighted;
     }
 }

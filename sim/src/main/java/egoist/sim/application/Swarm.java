@@ -16,7 +16,7 @@ import java.util.PriorityQueue;
  * transit is never requested over a second link, however slow the first is.
  */
 final class Swarm {
-    private static final long LOT = 2008;
+    private static final long SHUFFLE_SEED = 2008;
 
     private final Overlay links;
     private final BitSet silent;
@@ -29,7 +29,7 @@ final class Swarm {
     /** For each peer, the chunks that it offers to its neighbours. */
     private final BitSet[] held;
 
-    private final BitSet[] lacked;
+    private final BitSet[] needed;
     private final int[][] missing;
     private final double[][] finishedSeconds;
     private final BitSet busy = new BitSet();
@@ -52,7 +52,7 @@ final class Swarm {
         this.files = shuffled(peers, chunks);
         this.copies = new int[files.length];
         this.held = new BitSet[peers];
-        this.lacked = new BitSet[peers];
+        this.needed = new BitSet[peers];
         this.missing = new int[peers][peers];
         this.finishedSeconds = new double[peers][peers];
         Arrays.fill(copies, 1);
@@ -61,8 +61,8 @@ final class Swarm {
             for (int chunk = 0; chunk < files.length; chunk++) {
                 held[peer].set(chunk, files[chunk] == peer);
             }
-            lacked[peer] = (BitSet) held[peer].clone();
-            lacked[peer].flip(0, files.length);
+            needed[peer] = (BitSet) held[peer].clone();
+            needed[peer].flip(0, files.length);
             Arrays.fill(missing[peer], chunks);
             Arrays.fill(finishedSeconds[peer], Double.POSITIVE_INFINITY);
             finishedSeconds[peer][peer] = 0;
@@ -93,7 +93,7 @@ final class Swarm {
         for (int i = 0; i < files.length; i++) {
             files[i] = i / chunks;
         }
-        SplitMix64 random = new SplitMix64(LOT);
+        SplitMix64 random = new SplitMix64(SHUFFLE_SEED);
         for (int i = files.length - 1; i > 0; i--) {
             int j = random.nextInt(i + 1);
             int drawn = files[j];
@@ -133,18 +133,18 @@ final class Swarm {
     private void start(int link, double seconds) {
         int kbps = links.costs()[link];
         int to = links.targets()[link];
-        int rarest = kbps > 0 ? rarest(held[link / links.stride()], lacked[to]) : -1;
+        int rarest = kbps > 0 ? rarest(held[link / links.stride()], needed[to]) : -1;
         if (rarest >= 0) {
             copies[rarest]++;
-            lacked[to].clear(rarest);
+            needed[to].clear(rarest);
             busy.set(link);
             arrivals.add(new Arrival(seconds + chunkKbit / kbps, link, rarest));
         }
     }
 
-    private int rarest(BitSet there, BitSet lackedHere) {
-        BitSet useful = (BitSet) there.clone();
-        useful.and(lackedHere);
+    private int rarest(BitSet offered, BitSet neededHere) {
+        BitSet useful = (BitSet) offered.clone();
+        useful.and(neededHere);
         int rarest = -1;
         for (int chunk = useful.nextSetBit(0); chunk >= 0; chunk = useful.nextSetBit(chunk + 1)) {
             if (rarest < 0 || copies[chunk] < copies[rarest]) {

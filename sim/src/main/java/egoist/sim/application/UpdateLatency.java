@@ -21,17 +21,17 @@ final class UpdateLatency implements Application {
     private record Update(long delayMicros, double weight) {}
 
     @Override
-    public List<Measured> measure(Surroundings setting) {
-        Overlay links = setting.inDelay();
+    public List<Measured> measure(Surroundings surroundings) {
+        Overlay links = surroundings.inDelay();
         PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
         long[] delays = new long[links.peers()];
         List<Update> updates = new ArrayList<>();
         double all = 0;
         double playable = 0;
-        int[][] weights = setting.weights();
-        for (Pairs.Source source : Pairs.among(setting.present())) {
+        int[][] weights = surroundings.weights();
+        for (Pairs.Source source : Pairs.among(surroundings.present())) {
             dijkstra.from(
-                    setting.carrying(links, source.from()),
+                    surroundings.carrying(links, source.from()),
                     PathAlgebra.ADDITIVE,
                     source.from(),
                     ShortestPaths.NOBODY,

@@ -127,14 +127,15 @@ public final class Assertion {
                         .put(finding.policy, finding);
             }
         }
-        List<String> broken = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
         Set<String> reasons = new LinkedHashSet<>();
         for (Map.Entry<Setting, Map<String, Finding>> setting : settings.entrySet()) {
             try {
                 double leftValue = left.value(setting.getValue());
                 double rightValue = right.value(setting.getValue());
                 if (!holds(leftValue, rightValue)) {
-                    broken.add("at " + setting.getKey() + ": " + digits(leftValue) + " against " + digits(rightValue));
+                    failures.add(
+                            "at " + setting.getKey() + ": " + digits(leftValue) + " against " + digits(rightValue));
                 }
             } catch (IllegalArgumentException e) {
                 reasons.add(String.valueOf(e.getMessage()));
@@ -146,13 +147,14 @@ public final class Assertion {
         if (!reasons.isEmpty()) {
             return new Outcome(text, false, String.join("; ", reasons));
         }
-        if (broken.isEmpty()) {
+        if (failures.isEmpty()) {
             return new Outcome(
                     text,
                     true,
                     settings.size() == 1 ? "in the one setting" : "in all " + settings.size() + " settings");
         }
-        return new Outcome(text, false, "not in " + broken.size() + " of " + settings.size() + ": " + broken.get(0));
+        return new Outcome(
+                text, false, "not in " + failures.size() + " of " + settings.size() + ": " + failures.get(0));
     }
 
     private boolean holds(double leftValue, double rightValue) {

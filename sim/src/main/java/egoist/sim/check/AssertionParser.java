@@ -72,7 +72,7 @@ final class AssertionParser {
             at++;
             Term inner = sum();
             if (!peek(')')) {
-                throw wrong("a ')'");
+                throw syntaxError("a ')'");
             }
             at++;
             return inner;
@@ -92,10 +92,10 @@ final class AssertionParser {
                 .orElse(word);
         if (!Assertion.FIGURES.contains(name)) {
             at = start;
-            throw wrong("one of the figures " + String.join(", ", Assertion.FIGURES));
+            throw syntaxError("one of the figures " + String.join(", ", Assertion.FIGURES));
         }
         if (at >= text.length() || text.charAt(at) != '.') {
-            throw wrong("a '.' and the label of a policy");
+            throw syntaxError("a '.' and the label of a policy");
         }
         at++;
         String policy = label();
@@ -107,7 +107,7 @@ final class AssertionParser {
         if (at < text.length() && text.charAt(at) == '"') {
             int end = text.indexOf('"', at + 1);
             if (end < 0) {
-                throw wrong("a label that ends in a quote");
+                throw syntaxError("a label that ends in a quote");
             }
             String label = text.substring(at + 1, end);
             at = end + 1;
@@ -135,13 +135,13 @@ final class AssertionParser {
         String key = take(WORD, "k, n or metric");
         if (!List.of("k", "n", "metric").contains(key)) {
             at = start;
-            throw wrong("k, n or metric");
+            throw syntaxError("k, n or metric");
         }
         String operator = take(CONDITION, "=, !=, <, <=, > or >=");
         if (key.equals("metric")) {
             String metric = take(LABEL, "the name of a metric");
             if (!operator.equals("=") && !operator.equals("!=")) {
-                throw wrong("= or != before it");
+                throw syntaxError("= or != before it");
             }
             return setting -> setting.metric().equals(metric) == operator.equals("=");
         }
@@ -164,7 +164,7 @@ final class AssertionParser {
         int start = at;
         if (!take(WORD, "'" + expected + "' or the end").equals(expected)) {
             at = start;
-            throw wrong("'" + expected + "' or the end");
+            throw syntaxError("'" + expected + "' or the end");
         }
     }
 
@@ -172,7 +172,7 @@ final class AssertionParser {
         skipSpace();
         Matcher matcher = pattern.matcher(text).region(at, text.length());
         if (!matcher.lookingAt()) {
-            throw wrong(expected);
+            throw syntaxError(expected);
         }
         at = matcher.end();
         return matcher.group();
@@ -194,7 +194,7 @@ final class AssertionParser {
         }
     }
 
-    private IllegalArgumentException wrong(String expected) {
+    private IllegalArgumentException syntaxError(String expected) {
         skipSpace();
         String found = at < text.length() ? "'" + text.substring(at) + "'" : "the end";
         return new IllegalArgumentException(

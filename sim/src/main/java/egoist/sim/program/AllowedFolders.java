@@ -59,8 +59,8 @@ public final class AllowedFolders {
     }
 
     /** Returns whether a file or folder is inside an allowed folder, after resolving symbolic links. */
-    public boolean cover(Path place) {
-        Path real = real(place);
+    public boolean cover(Path path) {
+        Path real = real(path);
         return real != null && list().stream().anyMatch(real::startsWith);
     }
 
@@ -91,18 +91,18 @@ public final class AllowedFolders {
         if (folder != null) {
             Files.createDirectories(folder);
         }
-        Path half = Files.createTempFile(folder, "allowed", ".tmp");
+        Path temporary = Files.createTempFile(folder, "allowed", ".tmp");
         try {
-            Files.write(half, folders.stream().map(Path::toString).toList(), StandardCharsets.UTF_8);
-            Files.move(half, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.write(temporary, folders.stream().map(Path::toString).toList(), StandardCharsets.UTF_8);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
-            Files.deleteIfExists(half);
+            Files.deleteIfExists(temporary);
         }
     }
 
-    private static @Nullable Path real(Path place) {
+    private static @Nullable Path real(Path path) {
         try {
-            return place.toRealPath();
+            return path.toRealPath();
         } catch (IOException e) {
             return null;
         }

@@ -15,13 +15,13 @@ final class EngineAnswers {
 
     private EngineAnswers() {}
 
-    static byte[] of(JsonNode asked, WiringProblem problem, WiringPolicy.LinkUse use) {
-        String what = asked.path("ask").asString("");
+    static byte[] of(JsonNode request, WiringProblem problem, WiringPolicy.LinkUse use) {
+        String what = request.path("ask").asString("");
         LineBuffer line = new LineBuffer();
         try {
             switch (what) {
-                case "best-response" -> line.put("{\"answer\":").put(bestResponse(asked, problem, use));
-                case "distances" -> distances(peers(asked.path("hops"), problem), problem, line.put("{\"answer\":"));
+                case "best-response" -> line.put("{\"answer\":").put(bestResponse(request, problem, use));
+                case "distances" -> distances(peers(request.path("hops"), problem), problem, line.put("{\"answer\":"));
                 default ->
                     throw new IllegalArgumentException(
                             "Egoist can be asked for best-response and distances, not for '" + what + "'");
@@ -32,18 +32,18 @@ final class EngineAnswers {
         return line.put("}\n").bytes();
     }
 
-    private static int[] bestResponse(JsonNode asked, WiringProblem problem, WiringPolicy.LinkUse use) {
+    private static int[] bestResponse(JsonNode request, WiringProblem problem, WiringPolicy.LinkUse use) {
         WiringProblem narrower = problem;
-        if (asked.path("among").isArray()) {
-            int[] among = Arrays.stream(peers(asked.path("among"), problem))
+        if (request.path("among").isArray()) {
+            int[] among = Arrays.stream(peers(request.path("among"), problem))
                     .sorted()
                     .distinct()
                     .toArray();
-            boolean[] may = problem.mayLink();
+            boolean[] mayLink = problem.mayLink();
             narrower = problem.withCandidates(
-                    Arrays.stream(among).filter(peer -> may[peer]).toArray());
+                    Arrays.stream(among).filter(peer -> mayLink[peer]).toArray());
         }
-        int degree = asked.path("k").asInt(problem.degree());
+        int degree = request.path("k").asInt(problem.degree());
         if (degree < 1) {
             throw new IllegalArgumentException("best_response is for 1 link or more, not for " + degree);
         }

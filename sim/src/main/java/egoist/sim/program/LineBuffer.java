@@ -8,7 +8,7 @@ import java.util.Arrays;
  * third of the time.
  */
 final class LineBuffer {
-    private static final int LONGEST_NUMBER = 20;
+    private static final int MAX_NUMBER_LENGTH = 20;
 
     private byte[] bytes = new byte[1 << 12];
     private int length;
@@ -24,7 +24,7 @@ final class LineBuffer {
 
     LineBuffer put(String text) {
         byte[] more = text.getBytes(StandardCharsets.UTF_8);
-        room(more.length);
+        ensureCapacity(more.length);
         System.arraycopy(more, 0, bytes, length, more.length);
         length += more.length;
         return this;
@@ -34,7 +34,7 @@ final class LineBuffer {
         if (number < 0) {
             return put(Long.toString(number));
         }
-        room(LONGEST_NUMBER);
+        ensureCapacity(MAX_NUMBER_LENGTH);
         int digits = 1;
         for (long rest = number; rest >= 10; rest /= 10) {
             digits++;
@@ -80,11 +80,11 @@ final class LineBuffer {
     }
 
     private void comma() {
-        room(1);
+        ensureCapacity(1);
         bytes[length++] = ',';
     }
 
-    private void room(int more) {
+    private void ensureCapacity(int more) {
         if (length + more > bytes.length) {
             bytes = Arrays.copyOf(bytes, 2 * bytes.length + more);
         }

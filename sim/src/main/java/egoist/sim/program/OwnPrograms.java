@@ -53,10 +53,10 @@ public final class OwnPrograms {
     private final List<KeptProgram> kept;
     private final Map<String, ScriptOutput> outputs = new LinkedHashMap<>();
     private final Consumer<String> screen = System.err::println;
-    private final Map<Known, Program> known = new LinkedHashMap<>();
+    private final Map<CacheKey, Program> cache = new LinkedHashMap<>();
     private final Set<String> notes = new LinkedHashSet<>();
 
-    private record Known(
+    private record CacheKey(
             Class<?> wanted, Path file, List<Path> jars, String type, String name, int timeout, String state) {}
 
     private OwnPrograms(
@@ -123,7 +123,7 @@ public final class OwnPrograms {
         if (rule == Rule.NONE) {
             return kept;
         }
-        return known.entrySet().stream()
+        return cache.entrySet().stream()
                 .map(each -> new KeptProgram(
                         each.getKey().name(),
                         each.getKey().type(),
@@ -185,19 +185,19 @@ public final class OwnPrograms {
             }
             return unstarted(named, kept(named));
         }
-        Known key = new Known(
+        CacheKey key = new CacheKey(
                 wanted,
                 named.file(),
                 named.jarFiles(),
                 named.type(),
                 named.name(),
                 timeout(named),
-                state(named.file()));
-        Program program = known.get(key);
+                fileStamp(named.file()));
+        Program program = cache.get(key);
         if (program == null) {
             program = start(named, wanted);
             program = wanted == WiringPolicy.class ? CheckedPolicy.in(program) : program;
-            known.put(key, program);
+            cache.put(key, program);
         }
         return program;
     }
@@ -220,20 +220,20 @@ public final class OwnPrograms {
         if (!named.isJava()) {
             ScriptOutput output =
                     outputs.computeIfAbsent(String.valueOf(file.getFileName()), name -> new ScriptOutput(name, screen));
-            String python = known.values().stream()
+            String python = cache.values().stream()
                     .flatMap(program -> Stream.ofNullable(program.facts().get(ScriptProgram.EXECUTABLE)))
                     .findFirst()
                     .orElseGet(ScriptProgram::python);
             return ScriptProgram.open(named.name(), file, timeout(named), python, output);
         }
-        return JavaProgram.open(named.name(), file, jars, named.type(), wanted).with(OwnPrograms::usable);
+        return JavaProgram.open(named.name(), file, jars, named.type(), wanted).with(OwnPrograms::requireAdditive);
     }
 
     /**
      * Rejects a user's metric that is not additive. Reports know only a metric's name, and assume that lower is better
      * for unknown names.
      */
-    private static Object usable(Object made) {
+    private static Object requireAdditive(Object made) {
         if (made instanceof Metric metric && metric.algebra() != PathAlgebra.ADDITIVE) {
             throw new IllegalArgumentException("the link costs of a custom metric must be additive along a path");
         }
@@ -257,7 +257,7 @@ public final class OwnPrograms {
     }
 
     /** Returns the modification time and size of a file, to detect changes. */
-    private static String state(Path file) {
+    private static String fileStamp(Path file) {
         try {
             return Files.getLastModifiedTime(file) + " " + Files.size(file);
         } catch (IOException e) {
@@ -289,7 +289,7 @@ public final class OwnPrograms {
         Set<String> missing = new LinkedHashSet<>();
         for (Path file : needed) {
             Path folder = file.getParent();
-            if (folder != null && (rule == Rule.NONE || !folders.cover(folder) || !coversItself(file))) {
+            if (folder != null && (rule == Rule.NONE || !folders.cover(folder) || !isTargetAllowed(file))) {
                 missing.add(folder.toString());
             }
         }
@@ -303,7 +303,7 @@ public final class OwnPrograms {
     }
 
     /** Returns whether a file is missing or, after resolving symbolic links, inside an allowed folder. */
-    private boolean coversItself(Path file) {
+    private boolean isTargetAllowed(Path file) {
         return !Files.exists(file) || folders.cover(file);
     }
 

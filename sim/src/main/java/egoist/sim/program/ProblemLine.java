@@ -40,14 +40,14 @@ final class ProblemLine {
         // JavaScript integers have only 53 bits.
         line.put(",\"seed\":").put(problem.seed() >>> 11);
         line.put(",\"current\":").put(problem.current().toArray());
-        standing(problem);
+        putChangedSettings(problem);
         if (problem.ring() != problem.members() && !Arrays.equals(problem.ring(), problem.members())) {
             line.put(",\"ring\":").put(problem.ring());
         }
         if (problem.ties() != problem.self()) {
             line.put(",\"ties\":").put(problem.ties());
         }
-        if (alike(problem)) {
+        if (hasEqualCosts(problem)) {
             line.put(",\"alike\":true");
         }
         line.put(",\"costs\":").putCosts(costs(problem));
@@ -59,7 +59,7 @@ final class ProblemLine {
     }
 
     /** Appends k, the path algebra, the members and the weights, each only if it has changed since the last line. */
-    private void standing(WiringProblem problem) {
+    private void putChangedSettings(WiringProblem problem) {
         if (degree != problem.degree()) {
             degree = problem.degree();
             line.put(",\"k\":").put(degree);
@@ -99,7 +99,7 @@ final class ProblemLine {
     }
 
     /** Returns whether all possible links of the deciding peer have the same cost, so that cost cannot rank them. */
-    private static boolean alike(WiringProblem problem) {
+    private static boolean hasEqualCosts(WiringProblem problem) {
         int cost = PathAlgebra.NO_LINK;
         for (int peer : problem.members()) {
             int other = peer == problem.self() ? PathAlgebra.NO_LINK : problem.linkCosts()[peer];

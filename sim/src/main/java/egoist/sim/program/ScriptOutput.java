@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  * folder.
  */
 final class ScriptOutput {
-    private static final int MOST_SHOWN = 20;
-    private static final int MOST_KEPT = 10_000;
+    private static final int MAX_SHOWN_LINES = 20;
+    private static final int MAX_BUFFERED_LINES = 10_000;
 
     private final String file;
     private final Consumer<String> screen;
-    private final List<String> early = new ArrayList<>();
+    private final List<String> buffered = new ArrayList<>();
     private @Nullable Path log;
     private int count;
 
@@ -36,17 +36,17 @@ final class ScriptOutput {
         this.screen = screen;
     }
 
-    synchronized void hear(String line) {
+    synchronized void append(String line) {
         count++;
-        if (count <= MOST_SHOWN) {
+        if (count <= MAX_SHOWN_LINES) {
             screen.accept(file + "| " + line);
-        } else if (count == MOST_SHOWN + 1) {
+        } else if (count == MAX_SHOWN_LINES + 1) {
             screen.accept(file + "| ... more is in " + file + ".log beside the results");
         }
         if (log != null) {
             write(log, List.of(line), StandardOpenOption.APPEND);
-        } else if (early.size() < MOST_KEPT) {
-            early.add(line);
+        } else if (buffered.size() < MAX_BUFFERED_LINES) {
+            buffered.add(line);
         }
     }
 
@@ -61,8 +61,8 @@ final class ScriptOutput {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot replace " + kept, e);
         }
-        write(kept, early, StandardOpenOption.APPEND);
-        early.clear();
+        write(kept, buffered, StandardOpenOption.APPEND);
+        buffered.clear();
         log = kept;
     }
 

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class ScriptPolicy implements WiringPolicy, AutoCloseable {
     /** Maximum length of a script's encoded memory, in characters. */
-    private static final int LARGEST_MEMORY = 1 << 19;
+    private static final int MAX_MEMORY_LENGTH = 1 << 19;
 
     private final ScriptPool pool;
     private final String given;
@@ -28,12 +28,12 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
     private final Deque<ScriptProcess> processes = new ConcurrentLinkedDeque<>();
 
     /** The last decision of each peer. */
-    private final Map<Integer, Decided> decided = new ConcurrentHashMap<>();
+    private final Map<Integer, Decision> lastDecisions = new ConcurrentHashMap<>();
 
     /** State that the script wants back at the peer's next decision, as JSON. */
-    record Kept(String json) implements Memory {}
+    record ScriptMemory(String json) implements Memory {}
 
-    private record Decided(long seed, Memory memory) {}
+    private record Decision(long seed, Memory memory) {}
 
     /**
      * Creates the policy for one cell.
@@ -60,7 +60,7 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
         try {
             return choose(process, problem);
         } finally {
-            if (process.lives()) {
+            if (process.isAlive()) {
                 processes.push(process);
             } else {
                 pool.giveBack(process);
@@ -75,7 +75,7 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
             process.owner = this;
             process.line.begin(given);
         }
-        String memory = problem.memory() instanceof Kept kept ? kept.json() : null;
+        String memory = problem.memory() instanceof ScriptMemory kept ? kept.json() : null;
         JsonNode answer = process.ask(process.line.of(++process.turn, problem, memory), ticks, where);
         while (answer.has("ask")) {
             answer = process.ask(EngineAnswers.of(answer, problem, use), ticks, where);
@@ -87,11 +87,12 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
             throw process.fault(fault + " (" + where + ")");
         }
         String kept = answer.has("memory") ? answer.path("memory").toString() : "";
-        if (kept.length() > LARGEST_MEMORY) {
-            throw process.fault("wants to remember " + kept.length() + " characters; " + LARGEST_MEMORY
+        if (kept.length() > MAX_MEMORY_LENGTH) {
+            throw process.fault("wants to remember " + kept.length() + " characters; " + MAX_MEMORY_LENGTH
                     + " are allowed (" + where + ")");
         }
-        decided.put(problem.self(), new Decided(problem.seed(), kept.isEmpty() ? Memory.NONE : new Kept(kept)));
+        lastDecisions.put(
+                problem.self(), new Decision(problem.seed(), kept.isEmpty() ? Memory.NONE : new ScriptMemory(kept)));
         return Wiring.of(links);
     }
 
@@ -116,10 +117,10 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
      */
     @Override
     public Memory remember(WiringProblem problem, Wiring chosen) {
-        Decided last = decided.get(problem.self());
+        Decision last = lastDecisions.get(problem.self());
         if (last == null || last.seed() != problem.seed()) {
             choose(problem);
-            last = decided.get(problem.self());
+            last = lastDecisions.get(problem.self());
         }
         return last == null ? Memory.NONE : last.memory();
     }

@@ -25,7 +25,7 @@ final class ScriptPool {
     private final Deque<ScriptProcess> idle = new ArrayDeque<>();
     private final Thread atExit = new Thread(this::endAll);
     private List<String> command;
-    private @Nullable Thread clock;
+    private @Nullable Thread watchdog;
 
     /**
      * Creates an empty pool.
@@ -41,7 +41,7 @@ final class ScriptPool {
     }
 
     /** Sets the command that starts further processes. */
-    synchronized void startBy(List<String> other) {
+    synchronized void setCommand(List<String> other) {
         command = List.copyOf(other);
     }
 
@@ -49,7 +49,7 @@ final class ScriptPool {
     synchronized ScriptProcess take() {
         while (!idle.isEmpty()) {
             ScriptProcess process = idle.pop();
-            if (process.lives()) {
+            if (process.isAlive()) {
                 process.idleTicks = 0;
                 return process;
             }
@@ -58,11 +58,11 @@ final class ScriptPool {
         try {
             ScriptProcess process = new ScriptProcess(file, command, folder, output);
             all.add(process);
-            if (clock == null) {
+            if (watchdog == null) {
                 Runtime.getRuntime().addShutdownHook(atExit);
-                clock = new Thread(this::watch, "watch over " + file);
-                clock.setDaemon(true);
-                clock.start();
+                watchdog = new Thread(this::watch, "watch over " + file);
+                watchdog.setDaemon(true);
+                watchdog.start();
             }
             return process;
         } catch (IOException e) {
@@ -75,7 +75,7 @@ final class ScriptPool {
 
     /** Returns a process to the pool, or discards it if it has stopped. */
     synchronized void giveBack(ScriptProcess process) {
-        if (process.lives()) {
+        if (process.isAlive()) {
             idle.push(process);
         } else {
             all.remove(process);
@@ -100,7 +100,7 @@ final class ScriptPool {
                 process.end();
                 idle.remove(process);
             }
-            if (!process.lives()) {
+            if (!process.isAlive()) {
                 all.remove(process);
                 idle.remove(process);
             }
@@ -108,7 +108,7 @@ final class ScriptPool {
         if (!all.isEmpty()) {
             return true;
         }
-        clock = null;
+        watchdog = null;
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException e) {

@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
  * one thread at a time may send requests. The process is stopped after any error.
  */
 final class ScriptProcess {
-    private static final int LONGEST_LINE = 1 << 20;
+    private static final int MAX_LINE_BYTES = 1 << 20;
     private static final int SHOWN = 80;
     private static final int FIRST_ANSWER_TICKS = 30_000 / ScriptPool.TICK_MILLIS;
     private static final JsonMapper JSON = new JsonMapper();
@@ -32,9 +32,9 @@ final class ScriptProcess {
     private final Process process;
     private final OutputStream out;
     private final InputStream in;
-    private final Thread ear;
-    private final ScriptOutput said;
-    private final List<String> last = new ArrayList<>();
+    private final Thread errorReader;
+    private final ScriptOutput output;
+    private final List<String> lastLines = new ArrayList<>();
 
     /**
      * Time until the pending request times out, in units of {@link ScriptPool#TICK_MILLIS}; 0 if no request is
@@ -42,7 +42,7 @@ final class ScriptProcess {
      */
     private int ticksLeft;
 
-    private boolean late;
+    private boolean timedOut;
 
     /** Whether the process was killed. The operating system may still report it as alive for a moment. */
     private volatile boolean ended;
@@ -68,9 +68,9 @@ final class ScriptProcess {
      *
      * @param file file name of the script, for messages
      */
-    ScriptProcess(String file, List<String> command, Path folder, ScriptOutput said) throws IOException {
+    ScriptProcess(String file, List<String> command, Path folder, ScriptOutput output) throws IOException {
         this.file = file;
-        this.said = said;
+        this.output = output;
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         // Makes Python iterate over a set of strings in the same order in every process.
         builder.environment().put("PYTHONHASHSEED", "0");
@@ -78,19 +78,19 @@ final class ScriptProcess {
         this.process = builder.start();
         this.out = process.getOutputStream();
         this.in = new BufferedInputStream(process.getInputStream(), 1 << 16);
-        this.ear = new Thread(this::listen, "output of " + file);
-        ear.setDaemon(true);
-        ear.start();
+        this.errorReader = new Thread(this::readErrors, "output of " + file);
+        errorReader.setDaemon(true);
+        errorReader.start();
     }
 
-    private void listen() {
+    private void readErrors() {
         try (BufferedReader lines = process.errorReader(StandardCharsets.UTF_8)) {
             for (String text = lines.readLine(); text != null; text = lines.readLine()) {
-                said.hear(text);
-                synchronized (last) {
-                    last.add(text);
-                    if (last.size() > SHOWN) {
-                        last.remove(0);
+                output.append(text);
+                synchronized (lastLines) {
+                    lastLines.add(text);
+                    if (lastLines.size() > SHOWN) {
+                        lastLines.remove(0);
                     }
                 }
             }
@@ -109,8 +109,8 @@ final class ScriptProcess {
             return null;
         }
         greeted = true;
-        byte[] question = ("{\"egoist\":" + ScriptProgram.VERSION + "}\n").getBytes(StandardCharsets.UTF_8);
-        return ask(question, FIRST_ANSWER_TICKS, "while it was loaded");
+        byte[] request = ("{\"egoist\":" + ScriptProgram.VERSION + "}\n").getBytes(StandardCharsets.UTF_8);
+        return ask(request, FIRST_ANSWER_TICKS, "while it was loaded");
     }
 
     /**
@@ -119,7 +119,7 @@ final class ScriptProcess {
      * @param ticks timeout, in units of {@link ScriptPool#TICK_MILLIS}
      * @param where context of the request, for error messages
      */
-    JsonNode ask(byte[] question, int ticks, String where) {
+    JsonNode ask(byte[] request, int ticks, String where) {
         String text;
         try {
             if (in.available() > 0) {
@@ -128,19 +128,19 @@ final class ScriptProcess {
                 throw fault("said something that nobody asked for: "
                         + new String(early, 0, Math.max(0, length), StandardCharsets.UTF_8).strip());
             }
-            waitAtMost(ticks);
-            out.write(question);
+            setTimeout(ticks);
+            out.write(request);
             out.flush();
             text = readLine();
         } catch (IOException e) {
             text = null;
         }
-        if (waitAtMost(0)) {
+        if (setTimeout(0)) {
             throw fault("gave no answer within " + ticks / (1000 / ScriptPool.TICK_MILLIS) + " s (" + where
                     + "); 'decision-timeout' beside it allows more");
         }
         if (text == null) {
-            throw silence(where);
+            throw unexpectedExit(where);
         }
         JsonNode answer;
         try {
@@ -165,16 +165,16 @@ final class ScriptProcess {
 
     private @Nullable String readLine() throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream(128);
-        for (int letter = in.read(); letter != '\n'; letter = in.read()) {
-            if (letter < 0) {
+        for (int next = in.read(); next != '\n'; next = in.read()) {
+            if (next < 0) {
                 return null;
             }
-            if (text.size() == LONGEST_LINE) {
-                waitAtMost(0);
+            if (text.size() == MAX_LINE_BYTES) {
+                setTimeout(0);
                 throw fault(
                         "answered more than 1 MiB in one line: " + shortened(text.toString(StandardCharsets.UTF_8)));
             }
-            text.write(letter);
+            text.write(next);
         }
         return text.toString(StandardCharsets.UTF_8);
     }
@@ -185,34 +185,35 @@ final class ScriptProcess {
     }
 
     /** Sets the timeout in ticks, or cancels it if 0. Returns whether a request has timed out. */
-    private synchronized boolean waitAtMost(int ticks) {
+    private synchronized boolean setTimeout(int ticks) {
         ticksLeft = ticks;
-        return late;
+        return timedOut;
     }
 
     /** Advances the timeout by one tick, and kills the process when the timeout expires. */
     synchronized void tick() {
         if (ticksLeft > 0 && --ticksLeft == 0) {
-            late = true;
+            timedOut = true;
             end();
         }
     }
 
-    private InvalidProgramException silence(String where) {
+    private InvalidProgramException unexpectedExit(String where) {
         String code = "";
         try {
             if (process.waitFor(1, TimeUnit.SECONDS)) {
                 code = " with code " + process.exitValue();
             }
-            ear.join(1000);
+            errorReader.join(1000);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        String words;
-        synchronized (last) {
-            words = String.join("\n", last);
+        String lastOutput;
+        synchronized (lastLines) {
+            lastOutput = String.join("\n", lastLines);
         }
-        return fault("ended" + code + " instead of answering (" + where + ")" + (words.isEmpty() ? "" : "\n" + words));
+        return fault("ended" + code + " instead of answering (" + where + ")"
+                + (lastOutput.isEmpty() ? "" : "\n" + lastOutput));
     }
 
     /** Kills the process and returns an exception with the given reason. */
@@ -222,7 +223,7 @@ final class ScriptProcess {
     }
 
     /** Returns whether the process can still take requests. */
-    boolean lives() {
+    boolean isAlive() {
         return !ended && process.isAlive();
     }
 

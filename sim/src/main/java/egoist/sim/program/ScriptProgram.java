@@ -132,7 +132,7 @@ final class ScriptProgram {
                             + " of the program protocol, but this Egoist uses version " + VERSION);
         }
         if (isPython()) {
-            pool.startBy(command(hello.path("executable").asString(python)));
+            pool.setCommand(command(hello.path("executable").asString(python)));
         }
         Map<String, String> identity = new LinkedHashMap<>();
         identity.put("program", hash);

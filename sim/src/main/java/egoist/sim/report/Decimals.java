@@ -9,7 +9,7 @@ import java.util.function.ToDoubleFunction;
  * have.
  */
 public final class Decimals {
-    private static final int MOST = 9;
+    private static final int MAX_DECIMALS = 9;
 
     private Decimals() {}
 
@@ -34,6 +34,6 @@ public final class Decimals {
     }
 
     private static int digits(double value, int significant) {
-        return Math.max(0, Math.min(MOST, significant - 1 - (int) Math.floor(Math.log10(value))));
+        return Math.max(0, Math.min(MAX_DECIMALS, significant - 1 - (int) Math.floor(Math.log10(value))));
     }
 }

@@ -14,7 +14,7 @@ import java.util.Map;
 public final class MeasureTable {
     private static final int COLUMNS = 8;
     private static final int DIGITS = 4;
-    private static final int MOST_DECIMALS = 6;
+    private static final int MAX_DECIMALS = 6;
 
     private MeasureTable() {}
 
@@ -45,7 +45,7 @@ public final class MeasureTable {
     /** Returns the number of decimals that gives the largest mean of a measure four significant digits. */
     private static int decimals(double greatest) {
         int before = greatest == 0 ? 0 : (int) Math.floor(Math.log10(greatest));
-        return Math.max(0, Math.min(MOST_DECIMALS, DIGITS - 1 - before));
+        return Math.max(0, Math.min(MAX_DECIMALS, DIGITS - 1 - before));
     }
 
     private static String[] cells(MeasureSummary.Row row, int decimals) {

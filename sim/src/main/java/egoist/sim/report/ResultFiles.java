@@ -171,7 +171,7 @@ public final class ResultFiles implements AutoCloseable {
     }
 
     private boolean roomForRewirings(int rows) {
-        boolean room = rewirings + rows <= RewiringFile.MOST_ROWS;
+        boolean room = rewirings + rows <= RewiringFile.MAX_ROWS;
         rewirings += room ? rows : 0;
         return room;
     }

@@ -84,14 +84,15 @@ final class ResultNotes {
         List<Summary.Row> competitors = rows.stream()
                 .filter(row -> !Treatment.isMesh(row.policy()) && row.value(ResultColumn.DIRECTED_LINKS) > 0)
                 .toList();
-        Map<Treatment.Setting, Double> most = competitors.stream()
+        Map<Treatment.Setting, Double> maxLinks = competitors.stream()
                 .collect(Collectors.toMap(
                         row -> Verdict.treatment(row).setting(),
                         row -> row.value(ResultColumn.DIRECTED_LINKS),
                         Math::max));
         String fewer = competitors.stream()
                 .filter(row -> row.value(ResultColumn.DIRECTED_LINKS)
-                        < EQUAL_LINKS * most.getOrDefault(Verdict.treatment(row).setting(), 0.0))
+                        < EQUAL_LINKS
+                                * maxLinks.getOrDefault(Verdict.treatment(row).setting(), 0.0))
                 .map(Summary.Row::policy)
                 .distinct()
                 .collect(Collectors.joining(", "));
@@ -108,15 +109,15 @@ final class ResultNotes {
                     .filter(run -> !run.getOrDefault(ResultColumn.UNCONVERGED, Double.NaN)
                             .isNaN())
                     .toList();
-            List<Map<ResultColumn, Double>> restless = games.stream()
+            List<Map<ResultColumn, Double>> unconverged = games.stream()
                     .filter(run -> run.getOrDefault(ResultColumn.UNCONVERGED, Double.NaN) == 0)
                     .toList();
             double[] rests = sorted(games, ResultColumn.REST_EPOCH);
-            if (!restless.isEmpty()) {
-                notes.add(
-                        policy + ": " + (games.size() - restless.size()) + " of " + games.size() + " games came to rest"
-                                + (rests.length == 0 ? "" : " (median: epoch " + median(rests, 1, 0) + ")") + ", "
-                                + restless(restless));
+            if (!unconverged.isEmpty()) {
+                notes.add(policy + ": " + (games.size() - unconverged.size()) + " of " + games.size()
+                        + " games came to rest"
+                        + (rests.length == 0 ? "" : " (median: epoch " + median(rests, 1, 0) + ")") + ", "
+                        + describeUnconverged(unconverged));
             } else if (rests.length > 0) {
                 alwaysAtRest.add(policy + " " + median(rests, 1, 0));
             }
@@ -126,7 +127,7 @@ final class ResultNotes {
         }
     }
 
-    private static String restless(List<Map<ResultColumn, Double>> games) {
+    private static String describeUnconverged(List<Map<ResultColumn, Double>> games) {
         double[] periods = sorted(games, ResultColumn.CYCLE_EPOCHS);
         List<String> kinds = new ArrayList<>();
         if (periods.length > 0) {

@@ -25,10 +25,10 @@ import java.util.Locale;
  *       {@code unreachable_after}.
  * </ul>
  *
- * <p>The file has at most {@value #MOST_ROWS} rows. A cell that would exceed the limit is omitted entirely.
+ * <p>The file has at most {@value #MAX_ROWS} rows. A cell that would exceed the limit is omitted entirely.
  */
 final class RewiringFile {
-    static final int MOST_ROWS = 200_000;
+    static final int MAX_ROWS = 200_000;
 
     static final List<String> COLUMNS = List.of(
             "epoch",
@@ -50,7 +50,7 @@ final class RewiringFile {
         int epoch = 0;
         for (EpochSample sample : replication.samples()) {
             epoch++;
-            if (rows.size() + sample.rewirings().size() > MOST_ROWS) {
+            if (rows.size() + sample.rewirings().size() > MAX_ROWS) {
                 return List.of();
             }
             for (Rewiring rewiring : sample.rewirings()) {

@@ -91,10 +91,10 @@ final class TerminalTable {
     }
 
     private static String atRest(Summary.Row row) {
-        Interval restless = row.figure(ResultColumn.UNCONVERGED);
-        return Double.isNaN(restless.mean())
+        Interval unconverged = row.figure(ResultColumn.UNCONVERGED);
+        return Double.isNaN(unconverged.mean())
                 ? "-"
-                : (restless.count() - (int) restless.mean()) + "/" + restless.count();
+                : (unconverged.count() - (int) unconverged.mean()) + "/" + unconverged.count();
     }
 
     private void addVerdicts(List<Verdict> verdicts) {

@@ -12,7 +12,7 @@ final class ConditionParser {
     private static final Pattern OPERATOR = Pattern.compile("<=|>=|!=|==|<|>|=");
     private static final Pattern VALUE = Pattern.compile("[^\\s,\"'<>=!]+");
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
-    private static final Pattern JOINT = Pattern.compile("(?i),|and\\b|or\\b");
+    private static final Pattern CONNECTIVE = Pattern.compile("(?i),|and\\b|or\\b");
 
     private final String text;
     private int at;
@@ -26,8 +26,8 @@ final class ConditionParser {
         List<Comparison> all = new ArrayList<>();
         all.add(comparison());
         while (!atEnd()) {
-            String joint = take(JOINT, "',', 'and', 'or' or the end");
-            if (joint.equalsIgnoreCase("or")) {
+            String connective = take(CONNECTIVE, "',', 'and', 'or' or the end");
+            if (connective.equalsIgnoreCase("or")) {
                 anyOf.add(List.copyOf(all));
                 all.clear();
             }
@@ -52,7 +52,7 @@ final class ConditionParser {
     private String quoted() {
         Matcher matcher = QUOTED.matcher(text).region(at, text.length());
         if (!matcher.lookingAt()) {
-            throw wrong("a closing quote");
+            throw syntaxError("a closing quote");
         }
         at = matcher.end();
         return matcher.group(1) == null ? matcher.group(2) : matcher.group(1);
@@ -62,7 +62,7 @@ final class ConditionParser {
         atEnd();
         Matcher matcher = pattern.matcher(text).region(at, text.length());
         if (!matcher.lookingAt()) {
-            throw wrong(expected);
+            throw syntaxError(expected);
         }
         at = matcher.end();
         return matcher.group();
@@ -75,7 +75,7 @@ final class ConditionParser {
         return at == text.length();
     }
 
-    private IllegalArgumentException wrong(String expected) {
+    private IllegalArgumentException syntaxError(String expected) {
         String found = at < text.length() ? "'" + text.substring(at) + "'" : "the end";
         return new IllegalArgumentException(
                 "'" + text + "' is no condition: at column " + (at + 1) + " there is " + found + ", not " + expected);

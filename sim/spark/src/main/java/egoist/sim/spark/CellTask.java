@@ -28,7 +28,7 @@ final class CellTask implements FlatMapFunction<CellTask.Order, CellTask.Outcome
      * Working time after which a task starts no further cell. The overhead of a new task, some tens of milliseconds,
      * is then negligible.
      */
-    private static final long ENOUGH_NANOS = 2_000_000_000L;
+    private static final long TIME_SLICE_NANOS = 2_000_000_000L;
 
     private final Broadcast<SweepOrder> sweep;
 
@@ -68,7 +68,7 @@ final class CellTask implements FlatMapFunction<CellTask.Order, CellTask.Outcome
         }
         Experiment experiment = new Experiment(prepared.grid(), order.cells());
         for (int i = 0; i < order.cells().size(); i++) {
-            if (i > 0 && System.nanoTime() - startNanos > ENOUGH_NANOS) {
+            if (i > 0 && System.nanoTime() - startNanos > TIME_SLICE_NANOS) {
                 break;
             }
             Cell cell = order.cells().get(i);

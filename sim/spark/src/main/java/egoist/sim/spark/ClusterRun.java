@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterRun implements CellRun, AutoCloseable {
     /** Maximum number of concurrent Spark jobs. One driver thread waits for each. */
-    private static final int MOST_JOBS = 512;
+    private static final int MAX_JOBS = 512;
 
     private final JavaSparkContext spark;
     private final Engine.Work work;
@@ -45,7 +45,7 @@ final class ClusterRun implements CellRun, AutoCloseable {
         this.spark = spark;
         this.work = work;
         this.sweep = spark.broadcast(new SweepOrder(work.spec(), programs));
-        this.jobs = Executors.newFixedThreadPool(Math.max(1, Math.min(MOST_JOBS, batches.size())));
+        this.jobs = Executors.newFixedThreadPool(Math.max(1, Math.min(MAX_JOBS, batches.size())));
         for (List<Cell> batch : batches) {
             batch.forEach(cell -> outcomes.put(cell.index(), new CompletableFuture<>()));
         }
@@ -54,14 +54,14 @@ final class ClusterRun implements CellRun, AutoCloseable {
 
     private void submit(List<Cell> batch) {
         try {
-            jobs.execute(() -> carryOut(batch));
+            jobs.execute(() -> runBatch(batch));
         } catch (RejectedExecutionException e) {
             batch.forEach(cell -> outcome(cell).cancel(false));
         }
     }
 
     /** Runs a batch on the cluster and stores its results. Cells without a result are resubmitted one by one. */
-    private void carryOut(List<Cell> batch) {
+    private void runBatch(List<Cell> batch) {
         try {
             Map<Integer, CellTask.Outcome> returned = new LinkedHashMap<>();
             try {
@@ -114,7 +114,7 @@ final class ClusterRun implements CellRun, AutoCloseable {
                 if (kept.isPresent()) {
                     return kept.get().figures();
                 }
-                awaited = again(cell);
+                awaited = resubmit(cell);
             }
             CellTask.Outcome outcome = awaited.get();
             if (outcome.bytes() != null) {
@@ -139,7 +139,7 @@ final class ClusterRun implements CellRun, AutoCloseable {
     }
 
     /** Submits a cell whose stored record turned out to be damaged. */
-    private CompletableFuture<CellTask.Outcome> again(Cell cell) {
+    private CompletableFuture<CellTask.Outcome> resubmit(Cell cell) {
         CompletableFuture<CellTask.Outcome> awaited = new CompletableFuture<>();
         outcomes.put(cell.index(), awaited);
         submit(List.of(cell));

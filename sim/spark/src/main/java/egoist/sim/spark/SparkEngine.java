@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SparkEngine implements Engine, AutoCloseable {
     /** Maximum number of cells in a batch, which limits the work lost when an executor dies. */
-    private static final int MOST_CELLS = 32;
+    private static final int MAX_BATCH_SIZE = 32;
 
     /** Target number of batches per core, so that one slow batch does not leave the other cores idle at the end. */
     private static final int BATCHES_PER_CORE = 4;
 
     /** Maximum number of cells whose results the driver waits for concurrently. */
-    private static final int WAITING = 64;
+    private static final int MAX_AWAITED_CELLS = 64;
 
     private @Nullable JavaSparkContext context;
     private @Nullable ExperimentRunner runner;
@@ -86,8 +86,8 @@ public final class SparkEngine implements Engine, AutoCloseable {
                 .filter(cell -> work.twins()[cell.index()] == cell.index())
                 .filter(cell -> !work.store().has(work.keys().key(cell)))
                 .toList();
-        ExperimentRunner waiting =
-                new ExperimentRunner(Math.max(1, Math.min(WAITING, work.cells().size())));
+        ExperimentRunner waiting = new ExperimentRunner(
+                Math.max(1, Math.min(MAX_AWAITED_CELLS, work.cells().size())));
         try (ClusterRun run = new ClusterRun(spark(), work, programs, batches(missing))) {
             begin(waiting, run);
             return waiting.run(work.cells(), work.twins(), run, listener);
@@ -128,7 +128,7 @@ public final class SparkEngine implements Engine, AutoCloseable {
                     .add(cell);
         }
         int cores = Math.max(1, spark().defaultParallelism());
-        int size = Math.max(1, Math.min(MOST_CELLS, missing.size() / (cores * BATCHES_PER_CORE)));
+        int size = Math.max(1, Math.min(MAX_BATCH_SIZE, missing.size() / (cores * BATCHES_PER_CORE)));
         List<List<Cell>> batches = new ArrayList<>();
         for (List<Cell> world : worlds.values()) {
             for (int from = 0; from < world.size(); from += size) {

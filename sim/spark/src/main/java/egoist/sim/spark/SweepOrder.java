@@ -61,11 +61,11 @@ final class SweepOrder implements Serializable {
                     .readSweep(Path.of(file), text, overrides, Path.of(directory));
             Sweep sweep = checked.value();
             if (sweep == null) {
-                StringBuilder told = new StringBuilder("the scenario cannot be read on an executor:");
+                StringBuilder message = new StringBuilder("the scenario cannot be read on an executor:");
                 for (Problem problem : checked.problems()) {
-                    told.append(System.lineSeparator()).append(problem.text());
+                    message.append(System.lineSeparator()).append(problem.text());
                 }
-                throw new IllegalArgumentException(told.toString());
+                throw new IllegalArgumentException(message.toString());
             }
             Grid grid = Grid.of(sweep);
             made = new Prepared(grid, CellKeys.of(sweep, grid));

@@ -87,7 +87,7 @@ public final class EveryCopy {
             int to = (int) event & ((1 << PEER_BITS) - 1);
             int from = (int) (event >>> PEER_BITS) & ((1 << PEER_BITS) - 1);
             int message = (int) (event >>> (2 * PEER_BITS)) & ((1 << MESSAGE_BITS) - 1);
-            happen(KINDS[(int) (event >>> (2 * PEER_BITS + MESSAGE_BITS))], messages[message], from, to);
+            handle(KINDS[(int) (event >>> (2 * PEER_BITS + MESSAGE_BITS))], messages[message], from, to);
         }
         Spread[] spreads = new Spread[sources.length];
         for (Message message : messages) {
@@ -103,12 +103,12 @@ public final class EveryCopy {
         events.push(atMicros, numbers << (2 * PEER_BITS) | (long) from << PEER_BITS | to);
     }
 
-    private void happen(Kind kind, Message message, int from, int to) {
+    private void handle(Kind kind, Message message, int from, int to) {
         long now = events.nowMicros();
         switch (kind) {
             case LEAVES -> travel(message, from, to);
             case ARRIVES -> arrive(message, from, to);
-            case READY -> passOn(message, to);
+            case READY -> forward(message, to);
             case HEARS -> hear(message, from, to);
             case ASKS -> {
                 long delay = carriage.delayMicros(to, message.sender[to], now);
@@ -119,11 +119,11 @@ public final class EveryCopy {
                 }
             }
             case REQUESTED -> {
-                TreeSet<Integer> together = message.requests.computeIfAbsent(to, peer -> new TreeSet<>());
-                if (together.isEmpty()) {
+                TreeSet<Integer> requesters = message.requests.computeIfAbsent(to, peer -> new TreeSet<>());
+                if (requesters.isEmpty()) {
                     push(now, Kind.SERVES, message, 0, to);
                 }
-                together.add(from);
+                requesters.add(from);
             }
             case SERVES -> serve(message, to);
         }
@@ -165,7 +165,7 @@ public final class EveryCopy {
         }
     }
 
-    private void passOn(Message message, int peer) {
+    private void forward(Message message, int peer) {
         long now = events.nowMicros();
         int[] partners = partners(message, peer);
         if (relaying.announced()) {
@@ -188,12 +188,12 @@ public final class EveryCopy {
 
     private void serve(Message message, int peer) {
         long now = events.nowMicros();
-        TreeSet<Integer> together = message.requests.remove(peer);
-        if (together == null) {
+        TreeSet<Integer> requesters = message.requests.remove(peer);
+        if (requesters == null) {
             return;
         }
         int partners = partners(message, peer).length;
-        for (int partner : together) {
+        for (int partner : requesters) {
             if (relaying.shared()) {
                 send(message, peer, partner, now + relaying.copyMicros(peer) * partners);
             } else {

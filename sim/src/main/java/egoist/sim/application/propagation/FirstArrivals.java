@@ -32,9 +32,9 @@ public final class FirstArrivals {
     /** Delay in microseconds of the link to each peer in {@link #partners}, indexed by peer id. */
     private final int[] delayTo;
     /** For each peer, the earliest known arrival time of the message or its announcement, in microseconds. */
-    private final long[] promised;
+    private final long[] earliestMicros;
 
-    private final int[] promisedBy;
+    private final int[] earliestSender;
     /** For each peer, the time until which its uplink is busy answering requests, in microseconds. */
     private final long[] busyUntil;
 
@@ -69,8 +69,8 @@ public final class FirstArrivals {
         int peers = links.peers();
         this.partners = new int[peers];
         this.delayTo = new int[peers];
-        this.promised = new long[peers];
-        this.promisedBy = new int[peers];
+        this.earliestMicros = new long[peers];
+        this.earliestSender = new int[peers];
         this.busyUntil = new long[peers];
     }
 
@@ -79,42 +79,42 @@ public final class FirstArrivals {
         int peers = links.peers();
         long[] arrival = new long[peers];
         Arrays.fill(arrival, Spread.NEVER);
-        Arrays.fill(promised, Spread.NEVER);
+        Arrays.fill(earliestMicros, Spread.NEVER);
         Arrays.fill(busyUntil, 0);
         spread = new Spread(source, arrival, 0);
         copies = 0;
-        promised[source] = 0;
-        promisedBy[source] = NOBODY;
+        earliestMicros[source] = 0;
+        earliestSender[source] = NOBODY;
         events.add(new Event(0, Kind.HAS, source));
         for (Event next = events.poll(); next != null; next = events.poll()) {
             if (arrival[next.peer] == Spread.NEVER) {
-                happen(next);
+                handle(next);
             }
         }
         return new Spread(source, arrival, copies);
     }
 
-    private void happen(Event event) {
+    private void handle(Event event) {
         int peer = event.peer;
-        int sender = promisedBy[peer];
+        int sender = earliestSender[peer];
         switch (event.kind) {
             case HEARS -> {
                 // A peer requests the message from its first announcer and ignores later ones.
-                if (event.atMicros == promised[peer]) {
-                    promised[peer] = 0;
-                    int there = delays.cost(peer, sender, atMicros);
-                    events.add(new Event(event.atMicros + there, Kind.ASKS, peer));
+                if (event.atMicros == earliestMicros[peer]) {
+                    earliestMicros[peer] = 0;
+                    int requestMicros = delays.cost(peer, sender, atMicros);
+                    events.add(new Event(event.atMicros + requestMicros, Kind.ASKS, peer));
                 }
             }
             case ASKS -> {
                 copies++;
-                long sent = sendingTo(sender, event.atMicros);
+                long sent = scheduleReply(sender, event.atMicros);
                 events.add(new Event(sent + links.cost(sender, peer), Kind.HAS, peer));
             }
             case HAS -> {
                 spread.arrivalMicros()[peer] = event.atMicros;
                 if (relaying.sends(peer, spread.source())) {
-                    passOn(peer, sender, event.atMicros);
+                    forward(peer, sender, event.atMicros);
                 }
             }
         }
@@ -124,15 +124,15 @@ public final class FirstArrivals {
      * Schedules the reply to a request that has just arrived, and returns the time at which the reply has left the
      * sender's uplink.
      */
-    private long sendingTo(int sender, long nowMicros) {
+    private long scheduleReply(int sender, long nowMicros) {
         if (relaying.shared()) {
-            return nowMicros + relaying.copyMicros(sender) * partnersOf(sender, promisedBy[sender]);
+            return nowMicros + relaying.copyMicros(sender) * partnersOf(sender, earliestSender[sender]);
         }
         busyUntil[sender] = Math.max(nowMicros, busyUntil[sender]) + relaying.copyMicros(sender);
         return busyUntil[sender];
     }
 
-    private void passOn(int peer, int sender, long nowMicros) {
+    private void forward(int peer, int sender, long nowMicros) {
         long ready = nowMicros + (sender == NOBODY ? 0 : relaying.validationMicros());
         int count = partnersOf(peer, sender);
         if (relaying.announced()) {
@@ -154,12 +154,12 @@ public final class FirstArrivals {
     }
 
     private void offer(int to, int from, long arrivalMicros, Kind kind) {
-        if (arrivalMicros < promised[to]) {
-            promised[to] = arrivalMicros;
-            promisedBy[to] = from;
+        if (arrivalMicros < earliestMicros[to]) {
+            earliestMicros[to] = arrivalMicros;
+            earliestSender[to] = from;
             events.add(new Event(arrivalMicros, kind, to));
-        } else if (arrivalMicros == promised[to]) {
-            promisedBy[to] = Math.min(promisedBy[to], from);
+        } else if (arrivalMicros == earliestMicros[to]) {
+            earliestSender[to] = Math.min(earliestSender[to], from);
         }
     }
 

@@ -38,7 +38,7 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
             Parameter.number(
                     "message-kbytes", 0.0, 0, 100_000, "size of the message in kilobytes; 0 for no transmission time"),
             Parameter.number(
-                    "uplink-mbps", 50.0, Uplinks.LEAST_MBPS, Uplinks.MOST_MBPS, "uplink rate of each peer in Mbit/s"),
+                    "uplink-mbps", 50.0, Uplinks.MIN_MBPS, Uplinks.MAX_MBPS, "uplink rate of each peer in Mbit/s"),
             Parameter.text(
                     UPLINKS,
                     "",
@@ -76,7 +76,7 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
     private static final int[] SHARES = {50, 90, 95, 99};
     private static final int[] CURVE_SHARES = {5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 100};
     /** Mean of the exponentially distributed weights. Weights are capped at just under 16 times this value. */
-    private static final int USUAL_WEIGHT = 1 << 16;
+    private static final int MEAN_WEIGHT = 1 << 16;
 
     /** Creates the application from a scenario's parameters. */
     public static Propagation of(Parameters parameters) {
@@ -96,20 +96,21 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
     }
 
     @Override
-    public List<Measured> measure(Surroundings setting) {
-        int[] present = setting.present();
+    public List<Measured> measure(Surroundings surroundings) {
+        int[] present = surroundings.present();
         if (present.length == 0) {
             return List.of();
         }
-        int[] weights = weights(setting);
+        int[] weights = weights(surroundings);
         boolean all = present.length <= sources;
-        int[] from = all ? present : draw(present, weights, setting.seed());
-        int[] often = all ? weights : new int[0];
-        Relaying own = relaying.at(uplinks.copyMicros(kbytes, setting.peers(), setting.places()))
-                .withSilent(setting.silent());
-        List<Measured> measured = new ArrayList<>(figures(spreads(setting, own, from), present, weights, often));
+        int[] from = all ? present : draw(present, weights, surroundings.seed());
+        int[] sourceWeights = all ? weights : new int[0];
+        Relaying own = relaying.at(uplinks.copyMicros(kbytes, surroundings.peers(), surroundings.places()))
+                .withSilent(surroundings.silent());
+        List<Measured> measured =
+                new ArrayList<>(figures(spreads(surroundings, own, from), present, weights, sourceWeights));
         if (relaying.copyMicros() > 0) {
-            figures(spreads(setting, own.withoutSize(), from), present, weights, often).stream()
+            figures(spreads(surroundings, own.withoutSize(), from), present, weights, sourceWeights).stream()
                     .filter(each ->
                             each.name().startsWith("propagation-p") && each.at().isEmpty())
                     .map(each -> new Measured(each.name(), "without-size", each.value()))
@@ -118,25 +119,25 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
         return measured;
     }
 
-    private static Spread[] spreads(Surroundings setting, Relaying relaying, int[] from) {
-        SendingOrder order = SendingOrder.random(setting.seed());
-        Carriage carriage = setting.carriage();
+    private static Spread[] spreads(Surroundings surroundings, Relaying relaying, int[] from) {
+        SendingOrder order = SendingOrder.random(surroundings.seed());
+        Carriage carriage = surroundings.carriage();
         if (carriage != null) {
             return new EveryCopy(carriage, relaying, order)
-                    .from(from, Math.max(setting.atMicros(), carriage.nowMicros()));
+                    .from(from, Math.max(surroundings.atMicros(), carriage.nowMicros()));
         }
-        FirstArrivals arrivals =
-                new FirstArrivals(setting.inDelay(), setting.delays(), setting.atMicros(), relaying, order);
+        FirstArrivals arrivals = new FirstArrivals(
+                surroundings.inDelay(), surroundings.delays(), surroundings.atMicros(), relaying, order);
         return Arrays.stream(from).mapToObj(arrivals::from).toArray(Spread[]::new);
     }
 
     /** Returns the weight of each peer, indexed by id. */
-    private int[] weights(Surroundings setting) {
-        int[] weights = new int[setting.peers()];
-        SplitMix64 random = new SplitMix64(setting.seed());
+    private int[] weights(Surroundings surroundings) {
+        int[] weights = new int[surroundings.peers()];
+        SplitMix64 random = new SplitMix64(surroundings.seed());
         for (int peer = 0; peer < weights.length; peer++) {
-            long drawn = Math.round(-StrictMath.log(1 - random.nextDouble()) * USUAL_WEIGHT);
-            weights[peer] = exponential ? (int) Math.max(1, Math.min(drawn, WeightedTimes.MOST_WEIGHT)) : 1;
+            long drawn = Math.round(-StrictMath.log(1 - random.nextDouble()) * MEAN_WEIGHT);
+            weights[peer] = exponential ? (int) Math.max(1, Math.min(drawn, WeightedTimes.MAX_WEIGHT)) : 1;
         }
         return weights;
     }
@@ -160,9 +161,9 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
     /**
      * Computes the reported measures from the arrival times of all messages.
      *
-     * @param often weight of each source's message, indexed by peer id; empty if all count equally
+     * @param sourceWeights weight of each source's message, indexed by peer id; empty if all count equally
      */
-    static List<Measured> figures(Spread[] spreads, int[] present, int[] weights, int[] often) {
+    static List<Measured> figures(Spread[] spreads, int[] present, int[] weights, int[] sourceWeights) {
         WeightedTimes[] bySource = new WeightedTimes[SHARES.length];
         Arrays.setAll(bySource, i -> new WeightedTimes());
         double[] means = new double[SHARES.length];
@@ -172,7 +173,7 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
         double reached = 0;
         double messages = 0;
         for (Spread spread : spreads) {
-            int count = often.length == 0 ? 1 : often[spread.source()];
+            int count = sourceWeights.length == 0 ? 1 : sourceWeights[spread.source()];
             WeightedTimes arrivals = new WeightedTimes();
             for (int peer : present) {
                 long micros = spread.arrivalMicros()[peer];

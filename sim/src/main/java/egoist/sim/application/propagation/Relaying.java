@@ -14,7 +14,7 @@ import java.util.BitSet;
  */
 public record Relaying(
         long validationMicros, long copyMicros, long[] copyMicrosOf, boolean shared, boolean announced, BitSet silent) {
-    private static final long[] ALIKE = {};
+    private static final long[] EQUAL_UPLINKS = {};
 
     /** Creates rules under which every peer forwards. */
     public Relaying(long validationMicros, long copyMicros, long[] copyMicrosOf, boolean shared, boolean announced) {
@@ -23,7 +23,7 @@ public record Relaying(
 
     /** Creates rules under which every peer forwards and all uplinks are equal. */
     public Relaying(long validationMicros, long copyMicros, boolean shared, boolean announced) {
-        this(validationMicros, copyMicros, ALIKE, shared, announced);
+        this(validationMicros, copyMicros, EQUAL_UPLINKS, shared, announced);
     }
 
     /** Returns a copy with a separate transmission time for each peer. */
@@ -47,7 +47,7 @@ public record Relaying(
 
     /** Returns a copy in which transmitting the message takes no time. */
     Relaying withoutSize() {
-        return new Relaying(validationMicros, 0, ALIKE, shared, announced, silent);
+        return new Relaying(validationMicros, 0, EQUAL_UPLINKS, shared, announced, silent);
     }
 
     /** Returns whether the order in which a peer sends its copies affects their arrival times. */

@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
  * @param named bandwidths by region or place; a place takes precedence over its region
  */
 public record Uplinks(double mbps, Map<String, Double> named) {
-    static final double LEAST_MBPS = 0.1;
-    static final double MOST_MBPS = 1_000_000;
+    static final double MIN_MBPS = 0.1;
+    static final double MAX_MBPS = 1_000_000;
 
     private static final double KBYTE_PER_MBPS_MICROS = 8_000;
-    private static final Pattern ONE = Pattern.compile("(\\S.*?)[\\s:]+(\\d{1,7}(?:\\.\\d{1,6})?)");
+    private static final Pattern ENTRY = Pattern.compile("(\\S.*?)[\\s:]+(\\d{1,7}(?:\\.\\d{1,6})?)");
     /** Separates entries. Only a comma after a number counts, because names of places may contain commas. */
-    private static final Pattern BETWEEN = Pattern.compile("(?<=\\d)\\s*,\\s*");
+    private static final Pattern SEPARATOR = Pattern.compile("(?<=\\d)\\s*,\\s*");
 
     /**
      * Parses a list such as {@code europe 20.7, asia 15.7}.
@@ -29,19 +29,19 @@ public record Uplinks(double mbps, Map<String, Double> named) {
      */
     static Uplinks of(double mbps, String text) {
         Map<String, Double> named = new LinkedHashMap<>();
-        for (String part : text.isBlank() ? new String[0] : BETWEEN.split(text.strip())) {
-            Matcher one = ONE.matcher(part);
-            if (!one.matches()) {
+        for (String part : text.isBlank() ? new String[0] : SEPARATOR.split(text.strip())) {
+            Matcher entry = ENTRY.matcher(part);
+            if (!entry.matches()) {
                 throw new IllegalArgumentException("'uplinks': '" + part
                         + "' is no region or place with its Mbit/s; write them like europe 20.7, asia 15.7");
             }
-            double own = Double.parseDouble(one.group(2));
-            if (own < LEAST_MBPS || own > MOST_MBPS) {
-                throw new IllegalArgumentException("'uplinks': " + one.group(2) + " for " + one.group(1)
-                        + " is outside " + LEAST_MBPS + " to " + (int) MOST_MBPS);
+            double own = Double.parseDouble(entry.group(2));
+            if (own < MIN_MBPS || own > MAX_MBPS) {
+                throw new IllegalArgumentException("'uplinks': " + entry.group(2) + " for " + entry.group(1)
+                        + " is outside " + MIN_MBPS + " to " + (int) MAX_MBPS);
             }
-            if (named.put(one.group(1), own) != null) {
-                throw new IllegalArgumentException("'uplinks': " + one.group(1) + " is named twice");
+            if (named.put(entry.group(1), own) != null) {
+                throw new IllegalArgumentException("'uplinks': " + entry.group(1) + " is named twice");
             }
         }
         return new Uplinks(mbps, named);

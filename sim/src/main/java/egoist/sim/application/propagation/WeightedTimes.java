@@ -5,11 +5,11 @@ import java.util.Arrays;
 /** Computes weighted quantiles of arrival times. */
 final class WeightedTimes {
     /** Maximum weight of one arrival. */
-    static final int MOST_WEIGHT = (1 << 20) - 1;
+    static final int MAX_WEIGHT = (1 << 20) - 1;
 
     private static final int WEIGHT_BITS = 20;
     /** Latest time that can be stored, about 101 days in microseconds. Later times are clamped to it. */
-    private static final long LATEST = Long.MAX_VALUE >> WEIGHT_BITS;
+    private static final long MAX_MICROS = Long.MAX_VALUE >> WEIGHT_BITS;
 
     /** The arrivals, each with its time in the upper bits and its weight in the lower bits. */
     private long[] times = new long[64];
@@ -31,7 +31,7 @@ final class WeightedTimes {
         if (count == times.length) {
             times = Arrays.copyOf(times, 2 * count);
         }
-        times[count++] = Math.min(micros, LATEST) << WEIGHT_BITS | weight;
+        times[count++] = Math.min(micros, MAX_MICROS) << WEIGHT_BITS | weight;
         sorted = false;
     }
 
@@ -43,7 +43,7 @@ final class WeightedTimes {
         }
         long sum = 0;
         for (int i = 0; i < count; i++) {
-            sum += times[i] & MOST_WEIGHT;
+            sum += times[i] & MAX_WEIGHT;
             if (100 * sum >= percent * total) {
                 return times[i] >>> WEIGHT_BITS;
             }
@@ -55,7 +55,7 @@ final class WeightedTimes {
     double share() {
         long sum = 0;
         for (int i = 0; i < count; i++) {
-            sum += times[i] & MOST_WEIGHT;
+            sum += times[i] & MAX_WEIGHT;
         }
         return (double) sum / total;
     }

@@ -103,7 +103,7 @@ public record Comparison(
     public static Comparison of(ResultFolder a, ResultFolder b, ResultColumn quantity, double level, double tolerance) {
         Map<Treatment, Map<Integer, Double>> valuesA = values(a, quantity);
         Map<Treatment, Map<Integer, Double>> valuesB = values(b, quantity);
-        return of(valuesA, valuesB, quantity, level, tolerance, new MetWorlds(a), new MetWorlds(b));
+        return of(valuesA, valuesB, quantity, level, tolerance, new RunWorlds(a), new RunWorlds(b));
     }
 
     /**
@@ -131,7 +131,7 @@ public record Comparison(
         if (!policies.contains(against)) {
             throw new IllegalArgumentException("no policy '" + against + "' in the run; there are " + policies);
         }
-        MetWorlds worlds = new MetWorlds(run);
+        RunWorlds worlds = new RunWorlds(run);
         return of(references, others, quantity, level, tolerance, worlds, worlds);
     }
 
@@ -141,8 +141,8 @@ public record Comparison(
             ResultColumn quantity,
             double level,
             double tolerance,
-            MetWorlds worldsA,
-            MetWorlds worldsB) {
+            RunWorlds worldsA,
+            RunWorlds worldsB) {
         List<Sides> both = new ArrayList<>();
         List<Treatment> onlyA = new ArrayList<>();
         for (Map.Entry<Treatment, Map<Integer, Double>> entry : valuesA.entrySet()) {
@@ -193,7 +193,7 @@ public record Comparison(
     }
 
     private static Sides sides(
-            Treatment treatment, Map<Integer, Double> a, Map<Integer, Double> b, MetWorlds worldsA, MetWorlds worldsB) {
+            Treatment treatment, Map<Integer, Double> a, Map<Integer, Double> b, RunWorlds worldsA, RunWorlds worldsB) {
         List<Integer> common = a.keySet().stream().filter(b::containsKey).toList();
         boolean paired = worldsA == worldsB
                 || common.stream().allMatch(replication -> worldsA.same(worldsB, treatment, replication));

@@ -26,7 +26,7 @@ public final class Figures {
      * Approximate limit on the data points that the HTML report holds for cost charts, and again for detail charts.
      * Later charts are omitted.
      */
-    private static final long MOST_NUMBERS = 200_000;
+    private static final long MAX_POINTS = 200_000;
 
     /**
      * Returns the charts in the order in which reports show them.
@@ -34,7 +34,7 @@ public final class Figures {
      * @param at selects the points of the sweep to include
      */
     public static List<Figure> of(ResultFolder folder, Predicate<Point> at) {
-        return of(new Material(folder), at, Long.MAX_VALUE);
+        return of(new ResultsByPoint(folder), at, Long.MAX_VALUE);
     }
 
     /**
@@ -42,15 +42,15 @@ public final class Figures {
      * detail charts.
      */
     public static List<Figure> ofAllPoints(ResultFolder folder) {
-        return of(new Material(folder), point -> true, MOST_NUMBERS);
+        return of(new ResultsByPoint(folder), point -> true, MAX_POINTS);
     }
 
-    private static List<Figure> of(Material material, Predicate<Point> at, long mostNumbers) {
-        List<Figure> figures = costs(material.summary(at), material.propagation, mostNumbers);
+    private static List<Figure> of(ResultsByPoint results, Predicate<Point> at, long maxPoints) {
+        List<Figure> figures = costs(results.summary(at), results.propagation, maxPoints);
         long numbers = 0;
-        for (Point point : material.points().stream().filter(at).toList()) {
-            if (numbers < mostNumbers) {
-                List<Figure> details = material.details(point);
+        for (Point point : results.points().stream().filter(at).toList()) {
+            if (numbers < maxPoints) {
+                List<Figure> details = results.details(point);
                 numbers += numbers(details);
                 figures.addAll(details);
             }
@@ -61,14 +61,14 @@ public final class Figures {
     }
 
     /** Returns the cost charts: against each swept setting, then against k, then against n. */
-    private static List<Figure> costs(List<Summary.Row> rows, PropagationFigures propagation, long mostNumbers) {
+    private static List<Figure> costs(List<Summary.Row> rows, PropagationFigures propagation, long maxPoints) {
         List<Dimension> dimensions = Dimension.of(rows);
         if (dimensions.isEmpty()) {
             return new ArrayList<>(CostFigures.ofPolicies(rows, propagation));
         }
         List<Figure> figures = new ArrayList<>();
         for (Dimension dimension : ordered(dimensions)) {
-            if (figures.isEmpty() || numbers(figures) < mostNumbers) {
+            if (figures.isEmpty() || numbers(figures) < maxPoints) {
                 figures.addAll(CostFigures.against(dimension, rows, propagation));
             }
         }
@@ -89,7 +89,7 @@ public final class Figures {
     }
 
     /** The contents of a results folder, grouped by point of the sweep. */
-    private static final class Material {
+    private static final class ResultsByPoint {
         private final Map<Point, List<Summary.Row>> summary;
         private final Map<Point, List<ResultRows.PathLevel>> paths;
         private final Map<Point, List<ResultRows.Sample>> samples;
@@ -97,7 +97,7 @@ public final class Figures {
         private final PropagationFigures propagation;
         private final JsonNode warmups;
 
-        Material(ResultFolder folder) {
+        ResultsByPoint(ResultFolder folder) {
             this.propagation = new PropagationFigures(folder);
             this.warmups = folder.manifest().path("warmup_seconds");
             this.summary = groups(folder.summary(), Summary.Row::point);

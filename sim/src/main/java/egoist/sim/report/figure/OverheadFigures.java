@@ -14,7 +14,7 @@ import java.util.Map;
  * form separate layers.
  */
 final class OverheadFigures {
-    static final int MOST_LAYERS = 8;
+    static final int MAX_LAYERS = 8;
 
     private OverheadFigures() {}
 
@@ -48,7 +48,7 @@ final class OverheadFigures {
                         "bit/s per peer"),
                 setting,
                 policies,
-                told(layers));
+                mergeSmallest(layers));
     }
 
     private static double total(Figure.Series layer) {
@@ -56,22 +56,22 @@ final class OverheadFigures {
     }
 
     /** Keeps the largest layers and merges the rest into one, so that each layer has its own colour. */
-    private static List<Figure.Series> told(List<Figure.Series> layers) {
-        if (layers.size() <= MOST_LAYERS) {
+    private static List<Figure.Series> mergeSmallest(List<Figure.Series> layers) {
+        if (layers.size() <= MAX_LAYERS) {
             return layers;
         }
-        List<Figure.Series> told = new ArrayList<>(layers.subList(0, MOST_LAYERS - 1));
+        List<Figure.Series> merged = new ArrayList<>(layers.subList(0, MAX_LAYERS - 1));
         Figure.Series first = layers.get(0);
         double[] rest = new double[first.y().length];
-        for (Figure.Series layer : layers.subList(MOST_LAYERS - 1, layers.size())) {
+        for (Figure.Series layer : layers.subList(MAX_LAYERS - 1, layers.size())) {
             for (int i = 0; i < rest.length; i++) {
                 rest[i] += layer.y()[i];
             }
         }
         double[] unknown = new double[rest.length];
         Arrays.fill(unknown, Double.NaN);
-        told.add(new Figure.Series("other kinds", first.x(), rest, unknown));
-        return told;
+        merged.add(new Figure.Series("other kinds", first.x(), rest, unknown));
+        return merged;
     }
 
     private static void addLayer(

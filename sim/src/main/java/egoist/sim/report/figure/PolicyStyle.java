@@ -75,7 +75,7 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
     private static final int MARKERS = Marker.FRAME.ordinal();
 
     /** Number of combinations of a dash pattern and a marker, and thus of styles that differ in greyscale. */
-    private static final int LOOKS = DASHES.size() * MARKERS;
+    private static final int STYLE_COUNT = DASHES.size() * MARKERS;
 
     /** Creates a style with a line of normal width. */
     public PolicyStyle(String color, List<Integer> dash, Marker marker) {
@@ -116,32 +116,32 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
             return MESH;
         }
         if (KNOWN.contains(policy)) {
-            return look(KNOWN.indexOf(policy));
+            return styleAt(KNOWN.indexOf(policy));
         }
         List<Integer> taken = new ArrayList<>();
         policies.stream().filter(KNOWN::contains).forEach(label -> taken.add(KNOWN.indexOf(label)));
         for (String label : policies) {
             if (!KNOWN.contains(label) && !label.equals("full-mesh")) {
-                int look = free(label, taken);
+                int style = free(label, taken);
                 if (label.equals(policy)) {
-                    return look(look);
+                    return styleAt(style);
                 }
-                taken.add(look);
+                taken.add(style);
             }
         }
-        return look(free(policy, taken));
+        return styleAt(free(policy, taken));
     }
 
     private static int free(String label, List<Integer> taken) {
-        int look = Math.floorMod(label.hashCode() * 31 + 7, LOOKS);
-        for (int tries = 0; taken.contains(look) && tries < LOOKS; tries++) {
-            look = (look + 1) % LOOKS;
+        int style = Math.floorMod(label.hashCode() * 31 + 7, STYLE_COUNT);
+        for (int tries = 0; taken.contains(style) && tries < STYLE_COUNT; tries++) {
+            style = (style + 1) % STYLE_COUNT;
         }
-        return look;
+        return style;
     }
 
-    private static PolicyStyle look(int place) {
+    private static PolicyStyle styleAt(int index) {
         return new PolicyStyle(
-                COLORS.get(place % COLORS.size()), DASHES.get(place % DASHES.size()), Marker.values()[place % MARKERS]);
+                COLORS.get(index % COLORS.size()), DASHES.get(index % DASHES.size()), Marker.values()[index % MARKERS]);
     }
 }

@@ -12,55 +12,56 @@ public record Ruler(double from, double to, double step) {
      * If the smallest value exceeds this share of the largest, the axis does not start at zero, which would hide the
      * differences.
      */
-    private static final double FAR_UP = 0.7;
+    private static final double BROKEN_AXIS_SHARE = 0.7;
 
     /**
      * Maximum end of the axis, as a multiple of the largest mean. Wider confidence intervals are cut off, so that they
      * do not flatten the curves.
      */
-    private static final double MOST_ROOM = 2.5;
+    private static final double MAX_END_FACTOR = 2.5;
 
     /**
      * The first epoch is cut off if its value exceeds all later ones by this factor. The initial random links may
      * leave peers unreachable, and their penalty would flatten the rest of the curve.
      */
-    private static final double FAR_START = 10;
+    private static final double START_OUTLIER_FACTOR = 10;
 
-    private static final int MARKS = 5;
+    private static final int TICKS = 5;
 
     static Ruler of(Figure figure) {
         if (figure.kind() == Figure.Kind.BARS) {
-            double most = 0;
+            double max = 0;
             for (int bar = 0; bar < figure.categories().size(); bar++) {
                 int each = bar;
-                most = Math.max(
-                        most,
+                max = Math.max(
+                        max,
                         figure.series().stream()
                                 .mapToDouble(layer -> layer.y()[each])
                                 .sum());
             }
-            return between(0, most);
+            return between(0, max);
         }
-        int first = startsFarUp(figure) ? 1 : 0;
-        double least = Double.POSITIVE_INFINITY;
-        double most = 0;
+        int first = startsWithOutlier(figure) ? 1 : 0;
+        double min = Double.POSITIVE_INFINITY;
+        double max = 0;
         double reach = 0;
         for (Figure.Series series : figure.series()) {
             for (int i = first; i < series.y().length; i++) {
                 double y = series.y()[i];
                 double half = Double.isNaN(series.half()[i]) ? 0 : series.half()[i];
                 if (!Double.isNaN(y)) {
-                    least = Math.min(least, y - half);
-                    most = Math.max(most, y);
+                    min = Math.min(min, y - half);
+                    max = Math.max(max, y);
                     reach = Math.max(reach, y + half);
                 }
             }
         }
-        double end = Math.min(reach, MOST_ROOM * most);
-        return between(least > FAR_UP * end && end < Double.POSITIVE_INFINITY ? least - (end - least) / 4 : 0, end);
+        double end = Math.min(reach, MAX_END_FACTOR * max);
+        return between(
+                min > BROKEN_AXIS_SHARE * end && end < Double.POSITIVE_INFINITY ? min - (end - min) / 4 : 0, end);
     }
 
-    private static boolean startsFarUp(Figure figure) {
+    private static boolean startsWithOutlier(Figure figure) {
         double start = 0;
         double later = 0;
         for (Figure.Series series : figure.series()) {
@@ -69,20 +70,20 @@ public record Ruler(double from, double to, double step) {
                 later = i == 0 ? later : Math.max(later, series.y()[i]);
             }
         }
-        return figure.id().endsWith("-time") && later > 0 && start > FAR_START * later;
+        return figure.id().endsWith("-time") && later > 0 && start > START_OUTLIER_FACTOR * later;
     }
 
     /** Returns an axis with round tick values that covers the given range. */
-    public static Ruler between(double least, double most) {
-        if (!(most > least)) {
-            double room = most == 0 ? 1 : Math.abs(most) / 10;
-            return between(Math.max(0, most - room), most + room);
+    public static Ruler between(double min, double max) {
+        if (!(max > min)) {
+            double margin = max == 0 ? 1 : Math.abs(max) / 10;
+            return between(Math.max(0, max - margin), max + margin);
         }
-        double rough = (most - least) / MARKS;
+        double rough = (max - min) / TICKS;
         double power = Math.pow(10, Math.floor(Math.log10(rough)));
         double share = rough / power;
         double step = power * (share <= 1 ? 1 : share <= 2 ? 2 : share <= 2.5 ? 2.5 : share <= 5 ? 5 : 10);
-        return new Ruler(step * Math.floor(least / step + 1e-9), step * Math.ceil(most / step - 1e-9), step);
+        return new Ruler(step * Math.floor(min / step + 1e-9), step * Math.ceil(max / step - 1e-9), step);
     }
 
     /** Returns whether the axis starts above zero. */

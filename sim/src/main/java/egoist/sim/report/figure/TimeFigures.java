@@ -10,10 +10,10 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Builds charts over time of cost, rewirings, efficiency and unreachable pairs. A game that converged early keeps its
- * last values. In runs of more than {@value #MOST_POINTS} epochs, each point averages several epochs.
+ * last values. In runs of more than {@value #MAX_POINTS} epochs, each point averages several epochs.
  */
 final class TimeFigures {
-    static final int MOST_POINTS = 300;
+    static final int MAX_POINTS = 300;
 
     private record Quantity(String id, String title, String caption, String label, ToDoubleFunction<Sample> value) {}
 
@@ -113,7 +113,7 @@ final class TimeFigures {
     private static Figure.Series curve(Quantity subject, String policy, List<Sample> samples, int epochs) {
         List<List<Sample>> seeds =
                 new ArrayList<>(Figures.groups(samples, Sample::seed).values());
-        int width = (epochs + MOST_POINTS - 1) / MOST_POINTS;
+        int width = (epochs + MAX_POINTS - 1) / MAX_POINTS;
         int points = width == 0 ? 0 : (epochs + width - 1) / width;
         double[] x = new double[points];
         double[] y = new double[points];

@@ -23,11 +23,11 @@ import java.util.function.Predicate;
 public record Topology(Treatment treatment, World world, List<RewiringRow> log, List<FinalLink> finals) {
     /**
      * Maximum number of links that are all drawn. Larger overlays show only the links of a sample of peers, about
-     * {@link #SOME_LINKS} in all.
+     * {@link #SAMPLED_LINKS} in all.
      */
-    private static final int MOST_LINKS = 1500;
+    private static final int MAX_LINKS = 1500;
 
-    private static final int SOME_LINKS = 300;
+    private static final int SAMPLED_LINKS = 300;
 
     private record WorldKey(Point point, int peers, int seed) {}
 
@@ -148,7 +148,7 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
         long links = (long) treatment.peers() * treatment.degree();
         for (int peer = 0; peer < treatment.peers(); peer++) {
             double place = Integer.toUnsignedLong((peer + 1) * 0x9E3779B1) / (double) (1L << 32);
-            if (links <= MOST_LINKS || place < (double) SOME_LINKS / links) {
+            if (links <= MAX_LINKS || place < (double) SAMPLED_LINKS / links) {
                 drawn.add(peer);
             }
         }

@@ -26,7 +26,7 @@ public final class HtmlReport {
 
     private static final String LIBRARY = "/META-INF/resources/webjars/echarts/5.5.0/echarts.min.js";
     private static final String[] SCRIPTS = {"paper.js", "figures.js", "topology.js", "sweep.js", "page.js"};
-    private static final Pattern PLACE = Pattern.compile("@([a-z]+)@");
+    private static final Pattern PLACEHOLDER = Pattern.compile("@([a-z]+)@");
 
     private HtmlReport() {}
 
@@ -51,7 +51,7 @@ public final class HtmlReport {
             script.append(resource(name));
         }
         Map<String, String> parts = new LinkedHashMap<>();
-        parts.put("title", markup(folder.name()) + " – Egoist");
+        parts.put("title", escapeHtml(folder.name()) + " – Egoist");
         parts.put("style", resource("report.css"));
         parts.put(
                 "data",
@@ -62,7 +62,7 @@ public final class HtmlReport {
                 "policy",
                 "default-src 'none'; script-src " + hash(parts.get("library")) + " " + hash(parts.get("script"))
                         + "; style-src 'unsafe-inline'; img-src data: blob:");
-        Matcher matcher = PLACE.matcher(resource("report.html"));
+        Matcher matcher = PLACEHOLDER.matcher(resource("report.html"));
         StringBuilder page = new StringBuilder();
         while (matcher.find()) {
             matcher.appendReplacement(
@@ -79,7 +79,7 @@ public final class HtmlReport {
         return text.replace("</", "<\\/").replace("<!--", "<\\u0021--");
     }
 
-    private static String markup(String text) {
+    private static String escapeHtml(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 

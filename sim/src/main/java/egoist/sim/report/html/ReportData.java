@@ -28,7 +28,7 @@ final class ReportData {
     private static final MathContext SIX_DIGITS = new MathContext(6, RoundingMode.HALF_EVEN);
 
     /** Maximum number of heat map cells in the page. Each takes about 30 bytes for the ratio and 30 for the cost. */
-    private static final long MOST_FIELDS = 20_000;
+    private static final long MAX_HEAT_MAP_CELLS = 20_000;
 
     private ReportData() {}
 
@@ -183,7 +183,7 @@ final class ReportData {
         List<Map<String, Object>> maps = new ArrayList<>();
         long fields = 0;
         for (int y = 1; y < dimensions.size(); y++) {
-            for (int x = 0; x < y && (maps.isEmpty() || fields + summary.size() <= MOST_FIELDS); x++) {
+            for (int x = 0; x < y && (maps.isEmpty() || fields + summary.size() <= MAX_HEAT_MAP_CELLS); x++) {
                 SweepMap.of(summary, dimensions.get(x), dimensions.get(y)).forEach(map -> maps.add(map(map)));
                 fields += summary.size();
             }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 record TopologyData(
         List<Map<String, Object>> worlds, List<Map<String, Object>> runs, String omitted, boolean needsLand) {
     /** Maximum number of links in the page, over all runs and epochs. Each takes about ten bytes. */
-    private static final int MOST_LINKS = 250_000;
+    private static final int MAX_LINKS = 250_000;
 
     static TopologyData of(ResultFolder folder) {
         List<Map<String, Object>> runs = new ArrayList<>();
@@ -35,7 +35,7 @@ record TopologyData(
         int links = 0;
         boolean left = false;
         for (Topology topology : Topology.of(folder, point -> true)) {
-            if (links + topology.size() > MOST_LINKS) {
+            if (links + topology.size() > MAX_LINKS) {
                 left = true;
             } else {
                 links += topology.size();

@@ -15,41 +15,41 @@ import java.util.Map;
 /** Maps a chart's values to pixels, and draws its axes and grid. */
 final class Axes {
     private static final Color GRID = new Color(0xd5dae0);
-    private static final int LETTERS = 12;
-    private static final double TURN = Math.PI / 6;
-    private static final int MOST_TURNED = 140;
+    private static final int FONT_SIZE = 12;
+    private static final double ROTATION = Math.PI / 6;
+    private static final int MAX_ROTATED_WIDTH = 140;
 
-    private final Across across;
-    private final Ruler up;
-    private final boolean turned;
+    private final XAxis xAxis;
+    private final Ruler yAxis;
+    private final boolean rotated;
     private final Rectangle2D.Double area;
 
     /** Lays out the axes in an area of the given size, starting {@code top} pixels below its upper edge. */
-    Axes(Across across, Ruler up, int top, int width, int height) {
-        this.across = across;
-        this.up = up;
-        double left = 34 + widest(up);
-        double longest = across.marks().values().stream()
-                .mapToDouble(name -> Letters.width(name, LETTERS))
+    Axes(XAxis xAxis, Ruler yAxis, int top, int width, int height) {
+        this.xAxis = xAxis;
+        this.yAxis = yAxis;
+        double left = 34 + widest(yAxis);
+        double longest = xAxis.ticks().values().stream()
+                .mapToDouble(name -> Fonts.width(name, FONT_SIZE))
                 .max()
                 .orElse(0);
-        double slot = (width - left - 14) / Math.max(1, across.marks().size());
-        this.turned = across.from() == -0.5 && longest > slot - 6;
-        double bottom = turned ? 42 + Math.min(MOST_TURNED, longest) * Math.sin(TURN) : 44;
+        double slot = (width - left - 14) / Math.max(1, xAxis.ticks().size());
+        this.rotated = xAxis.from() == -0.5 && longest > slot - 6;
+        double bottom = rotated ? 42 + Math.min(MAX_ROTATED_WIDTH, longest) * Math.sin(ROTATION) : 44;
         this.area = new Rectangle2D.Double(left, top, width - left - 14, height - top - bottom);
     }
 
-    private static double widest(Ruler up) {
+    private static double widest(Ruler yAxis) {
         double widest = 0;
-        for (double y = up.from(); y <= up.to() + up.step() / 2; y += up.step()) {
-            widest = Math.max(widest, Letters.width(text(y, up), LETTERS));
+        for (double y = yAxis.from(); y <= yAxis.to() + yAxis.step() / 2; y += yAxis.step()) {
+            widest = Math.max(widest, Fonts.width(text(y, yAxis), FONT_SIZE));
         }
         return widest;
     }
 
     /** Formats a tick value, removing the rounding error from adding up steps. */
-    private static String text(double value, Ruler up) {
-        return Numbers.text(Math.rint(value / up.step() * 1000) / 1000 * up.step());
+    private static String text(double value, Ruler yAxis) {
+        return Numbers.text(Math.rint(value / yAxis.step() * 1000) / 1000 * yAxis.step());
     }
 
     Rectangle2D area() {
@@ -57,28 +57,28 @@ final class Axes {
     }
 
     double x(double value) {
-        return area.x + across.share(value) * area.width;
+        return area.x + xAxis.share(value) * area.width;
     }
 
     double y(double value) {
-        return area.y + area.height * (1 - (value - up.from()) / (up.to() - up.from()));
+        return area.y + area.height * (1 - (value - yAxis.from()) / (yAxis.to() - yAxis.from()));
     }
 
     /** Draws the grid, axes, ticks and labels. Call this before drawing the data. */
     void paint(Graphics2D graphics, Figure.Words words) {
         double foot = area.y + area.height;
         graphics.setStroke(new BasicStroke(1f));
-        for (double y = up.from(); y <= up.to() + up.step() / 2; y += up.step()) {
+        for (double y = yAxis.from(); y <= yAxis.to() + yAxis.step() / 2; y += yAxis.step()) {
             graphics.setColor(GRID);
             graphics.draw(new Line2D.Double(area.x, y(y), area.x + area.width, y(y)));
-            graphics.setColor(Key.INK);
-            Letters.writeTo(graphics, text(y, up), LETTERS, area.x - 6, y(y) + 4);
+            graphics.setColor(Legend.INK);
+            Fonts.writeTo(graphics, text(y, yAxis), FONT_SIZE, area.x - 6, y(y) + 4);
         }
         double free = Double.NEGATIVE_INFINITY;
-        for (Map.Entry<Double, String> mark : across.marks().entrySet()) {
+        for (Map.Entry<Double, String> mark : xAxis.ticks().entrySet()) {
             double x = x(mark.getKey());
-            double half = turned ? 6 : Letters.width(mark.getValue(), LETTERS) / 2;
-            graphics.setColor(Key.INK);
+            double half = rotated ? 6 : Fonts.width(mark.getValue(), FONT_SIZE) / 2;
+            graphics.setColor(Legend.INK);
             graphics.draw(new Line2D.Double(x, foot, x, foot + 4));
             if (x - half > free) {
                 name(graphics, mark.getValue(), x, foot);
@@ -87,35 +87,35 @@ final class Axes {
         }
         graphics.draw(new Line2D.Double(area.x, foot, area.x + area.width, foot));
         graphics.draw(new Line2D.Double(area.x, area.y, area.x, foot));
-        if (up.isBroken()) {
+        if (yAxis.isBroken()) {
             paintBreak(graphics, foot);
         }
-        double below = turned ? area.getMaxY() + 36 + bottomOfNames() : foot + 36;
-        Letters.center(graphics, words.xLabel(), LETTERS + 1, area.getCenterX(), below, area.width);
+        double below = rotated ? area.getMaxY() + 36 + bottomOfNames() : foot + 36;
+        Fonts.center(graphics, words.xLabel(), FONT_SIZE + 1, area.getCenterX(), below, area.width);
         AffineTransform before = graphics.getTransform();
         graphics.translate(16, area.getCenterY());
         graphics.rotate(-Math.PI / 2);
-        Letters.center(graphics, words.yLabel(), LETTERS + 1, 0, 0, area.height + 30);
+        Fonts.center(graphics, words.yLabel(), FONT_SIZE + 1, 0, 0, area.height + 30);
         graphics.setTransform(before);
     }
 
     private double bottomOfNames() {
-        double longest = across.marks().values().stream()
-                .mapToDouble(name -> Letters.width(name, LETTERS))
+        double longest = xAxis.ticks().values().stream()
+                .mapToDouble(name -> Fonts.width(name, FONT_SIZE))
                 .max()
                 .orElse(0);
-        return Math.min(MOST_TURNED, longest) * Math.sin(TURN) - 4;
+        return Math.min(MAX_ROTATED_WIDTH, longest) * Math.sin(ROTATION) - 4;
     }
 
     private void name(Graphics2D graphics, String name, double x, double foot) {
-        if (!turned) {
-            Letters.center(graphics, name, LETTERS, x, foot + 17, area.width);
+        if (!rotated) {
+            Fonts.center(graphics, name, FONT_SIZE, x, foot + 17, area.width);
             return;
         }
         AffineTransform before = graphics.getTransform();
         graphics.translate(x + 4, foot + 14);
-        graphics.rotate(-TURN);
-        Letters.writeTo(graphics, Letters.fitting(name, LETTERS, MOST_TURNED), LETTERS, 0, 0);
+        graphics.rotate(-ROTATION);
+        Fonts.writeTo(graphics, Fonts.fitting(name, FONT_SIZE, MAX_ROTATED_WIDTH), FONT_SIZE, 0, 0);
         graphics.setTransform(before);
     }
 
@@ -123,7 +123,7 @@ final class Axes {
     private void paintBreak(Graphics2D graphics, double foot) {
         graphics.setColor(Color.WHITE);
         graphics.fill(new Rectangle2D.Double(area.x - 2, foot - 18, 4, 12));
-        graphics.setColor(Key.INK);
+        graphics.setColor(Legend.INK);
         Path2D.Double zigzag = new Path2D.Double();
         zigzag.moveTo(area.x, foot - 6);
         zigzag.lineTo(area.x - 5, foot - 9);

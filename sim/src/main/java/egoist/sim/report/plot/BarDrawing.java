@@ -25,7 +25,7 @@ record BarDrawing(Figure figure, List<String> layers) implements Drawing {
         Hatch.NONE, Hatch.NONE, Hatch.RISING, Hatch.FALLING, Hatch.LEVEL, Hatch.UPRIGHT, Hatch.NONE, Hatch.RISING
     };
 
-    private static final int WIDEST = 70;
+    private static final int MAX_BAR_WIDTH = 70;
 
     @Override
     public String id() {
@@ -48,19 +48,19 @@ record BarDrawing(Figure figure, List<String> layers) implements Drawing {
     }
 
     @Override
-    public List<Key.Entry> key() {
+    public List<Legend.Entry> legend() {
         List<String> here = figure.series().stream().map(Figure.Series::name).toList();
         return layers.stream()
                 .filter(here::contains)
-                .map(layer -> new Key.Entry(layer, color(layer), hatch(layer), null, null))
+                .map(layer -> new Legend.Entry(layer, color(layer), hatch(layer), null, null))
                 .toList();
     }
 
     @Override
     public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
-        Axes axes = new Axes(Across.of(figure, 0, 1), Ruler.between(0, shared.yMost()), 6, width, height);
+        Axes axes = new Axes(XAxis.of(figure, 0, 1), Ruler.between(0, shared.yMax()), 6, width, height);
         axes.paint(graphics, figure.words());
-        double wide = Math.min(WIDEST, 0.7 * (axes.x(1) - axes.x(0)));
+        double wide = Math.min(MAX_BAR_WIDTH, 0.7 * (axes.x(1) - axes.x(0)));
         for (int bar = 0; bar < figure.categories().size(); bar++) {
             double foot = 0;
             for (Figure.Series layer : figure.series()) {

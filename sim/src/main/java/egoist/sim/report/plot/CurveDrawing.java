@@ -22,7 +22,7 @@ import java.util.Map;
  * @param focus the policy to highlight, with the others in grey; empty to draw all in colour
  */
 record CurveDrawing(Figure figure, Map<String, PolicyStyle> styles, String focus) implements Drawing {
-    private static final int MOST_MARKERS = 15;
+    private static final int MAX_MARKERS = 15;
     private static final Color OTHERS = new Color(0xc9cfd6);
     private static final Color WARMUP = new Color(0xeef0f3);
     private static final int BAND = 56;
@@ -63,16 +63,16 @@ record CurveDrawing(Figure figure, Map<String, PolicyStyle> styles, String focus
     }
 
     @Override
-    public List<Key.Entry> key() {
+    public List<Legend.Entry> legend() {
         return figure.series().stream()
-                .map(series -> Key.entry(series.name(), style(series)))
+                .map(series -> Legend.entry(series.name(), style(series)))
                 .toList();
     }
 
     @Override
     public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
-        Ruler up = figure.isDistribution() ? figure.ruler() : Ruler.between(shared.yLeast(), shared.yMost());
-        Axes axes = new Axes(Across.of(figure, shared.xLeast(), shared.xMost()), up, 6, width, height);
+        Ruler up = figure.isDistribution() ? figure.ruler() : Ruler.between(shared.yMin(), shared.yMax());
+        Axes axes = new Axes(XAxis.of(figure, shared.xMin(), shared.xMax()), up, 6, width, height);
         paintWarmup(graphics, axes);
         axes.paint(graphics, figure.words());
         Shape clip = graphics.getClip();
@@ -107,12 +107,12 @@ record CurveDrawing(Figure figure, Map<String, PolicyStyle> styles, String focus
         double width = Math.min(axes.x(figure.warmup()), area.getMaxX()) - area.getX();
         graphics.setColor(WARMUP);
         graphics.fill(new Rectangle2D.Double(area.getX(), area.getY(), width, area.getHeight()));
-        graphics.setColor(Key.QUIET);
-        Letters.write(graphics, "warm-up", 11, area.getX() + 8, area.getY() + 13);
+        graphics.setColor(Legend.MUTED);
+        Fonts.write(graphics, "warm-up", 11, area.getX() + 8, area.getY() + 13);
     }
 
     private PolicyStyle style(Figure.Series series) {
-        return Key.style(styles, series.name());
+        return Legend.style(styles, series.name());
     }
 
     private Color color(Figure.Series series) {
@@ -132,7 +132,7 @@ record CurveDrawing(Figure figure, Map<String, PolicyStyle> styles, String focus
     }
 
     private boolean isDense(Figure.Series series) {
-        return figure.isDistribution() || (figure.categories().isEmpty() && series.x().length > MOST_MARKERS);
+        return figure.isDistribution() || (figure.categories().isEmpty() && series.x().length > MAX_MARKERS);
     }
 
     /**
@@ -162,7 +162,7 @@ record CurveDrawing(Figure figure, Map<String, PolicyStyle> styles, String focus
             }
         }
         graphics.setColor(front ? color(series) : OTHERS);
-        graphics.setStroke(front ? Key.stroke(style(series)) : new BasicStroke(1f));
+        graphics.setStroke(front ? Legend.stroke(style(series)) : new BasicStroke(1f));
         if (path.getCurrentPoint() != null) {
             graphics.draw(path);
         }

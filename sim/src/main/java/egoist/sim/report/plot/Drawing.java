@@ -30,18 +30,18 @@ interface Drawing {
     Scale scale();
 
     /** Returns the entries of the legend, or an empty list if the drawing has none or draws its own. */
-    default List<Key.Entry> key() {
+    default List<Legend.Entry> legend() {
         return List.of();
     }
 
-    /** Returns the height in pixels that {@link #paintKey} needs. */
-    default int keyHeight(int width) {
-        return Key.height(key(), width);
+    /** Returns the height in pixels that {@link #paintLegend} needs. */
+    default int legendHeight(int width) {
+        return Legend.height(legend(), width);
     }
 
     /** Draws the legend for panels that share a scale. */
-    default void paintKey(Graphics2D graphics, int width, Scale shared) {
-        Key.paint(graphics, key(), width);
+    default void paintLegend(Graphics2D graphics, int width, Scale shared) {
+        Legend.paint(graphics, legend(), width);
     }
 
     /** Draws the content without title and legend, on a scale that other panels may share. */
@@ -50,12 +50,12 @@ interface Drawing {
     /** Draws the title (unless it is empty), the legend and the content. */
     default void paint(Graphics2D graphics, String title, int width, int height) {
         AffineTransform before = graphics.getTransform();
-        int top = title.isEmpty() ? 4 : Key.TITLE;
-        Key.title(graphics, title, width);
+        int top = title.isEmpty() ? 4 : Legend.TITLE;
+        Legend.title(graphics, title, width);
         graphics.translate(0, top);
-        paintKey(graphics, width, scale());
-        graphics.translate(0, keyHeight(width));
-        paintPanel(graphics, width, height - top - keyHeight(width), scale());
+        paintLegend(graphics, width, scale());
+        graphics.translate(0, legendHeight(width));
+        paintPanel(graphics, width, height - top - legendHeight(width), scale());
         graphics.setTransform(before);
     }
 }

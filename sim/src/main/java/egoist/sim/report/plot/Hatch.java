@@ -15,7 +15,7 @@ enum Hatch {
     LEVEL(1, 0),
     UPRIGHT(0, 1);
 
-    private static final int APART = 6;
+    private static final int SPACING = 6;
     private static final Color ON_DARK = new Color(255, 255, 255, 170);
     private static final Color ON_LIGHT = new Color(0, 0, 0, 120);
 
@@ -39,7 +39,7 @@ enum Hatch {
         graphics.setColor(color.getGreen() < 150 ? ON_DARK : ON_LIGHT);
         graphics.setStroke(new BasicStroke(1.2f));
         double reach = area.getWidth() + area.getHeight();
-        double apart = right != 0 && down != 0 ? APART * Math.sqrt(2) : APART;
+        double apart = right != 0 && down != 0 ? SPACING * Math.sqrt(2) : SPACING;
         for (double at = apart / 2 - (right == 0 ? 0 : reach); at < 2 * reach; at += apart) {
             double x = area.getX() + (right == 0 ? at : 0);
             double y = area.getY() + (right == 0 ? 0 : at);

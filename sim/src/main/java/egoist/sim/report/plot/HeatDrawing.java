@@ -23,7 +23,7 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
         new Color(0x414487),
         new Color(0x440154)
     };
-    private static final int MOST_WRITTEN = 80;
+    private static final int MAX_LABELLED_CELLS = 80;
     private static final int LEFT = 78;
     private static final int RIGHT = 16;
     private static final int TOP = 8;
@@ -61,7 +61,7 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
     }
 
     @Override
-    public int keyHeight(int width) {
+    public int legendHeight(int width) {
         return 34;
     }
 
@@ -69,7 +69,7 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
     public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
         double across = (width - LEFT - RIGHT) / (double) map.columns().size();
         double up = (height - TOP - BOTTOM) / (double) map.rows().size();
-        boolean written = map.columns().size() * map.rows().size() <= MOST_WRITTEN;
+        boolean written = map.columns().size() * map.rows().size() <= MAX_LABELLED_CELLS;
         for (SweepMap.Field field : layer.fields()) {
             double x = LEFT + across * field.column();
             double y = height - BOTTOM - up * (field.row() + 1);
@@ -78,10 +78,10 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
             graphics.fill(new Rectangle2D.Double(x + 0.5, y + 0.5, across - 1, up - 1));
             if (written) {
                 graphics.setColor(share < DARK ? Color.BLACK : Color.WHITE);
-                Letters.center(
+                Fonts.center(
                         graphics, text(field.value()), across < 45 ? 9 : 12, x + across / 2, y + up / 2 + 4, across);
                 if (across > 60 && up > 34 && !Double.isNaN(field.half())) {
-                    Letters.center(graphics, "± " + text(field.half()), 10, x + across / 2, y + up / 2 + 17, across);
+                    Fonts.center(graphics, "± " + text(field.half()), 10, x + across / 2, y + up / 2 + 17, across);
                 }
             }
         }
@@ -89,9 +89,9 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
     }
 
     private void paintAxes(Graphics2D graphics, int height, double across, double up, int width) {
-        graphics.setColor(Key.INK);
+        graphics.setColor(Legend.INK);
         every(map.columns(), across, 40)
-                .forEach((column, name) -> Letters.center(
+                .forEach((column, name) -> Fonts.center(
                         graphics,
                         name,
                         11,
@@ -100,12 +100,12 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
                         Math.max(across, 60)));
         every(map.rows(), up, 16)
                 .forEach((row, name) ->
-                        Letters.center(graphics, name, 11, LEFT - 26, height - BOTTOM - up * (row + 0.5) + 4, 48));
-        Letters.center(graphics, map.x(), 13, LEFT + (width - LEFT - RIGHT) / 2.0, height - BOTTOM + 38, width - LEFT);
+                        Fonts.center(graphics, name, 11, LEFT - 26, height - BOTTOM - up * (row + 0.5) + 4, 48));
+        Fonts.center(graphics, map.x(), 13, LEFT + (width - LEFT - RIGHT) / 2.0, height - BOTTOM + 38, width - LEFT);
         AffineTransform before = graphics.getTransform();
         graphics.translate(18, TOP + (height - TOP - BOTTOM) / 2.0);
         graphics.rotate(-Math.PI / 2);
-        Letters.center(graphics, map.y(), 13, 0, 0, height);
+        Fonts.center(graphics, map.y(), 13, 0, 0, height);
         graphics.setTransform(before);
     }
 
@@ -121,16 +121,16 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
 
     /** Draws the colour bar, labelled with the smallest and the largest value. */
     @Override
-    public void paintKey(Graphics2D graphics, int width, Scale shared) {
+    public void paintLegend(Graphics2D graphics, int width, Scale shared) {
         int bar = STEPS * STEP_PIXELS;
         int left = (width - bar) / 2 + 60;
         for (int step = 0; step < STEPS; step++) {
             graphics.setColor(color((step + 0.5) / STEPS));
             graphics.fillRect(left + step * STEP_PIXELS, 10, STEP_PIXELS, 14);
         }
-        graphics.setColor(Key.INK);
-        Letters.writeTo(graphics, map.label() + "  " + text(shared.yLeast()), 12, left - 8, 21);
-        Letters.write(graphics, text(shared.yMost()), 12, left + bar + 8, 21);
+        graphics.setColor(Legend.INK);
+        Fonts.writeTo(graphics, map.label() + "  " + text(shared.yMin()), 12, left - 8, 21);
+        Fonts.write(graphics, text(shared.yMax()), 12, left + bar + 8, 21);
     }
 
     private static Color color(double share) {

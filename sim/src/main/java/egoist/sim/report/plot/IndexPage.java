@@ -28,9 +28,9 @@ final class IndexPage {
                 </style>
                 <h1>TITLE</h1>
                 <main>
-                """.replace("TITLE", markup(title)));
+                """.replace("TITLE", escapeHtml(title)));
         for (Path picture : pictures) {
-            String name = markup(String.valueOf(picture.getFileName()));
+            String name = escapeHtml(String.valueOf(picture.getFileName()));
             page.append("<a href=\"").append(name).append("\">");
             if (!name.endsWith(".pdf")) {
                 page.append("<img loading=\"lazy\" alt=\"\" src=\"")
@@ -42,7 +42,7 @@ final class IndexPage {
         return Files.writeString(directory.resolve(FILE), page.append("</main>\n</html>\n"), StandardCharsets.UTF_8);
     }
 
-    private static String markup(String text) {
+    private static String escapeHtml(String text) {
         return text.replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")

@@ -33,7 +33,7 @@ record Panels(String title, String by, List<Drawing> drawings, Size size) implem
 
     @Override
     public int height() {
-        return HEAD + rows() * PANEL_HEIGHT + drawings.get(0).keyHeight(width());
+        return HEAD + rows() * PANEL_HEIGHT + drawings.get(0).legendHeight(width());
     }
 
     @Override
@@ -44,17 +44,17 @@ record Panels(String title, String by, List<Drawing> drawings, Size size) implem
         AffineTransform before = graphics.getTransform();
         for (int i = 0; i < drawings.size(); i++) {
             Drawing drawing = drawings.get(i);
-            String name = Settings.told(by, drawing.at().getOrDefault(by, ""));
+            String name = Settings.describe(by, drawing.at().getOrDefault(by, ""));
             graphics.translate(PANEL_WIDTH * (i % columns()), HEAD + PANEL_HEIGHT * (i / columns()));
-            Key.title(graphics, name, PANEL_WIDTH);
-            graphics.translate(GAP / 2, Key.TITLE);
-            drawing.paintPanel(graphics, PANEL_WIDTH - GAP, PANEL_HEIGHT - Key.TITLE, shared);
+            Legend.title(graphics, name, PANEL_WIDTH);
+            graphics.translate(GAP / 2, Legend.TITLE);
+            drawing.paintPanel(graphics, PANEL_WIDTH - GAP, PANEL_HEIGHT - Legend.TITLE, shared);
             graphics.setTransform(before);
         }
-        graphics.setColor(Key.INK);
-        Letters.center(graphics, title, 17, width() / 2.0, 27, width() - 20);
-        graphics.translate(0, height() - drawings.get(0).keyHeight(width()));
-        drawings.get(0).paintKey(graphics, width(), shared);
+        graphics.setColor(Legend.INK);
+        Fonts.center(graphics, title, 17, width() / 2.0, 27, width() - 20);
+        graphics.translate(0, height() - drawings.get(0).legendHeight(width()));
+        drawings.get(0).paintLegend(graphics, width(), shared);
         graphics.setTransform(before);
     }
 }

@@ -21,7 +21,7 @@ final class PdfFile {
 
     static void write(Picture picture, OutputStream out) throws IOException {
         try (PDDocument document = new PDDocument();
-                InputStream file = Letters.open()) {
+                InputStream file = Fonts.open()) {
             document.setDocumentId(0L);
             PDFont font = PDType0Font.load(document, file, true);
             float scale = (float) picture.size().scale();
@@ -32,7 +32,7 @@ final class PdfFile {
                 /** Returns null for system fonts, so that their text is drawn as outlines. */
                 @Override
                 protected @Nullable PDFont mapFont(Font asked, IFontTextDrawerEnv environment) {
-                    return Letters.isOurs(asked) ? font : null;
+                    return Fonts.isOurs(asked) ? font : null;
                 }
             });
             picture.paint(graphics);

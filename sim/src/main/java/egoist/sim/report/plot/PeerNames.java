@@ -12,14 +12,14 @@ import java.util.List;
 /** Labels the peers of a topology with the names of their locations, where there is room. */
 final class PeerNames {
     /** Maximum number of labels around the circle. More would overlap. */
-    private static final int MOST_AROUND = 110;
+    private static final int MAX_RADIAL_LABELS = 110;
 
-    private static final int LONGEST = 16;
-    private static final int LETTERS = 9;
+    private static final int MAX_NAME_LENGTH = 16;
+    private static final int FONT_SIZE = 9;
     private static final int GAP = 6;
     private static final int DOT = 3;
     /** Translucent background of a label, which keeps it legible over links. */
-    private static final Color VEIL = new Color(255, 255, 255, 190);
+    private static final Color LABEL_BACKGROUND = new Color(255, 255, 255, 190);
 
     private final World world;
 
@@ -30,7 +30,7 @@ final class PeerNames {
     /** Returns whether labels are drawn around the circle, which then needs a wider margin. */
     boolean around() {
         return world.kind() == World.Kind.CIRCLE
-                && world.peers() <= MOST_AROUND
+                && world.peers() <= MAX_RADIAL_LABELS
                 && world.names().stream().anyMatch(name -> !name.isEmpty());
     }
 
@@ -41,7 +41,7 @@ final class PeerNames {
      */
     void paint(Graphics2D graphics, List<Point2D.Double> places, int width, int height) {
         if (around()) {
-            graphics.setColor(Key.QUIET);
+            graphics.setColor(Legend.MUTED);
             for (int peer = 0; peer < places.size(); peer++) {
                 paintOutwards(graphics, places.get(peer), peer, width, height);
             }
@@ -52,7 +52,7 @@ final class PeerNames {
 
     private String name(int peer) {
         String name = world.names().get(peer);
-        return name.length() <= LONGEST ? name : name.substring(0, LONGEST - 1) + "\u2026";
+        return name.length() <= MAX_NAME_LENGTH ? name : name.substring(0, MAX_NAME_LENGTH - 1) + "\u2026";
     }
 
     /** Draws a label radially outwards from the peer, turned so that it is never upside down. */
@@ -60,14 +60,16 @@ final class PeerNames {
         AffineTransform before = graphics.getTransform();
         boolean left = 2 * peer > world.peers();
         double angle = 2 * StrictMath.PI * peer / world.peers() - StrictMath.PI / 2;
-        double room = Math.min(way(place.x, StrictMath.cos(angle), width), way(place.y, StrictMath.sin(angle), height));
-        String name = Letters.fitting(name(peer), LETTERS, room - GAP - LETTERS);
+        double room = Math.min(
+                distanceToEdge(place.x, StrictMath.cos(angle), width),
+                distanceToEdge(place.y, StrictMath.sin(angle), height));
+        String name = Fonts.fitting(name(peer), FONT_SIZE, room - GAP - FONT_SIZE);
         graphics.translate(place.x, place.y);
         graphics.rotate(left ? angle + StrictMath.PI : angle);
         if (left) {
-            Letters.writeTo(graphics, name, LETTERS, -GAP, 3);
+            Fonts.writeTo(graphics, name, FONT_SIZE, -GAP, 3);
         } else {
-            Letters.write(graphics, name, LETTERS, GAP, 3);
+            Fonts.write(graphics, name, FONT_SIZE, GAP, 3);
         }
         graphics.setTransform(before);
     }
@@ -76,7 +78,7 @@ final class PeerNames {
      * Returns the distance along a ray to the image's edge on one axis. {@code part} is the component of the ray's
      * direction on that axis.
      */
-    private static double way(double from, double part, int edge) {
+    private static double distanceToEdge(double from, double part, int edge) {
         return (part > 0 ? edge - from : from) / Math.max(1e-9, Math.abs(part));
     }
 
@@ -90,15 +92,15 @@ final class PeerNames {
         for (int peer = 0; peer < places.size(); peer++) {
             String name = name(peer);
             Point2D.Double at = places.get(peer);
-            double wide = Letters.width(name, LETTERS);
+            double wide = Fonts.width(name, FONT_SIZE);
             double left = at.x + GAP + wide > width ? at.x - GAP - wide : at.x + GAP;
-            Rectangle2D room = new Rectangle2D.Double(left, at.y - LETTERS / 2.0, wide, LETTERS);
+            Rectangle2D room = new Rectangle2D.Double(left, at.y - FONT_SIZE / 2.0, wide, FONT_SIZE);
             if (!name.isEmpty() && taken.stream().noneMatch(room::intersects)) {
                 taken.add(room);
-                graphics.setColor(VEIL);
+                graphics.setColor(LABEL_BACKGROUND);
                 graphics.fill(room);
-                graphics.setColor(Key.QUIET);
-                Letters.write(graphics, name, LETTERS, room.getX(), room.getMaxY() - 1);
+                graphics.setColor(Legend.MUTED);
+                Fonts.write(graphics, name, FONT_SIZE, room.getX(), room.getMaxY() - 1);
             }
         }
     }

@@ -17,7 +17,7 @@ import javax.imageio.ImageIO;
 /** An image with a size in pixels that can be saved as PNG, SVG or PDF. */
 interface Picture {
     /** PNG pixels per typographic point in images for print, which gives 300 dpi. */
-    double FINE = 300 / 72.0;
+    double PIXELS_PER_POINT = 300 / 72.0;
 
     int width();
 
@@ -59,7 +59,7 @@ interface Picture {
     }
 
     private void savePixels(OutputStream out) throws IOException {
-        double scale = size() == Size.SCREEN ? 1 : size().scale() * FINE;
+        double scale = size() == Size.SCREEN ? 1 : size().scale() * PIXELS_PER_POINT;
         BufferedImage image = new BufferedImage(
                 (int) Math.round(width() * scale), (int) Math.round(height() * scale), BufferedImage.TYPE_INT_RGB);
         Graphics2D graphics = image.createGraphics();

@@ -64,7 +64,7 @@ public final class PlotFiles {
     }
 
     /** If there are more images than this, an HTML gallery is written too. */
-    private static final int MANY = 12;
+    private static final int GALLERY_THRESHOLD = 12;
 
     private record Group(String id, Map<String, String> at) {}
 
@@ -82,11 +82,11 @@ public final class PlotFiles {
         if (format == Format.GRAPHML) {
             return GraphFiles.write(Topology.all(folder, choice.at), directory, choice.epoch);
         }
-        Letters.load();
+        Fonts.load();
         List<Drawing> drawings = drawings(folder, choice);
         List<Map.Entry<String, Picture>> pictures = new ArrayList<>();
         if (choice.few) {
-            new Few(folder.summary()).of(drawings).forEach(drawing -> single(pictures, drawing, choice.size));
+            new MainDrawings(folder.summary()).of(drawings).forEach(drawing -> single(pictures, drawing, choice.size));
         } else if (choice.panels.isEmpty()) {
             drawings.forEach(drawing -> single(pictures, drawing, choice.size));
         } else {
@@ -102,7 +102,7 @@ public final class PlotFiles {
             }
             files.add(file);
         }
-        if (files.size() > MANY) {
+        if (files.size() > GALLERY_THRESHOLD) {
             files.add(IndexPage.write(directory, folder.name(), files));
         }
         return files;
@@ -111,7 +111,7 @@ public final class PlotFiles {
     private static void single(List<Map.Entry<String, Picture>> pictures, Drawing drawing, Size size) {
         pictures.add(Map.entry(
                 Settings.fileName(drawing.id(), drawing.at()),
-                new Single(drawing.title() + " (" + Settings.told(drawing.at()) + ")", drawing, size)));
+                new SinglePicture(drawing.title() + " (" + Settings.describe(drawing.at()) + ")", drawing, size)));
     }
 
     /** Combines drawings that differ only in the selected dimension into images with several panels. */
@@ -135,7 +135,7 @@ public final class PlotFiles {
             any = true;
             pictures.add(Map.entry(
                     Settings.fileName(first.id(), at) + ".by-" + Settings.fileName(by, Map.of()),
-                    new Panels(first.title() + " (" + Settings.told(at) + ")", by, group.getValue(), choice.size)));
+                    new Panels(first.title() + " (" + Settings.describe(at) + ")", by, group.getValue(), choice.size)));
         }
         if (!any) {
             throw new IllegalArgumentException("nothing in this run has several values of '" + by

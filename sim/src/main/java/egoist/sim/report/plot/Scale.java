@@ -3,7 +3,7 @@ package egoist.sim.report.plot;
 import java.util.stream.DoubleStream;
 
 /** The range of values of a drawing's axes or colours. Panels of one image share a scale. */
-record Scale(double xLeast, double xMost, double yLeast, double yMost) {
+record Scale(double xMin, double xMax, double yMin, double yMax) {
     /** Margin around the curves, as a share of their range. */
     private static final double ROOM = 0.05;
 
@@ -23,37 +23,37 @@ record Scale(double xLeast, double xMost, double yLeast, double yMost) {
     /** Returns the scale extended to include a point. A coordinate that is NaN is ignored. */
     Scale with(double x, double y) {
         return new Scale(
-                Double.isNaN(x) ? xLeast : Math.min(xLeast, x),
-                Double.isNaN(x) ? xMost : Math.max(xMost, x),
-                Double.isNaN(y) ? yLeast : Math.min(yLeast, y),
-                Double.isNaN(y) ? yMost : Math.max(yMost, y));
+                Double.isNaN(x) ? xMin : Math.min(xMin, x),
+                Double.isNaN(x) ? xMax : Math.max(xMax, x),
+                Double.isNaN(y) ? yMin : Math.min(yMin, y),
+                Double.isNaN(y) ? yMax : Math.max(yMax, y));
     }
 
     Scale and(Scale other) {
         return new Scale(
-                Math.min(xLeast, other.xLeast),
-                Math.max(xMost, other.xMost),
-                Math.min(yLeast, other.yLeast),
-                Math.max(yMost, other.yMost));
+                Math.min(xMin, other.xMin),
+                Math.max(xMax, other.xMax),
+                Math.min(yMin, other.yMin),
+                Math.max(yMax, other.yMax));
     }
 
     /** Returns the scale with a margin on all sides. An axis without negative values is not extended below zero. */
-    Scale roomy() {
-        double x = room(xLeast, xMost);
-        double y = room(yLeast, yMost);
+    Scale withMargin() {
+        double x = room(xMin, xMax);
+        double y = room(yMin, yMax);
         return new Scale(
-                xLeast >= 0 ? Math.max(0, xLeast - x) : xLeast - x,
-                xMost + x,
-                yLeast >= 0 ? Math.max(0, yLeast - y) : yLeast - y,
-                yMost + y);
+                xMin >= 0 ? Math.max(0, xMin - x) : xMin - x,
+                xMax + x,
+                yMin >= 0 ? Math.max(0, yMin - y) : yMin - y,
+                yMax + y);
     }
 
-    private static double room(double least, double most) {
-        return most > least ? ROOM * (most - least) : 0.5;
+    private static double room(double min, double max) {
+        return max > min ? ROOM * (max - min) : 0.5;
     }
 
     /** Returns the position of a value in the y range, from 0 at the minimum to 1 at the maximum. */
     double share(double value) {
-        return yMost > yLeast ? (value - yLeast) / (yMost - yLeast) : 0;
+        return yMax > yMin ? (value - yMin) / (yMax - yMin) : 0;
     }
 }

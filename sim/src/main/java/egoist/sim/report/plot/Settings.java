@@ -29,15 +29,15 @@ final class Settings {
     }
 
     /** Formats a setting for a title, such as {@code delay, n = 50, loss = 0.1, best-response}. */
-    static String told(Map<String, String> at) {
+    static String describe(Map<String, String> at) {
         return at.entrySet().stream()
-                .map(entry -> told(entry.getKey(), entry.getValue()))
+                .map(entry -> describe(entry.getKey(), entry.getValue()))
                 .collect(Collectors.joining(", "));
     }
 
     /** Formats one value, such as {@code loss = 0.1}. A metric or policy is given without a name. */
-    static String told(String name, String value) {
-        return speaks(name) ? value : name + " = " + value;
+    static String describe(String name, String value) {
+        return needsNoName(name) ? value : name + " = " + value;
     }
 
     /** Returns a file name without extension, such as {@code cost-k.delay.n50.loss-0.1}. */
@@ -45,13 +45,13 @@ final class Settings {
         return at.entrySet().stream()
                 .map(entry -> switch (entry.getKey()) {
                     case "n", "k" -> entry.getKey() + entry.getValue();
-                    default -> speaks(entry.getKey()) ? entry.getValue() : entry.getKey() + "-" + entry.getValue();
+                    default -> needsNoName(entry.getKey()) ? entry.getValue() : entry.getKey() + "-" + entry.getValue();
                 })
                 .map(part -> "." + FileNames.ascii(part))
                 .collect(Collectors.joining("", FileNames.ascii(id), ""));
     }
 
-    private static boolean speaks(String name) {
+    private static boolean needsNoName(String name) {
         return name.equals("metric") || name.equals("policy");
     }
 }

@@ -26,18 +26,18 @@ import java.util.stream.IntStream;
  * Draws a policy's links at the end of an epoch. Peers are placed on a world map, in the model's plane or, if their
  * locations are unknown, on a circle.
  *
- * @param told whether to emphasize the links that are new in the epoch
+ * @param footer whether to emphasize the links that are new in the epoch
  * @param styles style of each policy of the run
  * @param land outlines for the world map
  */
-record TopologyDrawing(Topology topology, int epoch, boolean told, Map<String, PolicyStyle> styles, Land land)
+record TopologyDrawing(Topology topology, int epoch, boolean emphasizeNew, Map<String, PolicyStyle> styles, Land land)
         implements Drawing {
     private static final Color LAND = new Color(0xeceff2);
     private static final Color SHORE = new Color(0xc3cad2);
     private static final int BOTTOM = 30;
     private static final int TEXT_FOOT = 16;
     private static final int LINE = 16;
-    private static final int LETTERS = 12;
+    private static final int FONT_SIZE = 12;
 
     /**
      * Sideways bend of a link, as a share of its length. The bend separates the two directions between a pair of
@@ -74,16 +74,16 @@ record TopologyDrawing(Topology topology, int epoch, boolean told, Map<String, P
     }
 
     @Override
-    public int keyHeight(int width) {
+    public int legendHeight(int width) {
         return LINE * caption(width).size() + 8;
     }
 
     @Override
-    public void paintKey(Graphics2D graphics, int width, Scale shared) {
-        graphics.setColor(Key.QUIET);
+    public void paintLegend(Graphics2D graphics, int width, Scale shared) {
+        graphics.setColor(Legend.MUTED);
         int foot = TEXT_FOOT;
         for (String line : caption(width)) {
-            Letters.center(graphics, line, LETTERS, width / 2.0, foot, width);
+            Fonts.center(graphics, line, FONT_SIZE, width / 2.0, foot, width);
             foot += LINE;
         }
     }
@@ -97,13 +97,13 @@ record TopologyDrawing(Topology topology, int epoch, boolean told, Map<String, P
         };
         String bend = "a link bends to the left of its way";
         String line = places + "; " + bend;
-        return Letters.width(line, LETTERS) <= width ? List.of(line) : List.of(places, bend);
+        return Fonts.width(line, FONT_SIZE) <= width ? List.of(line) : List.of(places, bend);
     }
 
     @Override
     public void paintPanel(Graphics2D graphics, int width, int height, Scale shared) {
         Color color =
-                Color.decode(Key.style(styles, topology.treatment().policy()).color());
+                Color.decode(Legend.style(styles, topology.treatment().policy()).color());
         Map<Integer, List<Link>> links = topology.linksAfter(epoch);
         Frame frame = frame(width, height - BOTTOM);
         Shape clip = graphics.getClip();
@@ -111,21 +111,21 @@ record TopologyDrawing(Topology topology, int epoch, boolean told, Map<String, P
         if (topology.world().kind() == World.Kind.GEO) {
             paintLand(graphics, frame);
         }
-        int fresh = paintLinks(graphics, frame, links, color);
+        int newLinks = paintLinks(graphics, frame, links, color);
         paintPeers(graphics, frame, width, height - BOTTOM);
         graphics.setClip(clip);
-        graphics.setColor(Key.QUIET);
-        Letters.center(graphics, told(links, fresh), 11, width / 2.0, height - 11, width - 10);
+        graphics.setColor(Legend.MUTED);
+        Fonts.center(graphics, footer(links, newLinks), 11, width / 2.0, height - 11, width - 10);
     }
 
     private int paintLinks(Graphics2D graphics, Frame frame, Map<Integer, List<Link>> links, Color color) {
-        Map<Integer, List<Link>> before = told && epoch > 0 ? topology.linksAfter(epoch - 1) : Map.of();
+        Map<Integer, List<Link>> before = emphasizeNew && epoch > 0 ? topology.linksAfter(epoch - 1) : Map.of();
         boolean dense = topology.treatment().peers() > 400;
-        int fresh = 0;
+        int newLinks = 0;
         for (boolean strong : new boolean[] {false, true}) {
             graphics.setStroke(new BasicStroke(strong ? 2f : dense ? 0.8f : 1.1f));
-            graphics.setColor(
-                    new Color(color.getRed(), color.getGreen(), color.getBlue(), strong ? 230 : told ? 110 : 150));
+            graphics.setColor(new Color(
+                    color.getRed(), color.getGreen(), color.getBlue(), strong ? 230 : emphasizeNew ? 110 : 150));
             for (int peer : topology.drawnPeers()) {
                 Set<Integer> old = before.getOrDefault(peer, links.getOrDefault(peer, List.of())).stream()
                         .map(Link::neighbour)
@@ -133,12 +133,12 @@ record TopologyDrawing(Topology topology, int epoch, boolean told, Map<String, P
                 for (Link link : links.getOrDefault(peer, List.of())) {
                     if (strong != old.contains(link.neighbour())) {
                         graphics.draw(curve(frame, peer, link.neighbour()));
-                        fresh += strong ? 1 : 0;
+                        newLinks += strong ? 1 : 0;
                     }
                 }
             }
         }
-        return fresh;
+        return newLinks;
     }
 
     private QuadCurve2D curve(Frame frame, int from, int to) {
@@ -161,7 +161,7 @@ record TopologyDrawing(Topology topology, int epoch, boolean told, Map<String, P
         List<Point2D.Double> places =
                 IntStream.range(0, peers).mapToObj(peer -> place(frame, peer)).toList();
         new PeerNames(topology.world()).paint(graphics, places, width, height);
-        graphics.setColor(Key.INK);
+        graphics.setColor(Legend.INK);
         for (Point2D.Double place : places) {
             graphics.fill(new Ellipse2D.Double(place.x - radius, place.y - radius, 2 * radius, 2 * radius));
         }
@@ -206,10 +206,11 @@ record TopologyDrawing(Topology topology, int epoch, boolean told, Map<String, P
         return new Frame(left, top, pixels);
     }
 
-    private String told(Map<Integer, List<Link>> links, int fresh) {
+    private String footer(Map<Integer, List<Link>> links, int newLinks) {
         int all = links.values().stream().mapToInt(List::size).sum();
-        String when =
-                !told || topology.log().isEmpty() ? "at the end" : epoch == 0 ? "at the start" : "after epoch " + epoch;
+        String when = !emphasizeNew || topology.log().isEmpty()
+                ? "at the end"
+                : epoch == 0 ? "at the start" : "after epoch " + epoch;
         List<Integer> drawn = topology.drawnPeers();
         int shown = drawn.stream()
                 .mapToInt(peer -> links.getOrDefault(peer, List.of()).size())
@@ -218,7 +219,7 @@ record TopologyDrawing(Topology topology, int epoch, boolean told, Map<String, P
         String what = shown == all
                 ? all + " links of " + peers + " peers "
                 : shown + " of " + all + " links (" + drawn.size() + " of " + peers + " peers) ";
-        String changed = fresh > 0 ? ", " + fresh + " of these new" : "";
+        String changed = newLinks > 0 ? ", " + newLinks + " of these new" : "";
         return what + when + changed + "; seed " + topology.world().seed();
     }
 }

@@ -6,10 +6,10 @@
  *
  * <ul>
  *   <li>Content: {@code Drawing}, implemented by {@code CurveDrawing}, {@code BarDrawing}, {@code HeatDrawing} and
- *       {@code TopologyDrawing}. {@code Few} selects the main ones.
- *   <li>Parts of a drawing: {@code Axes}, {@code Across}, {@code Scale}, {@code Key}, {@code Hatch},
- *       {@code PeerNames}, {@code Letters}.
- *   <li>Images: {@code Picture}, implemented by {@code Single} and {@code Panels}, in a {@code Size}.
+ *       {@code TopologyDrawing}. {@code MainDrawings} selects the main ones.
+ *   <li>Parts of a drawing: {@code Axes}, {@code XAxis}, {@code Scale}, {@code Legend}, {@code Hatch},
+ *       {@code PeerNames}, {@code Fonts}.
+ *   <li>Images: {@code Picture}, implemented by {@code SinglePicture} and {@code Panels}, in a {@code Size}.
  *   <li>Files: {@code PdfFile}, {@code IndexPage}, {@code GraphFiles}, and their names from {@code Settings} and
  *       {@code FileNames}.
  *   <li>LaTeX: {@code LatexTable}, {@code LatexText}.

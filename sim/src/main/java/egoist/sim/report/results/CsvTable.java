@@ -67,7 +67,7 @@ final class CsvTable {
             try {
                 return Integer.parseInt(text);
             } catch (NumberFormatException e) {
-                throw wrong(column, text, "a whole number", e);
+                throw invalidField(column, text, "a whole number", e);
             }
         }
 
@@ -118,7 +118,7 @@ final class CsvTable {
                     double cost = colon < 0 ? Double.NaN : Double.parseDouble(part.substring(colon + 1));
                     links.add(new Link(neighbour, donated, cost));
                 } catch (NumberFormatException e) {
-                    throw wrong(column, part, "a link such as 3:12.5 or 17*:40", e);
+                    throw invalidField(column, part, "a link such as 3:12.5 or 17*:40", e);
                 }
             }
             return List.copyOf(links);
@@ -142,11 +142,11 @@ final class CsvTable {
             try {
                 return Double.parseDouble(text);
             } catch (NumberFormatException e) {
-                throw wrong(column, text, "a number", e);
+                throw invalidField(column, text, "a number", e);
             }
         }
 
-        private InvalidResultsException wrong(String column, String text, String expected, Exception cause) {
+        private InvalidResultsException invalidField(String column, String text, String expected, Exception cause) {
             return new InvalidResultsException(
                     file + ":" + line.getStartingLineNumber() + ": '" + text + "' in column '" + column + "' is not "
                             + expected,

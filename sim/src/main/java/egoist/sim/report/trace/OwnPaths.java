@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  * @param via first hop of the path to each peer; -1 for unreachable peers and for the peer itself
  */
 record OwnPaths(PathAlgebra algebra, int peer, List<Link> links, long[] costs, int[] via) {
-    private static final int TOLD = 3;
+    private static final int MAX_LISTED_TARGETS = 3;
     /**
      * Relative tolerance between recorded costs, which have nine digits, and recomputed ones, which are rounded to
      * thousandths.
@@ -30,8 +30,8 @@ record OwnPaths(PathAlgebra algebra, int peer, List<Link> links, long[] costs, i
         List<Link> own = all.getOrDefault(peer, List.of());
         PathAlgebra algebra = treatment.widerIsBetter() ? PathAlgebra.BOTTLENECK : PathAlgebra.ADDITIVE;
         int n = treatment.peers();
-        int most = all.values().stream().mapToInt(List::size).max().orElse(0);
-        Overlay overlay = new Overlay(n, Math.max(1, most));
+        int maxDegree = all.values().stream().mapToInt(List::size).max().orElse(0);
+        Overlay overlay = new Overlay(n, Math.max(1, maxDegree));
         all.forEach((from, links) -> {
             for (Link link : links) {
                 if (from != peer && !Double.isNaN(link.cost())) {
@@ -105,7 +105,7 @@ record OwnPaths(PathAlgebra algebra, int peer, List<Link> links, long[] costs, i
                 .mapToInt(Integer::intValue)
                 .toArray();
         String text = Arrays.stream(order)
-                .limit(TOLD)
+                .limit(MAX_LISTED_TARGETS)
                 .mapToObj(target -> "to " + name.apply(target) + " from "
                         + PeerStory.digits(before.costs[target] / 1000.0) + " to "
                         + PeerStory.digits(costs[target] / 1000.0) + unit + " by way of " + name.apply(via[target]))

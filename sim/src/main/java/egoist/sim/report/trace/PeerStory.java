@@ -64,19 +64,19 @@ public final class PeerStory {
                 .filter(place -> place.point().equals(treatment.point()))
                 .filter(place -> !place.name().isEmpty())
                 .collect(Collectors.toMap(PeerPlace::peer, PeerPlace::name));
-        return new PeerStory(treatment, peer, places, log).tell(fromSeconds, toSeconds);
+        return new PeerStory(treatment, peer, places, log).describe(fromSeconds, toSeconds);
     }
 
-    private List<String> tell(double fromSeconds, double toSeconds) {
+    private List<String> describe(double fromSeconds, double toSeconds) {
         List<String> story = new ArrayList<>();
         Map<Integer, List<Link>> links = new HashMap<>();
         Map<Integer, List<Link>> back = new HashMap<>();
         for (RewiringRow row : log) {
-            boolean told = row.peer() == peer && row.timeSeconds() >= fromSeconds && row.timeSeconds() <= toSeconds;
-            Map<Integer, List<Link>> before = told ? with(row.before(), links, back) : Map.of();
+            boolean included = row.peer() == peer && row.timeSeconds() >= fromSeconds && row.timeSeconds() <= toSeconds;
+            Map<Integer, List<Link>> before = included ? with(row.before(), links, back) : Map.of();
             links.put(row.peer(), row.after());
             back.put(row.peer(), row.back());
-            if (told) {
+            if (included) {
                 story.add(paragraph(row, before, with(row.after(), links, back)));
             }
         }
@@ -107,13 +107,13 @@ public final class PeerStory {
         if (row.before().isEmpty()) {
             text.append(" had no links");
         } else {
-            text.append(" held ").append(list(row.before())).append(" and had ").append(standing(row, true));
+            text.append(" held ").append(list(row.before())).append(" and had ").append(costText(row, true));
         }
         text.append(". ").append(cause(row)).append(' ').append(change(row));
         if (row.epoch() > 0 || !row.after().isEmpty()) {
             text.append(" That gave it ")
-                    .append(standing(row, false))
-                    .append(worth(row))
+                    .append(costText(row, false))
+                    .append(improvementText(row))
                     .append('.');
         }
         OwnPaths before = OwnPaths.of(treatment, peer, linksBefore);
@@ -137,13 +137,14 @@ public final class PeerStory {
     }
 
     private String change(RewiringRow row) {
-        List<Link> gone = without(row.before(), row.after());
-        List<Link> come = without(row.after(), row.before());
-        if (gone.isEmpty() && come.isEmpty()) {
+        List<Link> dropped = without(row.before(), row.after());
+        List<Link> added = without(row.after(), row.before());
+        if (dropped.isEmpty() && added.isEmpty()) {
             return "It kept its links; which of them are donated changed.";
         }
-        return "It " + (gone.isEmpty() ? "" : "dropped " + list(gone))
-                + (gone.isEmpty() || come.isEmpty() ? "" : " and ") + (come.isEmpty() ? "" : "linked to " + list(come))
+        return "It " + (dropped.isEmpty() ? "" : "dropped " + list(dropped))
+                + (dropped.isEmpty() || added.isEmpty() ? "" : " and ")
+                + (added.isEmpty() ? "" : "linked to " + list(added))
                 + ".";
     }
 
@@ -153,7 +154,7 @@ public final class PeerStory {
                 .toList();
     }
 
-    private String standing(RewiringRow row, boolean before) {
+    private String costText(RewiringRow row, boolean before) {
         double cost = before ? row.costBefore() : row.costAfter();
         int lost = before ? row.unreachableBefore() : row.unreachableAfter();
         if (Double.isNaN(cost)) {
@@ -163,7 +164,7 @@ public final class PeerStory {
                 + (lost == 0 ? "" : " with " + lost + (lost == 1 ? " peer" : " peers") + " out of reach");
     }
 
-    private String worth(RewiringRow row) {
+    private String improvementText(RewiringRow row) {
         double change = (row.costAfter() - row.costBefore()) / row.costBefore();
         if (row.before().isEmpty() || Double.isNaN(change) || Double.isInfinite(change)) {
             return "";
@@ -176,11 +177,12 @@ public final class PeerStory {
                 + (better ? "better" : "worse");
     }
 
-    private String closing(Map<Integer, List<Link>> links, double fromSeconds, double toSeconds, int told) {
+    private String closing(Map<Integer, List<Link>> links, double fromSeconds, double toSeconds, int included) {
         String until = Double.isInfinite(toSeconds) ? " to the end" : " to " + Span.text(toSeconds);
         String span = (fromSeconds <= 0 ? "from the start" : "from " + Span.text(fromSeconds)) + until;
-        String count =
-                told == 0 ? "Peer " + name(peer) + " changed nothing " : told + (told == 1 ? " change " : " changes ");
+        String count = included == 0
+                ? "Peer " + name(peer) + " changed nothing "
+                : included + (included == 1 ? " change " : " changes ");
         List<Link> last = links.getOrDefault(peer, List.of());
         return count + span + ". At the end of the run it holds " + (last.isEmpty() ? "no links" : list(last)) + ".";
     }

@@ -124,7 +124,7 @@ class PlotFilesTest {
         }
         BufferedImage map = ImageIO.read(swept.resolve("plots/sweep-cost.game.epochs-k.delay.k-random.png")
                 .toFile());
-        assertTrue(pixels(map, Key.INK.getRGB()) > 20, "axes are named");
+        assertTrue(pixels(map, Legend.INK.getRGB()) > 20, "axes are named");
         Set<Integer> colours = new HashSet<>();
         for (int x = 100; x < 700; x += 10) {
             colours.add(map.getRGB(x, 150));
@@ -213,7 +213,7 @@ class PlotFilesTest {
         assertEquals(0, egoist("plot", out.toString()));
         BufferedImage picture = ImageIO.read(
                 out.resolve("plots/topology.delay.n9.k2.k-regular.png").toFile());
-        assertTrue(pixels(picture, Key.INK.getRGB()) > 9 * 15, "nine peers are drawn");
+        assertTrue(pixels(picture, Legend.INK.getRGB()) > 9 * 15, "nine peers are drawn");
     }
 
     private static int egoist(String... arguments) {

@@ -15,22 +15,24 @@ import java.util.Set;
  * Selects one drawing of each main type and metric, in the setting that the HTML report shows first. Among drawings of
  * a single policy, it selects that of best response or, failing that, of the best policy.
  */
-final class Few {
+final class MainDrawings {
     /** The value of k to select if the run has it, as the HTML report does. */
-    private static final String USUAL_DEGREE = "3";
+    private static final String DEFAULT_DEGREE = "3";
 
     private static final Set<String> DETAILS =
             Set.of("rewired-time", "efficiency-time", "unreachable-time", "path-cost-time");
 
     private final Map<String, String> first = new LinkedHashMap<>();
 
-    Few(List<Summary.Row> rows) {
+    MainDrawings(List<Summary.Row> rows) {
         for (String dimension : SweepMap.dimensions(rows)) {
             List<String> values = rows.stream()
                     .map(row -> SweepMap.at(row, dimension))
                     .distinct()
                     .toList();
-            first.put(dimension, dimension.equals("k") && values.contains(USUAL_DEGREE) ? USUAL_DEGREE : values.get(0));
+            first.put(
+                    dimension,
+                    dimension.equals("k") && values.contains(DEFAULT_DEGREE) ? DEFAULT_DEGREE : values.get(0));
         }
         boolean best = rows.stream().anyMatch(row -> row.policy().equals("best-response"));
         first.put("policy", best || rows.isEmpty() ? "best-response" : best(rows));
@@ -58,7 +60,7 @@ final class Few {
         for (boolean usual : new boolean[] {true, false}) {
             for (Drawing drawing : drawings) {
                 String kind = drawing.id() + " " + drawing.at().get("metric");
-                if (!DETAILS.contains(drawing.id()) && (!usual || isUsual(drawing)) && kinds.add(kind)) {
+                if (!DETAILS.contains(drawing.id()) && (!usual || isDefault(drawing)) && kinds.add(kind)) {
                     few.add(drawing);
                 }
             }
@@ -70,7 +72,7 @@ final class Few {
      * Returns whether a drawing shows the default setting. A heat map of ratios qualifies unless it compares best
      * response with itself.
      */
-    private boolean isUsual(Drawing drawing) {
+    private boolean isDefault(Drawing drawing) {
         if (drawing.id().startsWith("sweep-ratio")) {
             return !"best-response".equals(drawing.at().get("policy"));
         }

@@ -4,7 +4,7 @@ import java.awt.Color;
 import java.awt.Graphics2D;
 
 /** An image that contains a single drawing. */
-record Single(String title, Drawing drawing, Size size) implements Picture {
+record SinglePicture(String title, Drawing drawing, Size size) implements Picture {
     @Override
     public int width() {
         return size.width();

@@ -13,14 +13,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Draws chart titles and the legend that explains colours, dashes and markers. */
-final class Key {
+final class Legend {
     static final int TITLE = 30;
     static final int ROW = 19;
     static final Color INK = new Color(0x22272e);
-    static final Color QUIET = new Color(0x66707c);
+    static final Color MUTED = new Color(0x66707c);
     private static final int SAMPLE = 34;
     private static final int GAP = 16;
-    private static final int LETTERS = 12;
+    private static final int FONT_SIZE = 12;
 
     /** One entry of a legend. {@code stroke} and {@code marker} are null for a filled area. */
     record Entry(
@@ -34,11 +34,11 @@ final class Key {
         }
 
         double width() {
-            return SAMPLE + 6 + Letters.width(name, LETTERS) + GAP;
+            return SAMPLE + 6 + Fonts.width(name, FONT_SIZE) + GAP;
         }
     }
 
-    private Key() {}
+    private Legend() {}
 
     /** Returns the style of a policy, also of one that is missing from the summary of an interrupted run. */
     static PolicyStyle style(Map<String, PolicyStyle> styles, String policy) {
@@ -63,7 +63,7 @@ final class Key {
     /** Draws the title of an image or panel in a strip that is {@link #TITLE} pixels high. */
     static void title(Graphics2D graphics, String title, int width) {
         graphics.setColor(INK);
-        Letters.center(graphics, title, 15, width / 2.0, 20, width - 10);
+        Fonts.center(graphics, title, 15, width / 2.0, 20, width - 10);
     }
 
     static int height(List<Entry> entries, int width) {
@@ -79,7 +79,7 @@ final class Key {
             for (Entry entry : row) {
                 sample(graphics, entry, x, middle);
                 graphics.setColor(INK);
-                Letters.write(graphics, entry.name, LETTERS, x + SAMPLE + 6, middle + 4.5);
+                Fonts.write(graphics, entry.name, FONT_SIZE, x + SAMPLE + 6, middle + 4.5);
                 x += entry.width();
             }
             middle += ROW;

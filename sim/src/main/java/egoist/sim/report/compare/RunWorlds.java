@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
  * Identifies the network instances (<em>worlds</em>) of a run by the scenario's seed, the network settings, the hashes
  * of the data files and the peers' locations. Two replications can be paired only if they ran in the same world.
  */
-final class MetWorlds {
+final class RunWorlds {
     private record Key(String point, int peers, int seed) {}
 
     private final String seed;
@@ -24,7 +24,7 @@ final class MetWorlds {
     private final List<String> data = new ArrayList<>();
     private final Map<Key, List<String>> places = new HashMap<>();
 
-    MetWorlds(ResultFolder folder) {
+    RunWorlds(ResultFolder folder) {
         JsonNode manifest = folder.manifest();
         seed = manifest.path("seed").asString("");
         manifest.path("network")
@@ -39,7 +39,7 @@ final class MetWorlds {
         }
     }
 
-    boolean sameSeed(MetWorlds other) {
+    boolean sameSeed(RunWorlds other) {
         return !seed.isEmpty() && seed.equals(other.seed);
     }
 
@@ -47,7 +47,7 @@ final class MetWorlds {
      * Returns whether both runs used the same network model and data, regardless of their seeds. Settings that only
      * one run recorded are ignored.
      */
-    boolean sameNetwork(MetWorlds other) {
+    boolean sameNetwork(RunWorlds other) {
         return data.equals(other.data)
                 && network.entrySet().stream()
                         .allMatch(each -> other.network
@@ -56,7 +56,7 @@ final class MetWorlds {
     }
 
     /** Returns whether the given replication ran on the same network instance in both runs. */
-    boolean same(MetWorlds other, Treatment treatment, int replication) {
+    boolean same(RunWorlds other, Treatment treatment, int replication) {
         Key key = new Key(treatment.point().toString(), treatment.peers(), replication);
         List<String> here = places.getOrDefault(key, List.of());
         List<String> there = other.places.getOrDefault(key, List.of());

@@ -16,15 +16,15 @@ import java.util.Properties;
  * Measures and draws text in a bundled font, so that images are the same on every machine and PDF files can embed the
  * font. Text with characters that the font lacks uses a system font.
  */
-final class Letters {
+final class Fonts {
     private static final String FILE = "/org/apache/pdfbox/resources/ttf/LiberationSans-Regular.ttf";
     private static final FontRenderContext CONTEXT = new FontRenderContext(null, true, true);
 
-    private Letters() {}
+    private Fonts() {}
 
     /** Opens the bundled font file. */
     static InputStream open() {
-        InputStream file = Letters.class.getResourceAsStream(FILE);
+        InputStream file = Fonts.class.getResourceAsStream(FILE);
         if (file == null) {
             throw new IllegalStateException("the program lacks its part " + FILE);
         }
