@@ -142,7 +142,7 @@ public final class Assertion {
             }
         }
         if (settings.isEmpty()) {
-            return new Outcome(text, false, "no results to hold it against");
+            return new Outcome(text, false, "no results to check it against");
         }
         if (!reasons.isEmpty()) {
             return new Outcome(text, false, String.join("; ", reasons));
@@ -168,7 +168,7 @@ public final class Assertion {
 
     private static String digits(double value) {
         return Double.isNaN(value) || Double.isInfinite(value)
-                ? "no number"
+                ? "not a number"
                 : new BigDecimal(value)
                         .round(new MathContext(6))
                         .stripTrailingZeros()

@@ -198,6 +198,6 @@ final class AssertionParser {
         skipSpace();
         String found = at < text.length() ? "'" + text.substring(at) + "'" : "the end";
         return new IllegalArgumentException(
-                "'" + text + "' is no assertion: at column " + (at + 1) + " there is " + found + ", not " + expected);
+                "'" + text + "' is not an assertion: at column " + (at + 1) + " there is " + found + ", not " + expected);
     }
 }

@@ -24,7 +24,7 @@ final class EngineAnswers {
                 case "distances" -> distances(peers(request.path("hops"), problem), problem, line.put("{\"answer\":"));
                 default ->
                     throw new IllegalArgumentException(
-                            "Egoist can be asked for best-response and distances, not for '" + what + "'");
+                            "the query must be best-response or distances, not '" + what + "'");
             }
         } catch (IllegalArgumentException e) {
             line.clear().put("{\"error\":").put(new JsonMapper().writeValueAsString(e.getMessage()));
@@ -45,7 +45,7 @@ final class EngineAnswers {
         }
         int degree = request.path("k").asInt(problem.degree());
         if (degree < 1) {
-            throw new IllegalArgumentException("best_response is for 1 link or more, not for " + degree);
+            throw new IllegalArgumentException("best_response needs k of at least 1, not " + degree);
         }
         BestResponse engine = use == WiringPolicy.LinkUse.BOTH_WAYS ? BEST.bothWays() : BEST;
         return engine.choose(narrower.withDegree(degree)).toArray();

@@ -32,7 +32,7 @@ public final class PolicyTemplate {
         String type = name.substring(0, name.length() - ".java".length());
         if (!SourceVersion.isName(type) || type.contains(".")) {
             throw new IllegalArgumentException(
-                    "'" + type + "' cannot be the name of a class; take one like MyPolicy.java");
+                    "'" + type + "' cannot be the name of a class; use a name such as MyPolicy.java");
         }
         return read("policy.java.txt").replaceAll("\\bMyPolicy\\b", Matcher.quoteReplacement(type));
     }
@@ -40,7 +40,7 @@ public final class PolicyTemplate {
     private static String read(String resource) {
         try (InputStream in = PolicyTemplate.class.getResourceAsStream(resource)) {
             if (in == null) {
-                throw new IllegalStateException("the program lacks " + resource);
+                throw new IllegalStateException("missing resource " + resource);
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

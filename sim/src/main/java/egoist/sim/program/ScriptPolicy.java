@@ -88,7 +88,7 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
         }
         String kept = answer.has("memory") ? answer.path("memory").toString() : "";
         if (kept.length() > MAX_MEMORY_LENGTH) {
-            throw process.fault("wants to remember " + kept.length() + " characters; " + MAX_MEMORY_LENGTH
+            throw process.fault("returned a memory of " + kept.length() + " characters; " + MAX_MEMORY_LENGTH
                     + " are allowed (" + where + ")");
         }
         lastDecisions.put(

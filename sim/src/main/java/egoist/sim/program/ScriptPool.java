@@ -60,7 +60,7 @@ final class ScriptPool {
             all.add(process);
             if (watchdog == null) {
                 Runtime.getRuntime().addShutdownHook(atExit);
-                watchdog = new Thread(this::watch, "watch over " + file);
+                watchdog = new Thread(this::watch, "watchdog of " + file);
                 watchdog.setDaemon(true);
                 watchdog.start();
             }
@@ -69,7 +69,7 @@ final class ScriptPool {
             throw new InvalidProgramException(file + ": cannot start " + command.get(0) + ": " + e.getMessage());
         } catch (IllegalStateException e) {
             endAll();
-            throw new InvalidProgramException(file + " is not started while Egoist ends");
+            throw new InvalidProgramException(file + " cannot start while Egoist is shutting down");
         }
     }
 

@@ -125,7 +125,7 @@ final class ScriptProcess {
             if (in.available() > 0) {
                 byte[] early = new byte[Math.min(SHOWN, in.available())];
                 int length = in.read(early);
-                throw fault("said something that nobody asked for: "
+                throw fault("wrote unexpected output: "
                         + new String(early, 0, Math.max(0, length), StandardCharsets.UTF_8).strip());
             }
             setTimeout(ticks);
@@ -137,7 +137,7 @@ final class ScriptProcess {
         }
         if (setTimeout(0)) {
             throw fault("gave no answer within " + ticks / (1000 / ScriptPool.TICK_MILLIS) + " s (" + where
-                    + "); 'decision-timeout' beside it allows more");
+                    + "); raise the policy's 'decision-timeout' to allow more");
         }
         if (text == null) {
             throw unexpectedExit(where);
@@ -146,7 +146,7 @@ final class ScriptProcess {
         try {
             answer = JSON.readTree(text);
         } catch (JacksonException e) {
-            throw fault("answered no JSON: " + shortened(text));
+            throw fault("answered with invalid JSON: " + shortened(text));
         }
         if (answer.has("error")) {
             int at = answer.path("line").asInt(0);

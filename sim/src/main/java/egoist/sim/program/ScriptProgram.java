@@ -110,7 +110,7 @@ final class ScriptProgram {
     private static String driver() {
         try (InputStream in = ScriptProgram.class.getResourceAsStream(DRIVER)) {
             if (in == null) {
-                throw new IllegalStateException("the program lacks " + DRIVER);
+                throw new IllegalStateException("missing resource " + DRIVER);
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

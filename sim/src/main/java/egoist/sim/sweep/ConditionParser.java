@@ -78,6 +78,6 @@ final class ConditionParser {
     private IllegalArgumentException syntaxError(String expected) {
         String found = at < text.length() ? "'" + text.substring(at) + "'" : "the end";
         return new IllegalArgumentException(
-                "'" + text + "' is no condition: at column " + (at + 1) + " there is " + found + ", not " + expected);
+                "'" + text + "' is not a condition: at column " + (at + 1) + " there is " + found + ", not " + expected);
     }
 }

@@ -166,7 +166,7 @@ def fail(turn: int, error: BaseException) -> None:
         text = f"{type(error).__name__}: {error.msg}"
     else:
         line = next((frame.lineno or 0 for frame in reversed(frames) if frame.filename == path), 0)
-        kind = "it ended itself: exit" if isinstance(error, SystemExit) else type(error).__name__
+        kind = "the script called exit" if isinstance(error, SystemExit) else type(error).__name__
         text = f"{kind}: {error}".rstrip(": ")
     say({"turn": turn, "error": text, "line": line, "trace": "".join(traceback.format_list(frames))})
 
@@ -253,7 +253,7 @@ class Reads:
         elif file not in self.watched and file not in self.told:
             self.told.add(file)
             print(
-                f"egoist: a change of {file} runs no finished cell anew; keep it beside the script"
+                f"egoist: a change of {file} does not re-run finished cells; keep it beside the script"
                 " and read or import it outside of choose, or run with --force",
                 file=sys.stderr,
             )

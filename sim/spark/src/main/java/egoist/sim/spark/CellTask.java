@@ -80,7 +80,7 @@ final class CellTask implements FlatMapFunction<CellTask.Order, CellTask.Outcome
                                     cell.index(),
                                     null,
                                     0,
-                                    "an executor has other data files, another build of Egoist or another Python than the driver",
+                                    "an executor's data files, build of Egoist or Python differ from the driver's",
                                     true));
         }
         return outcomes.iterator();

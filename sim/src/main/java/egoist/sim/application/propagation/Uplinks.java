@@ -33,7 +33,7 @@ public record Uplinks(double mbps, Map<String, Double> named) {
             Matcher entry = ENTRY.matcher(part);
             if (!entry.matches()) {
                 throw new IllegalArgumentException("'uplinks': '" + part
-                        + "' is no region or place with its Mbit/s; write them like europe 20.7, asia 15.7");
+                        + "' is not a region or place followed by Mbit/s; write for example europe 20.7, asia 15.7");
             }
             double own = Double.parseDouble(entry.group(2));
             if (own < MIN_MBPS || own > MAX_MBPS) {

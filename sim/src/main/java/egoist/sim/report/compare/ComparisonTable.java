@@ -155,12 +155,12 @@ public final class ComparisonTable {
             text.append(names.a)
                     .append(" and ")
                     .append(names.b)
-                    .append(" met different worlds")
-                    .append(comparison.sameSeed() ? "" : " (their scenarios differ in 'seed' or do not tell it)")
+                    .append(" ran on different network instances")
+                    .append(comparison.sameSeed() ? "" : " (their scenarios differ in 'seed' or do not record it)")
                     .append(": there are no pairs, and p is that of Welch's t-test of the means\n");
         }
         if (comparison.rows().stream().anyMatch(row -> row.verdict() == Comparison.Verdict.OTHER_NETWORK)) {
-            text.append("their networks differ too, so a difference says nothing about the policies\n");
+            text.append("their networks differ too, so a difference cannot be attributed to the policies\n");
         }
         for (Treatment treatment : comparison.onlyA()) {
             text.append("only in ")

@@ -116,7 +116,7 @@ final class CostFigures {
                 new Subject(
                         "ratio",
                         "Ratio to best response",
-                        Figures.quantity(metric) + " divided by that of best response in the same world, seed by seed; "
+                        Figures.quantity(metric) + " divided by that of best response in the same network, seed by seed; "
                                 + (wide
                                         ? "below 1 is worse than best response."
                                         : "above 1 is worse than best response." + note),
@@ -138,7 +138,7 @@ final class CostFigures {
                         "efficiency",
                         "Efficiency",
                         "Mean over ordered pairs of 1/" + (metric.equals("delay") ? "delay" : "cost")
-                                + ", nothing for a pair without a path; more is better.",
+                                + ", with 0 for a pair without a path; more is better.",
                         metric.equals("delay") ? "efficiency (1/ms)" : "efficiency",
                         row -> row.figure(ResultColumn.EFFICIENCY)));
     }

@@ -23,11 +23,11 @@ public record Land(List<List<double[]>> rings) {
     public static JsonNode steps() {
         try (InputStream in = Land.class.getResourceAsStream("land.json")) {
             if (in == null) {
-                throw new IllegalStateException("the program lacks its part land.json");
+                throw new IllegalStateException("missing resource land.json");
             }
             return new JsonMapper().readTree(in);
         } catch (IOException e) {
-            throw new IllegalStateException("cannot read a part of the program: land.json", e);
+            throw new IllegalStateException("cannot read the resource land.json", e);
         }
     }
 

@@ -43,7 +43,7 @@ final class OverheadFigures {
                 new Figure.Words(
                         "Control traffic by kind of message",
                         "Bits of protocol messages put on the wire per present peer and second, after the warm-up; mean over"
-                                + " the seeds. The smallest kinds together; each of them in overhead.csv.",
+                                + " the seeds. The smallest kinds are merged; overhead.csv lists each.",
                         "policy",
                         "bit/s per peer"),
                 setting,

@@ -62,7 +62,7 @@ final class TimeFigures {
                 new Quantity(
                         "efficiency-time",
                         "Efficiency over time",
-                        "Mean over ordered pairs of present peers of 1/delay, nothing for a pair without a path: how"
+                        "Mean over ordered pairs of present peers of 1/delay, with 0 for a pair without a path: how"
                                 + " much of the overlay churn leaves usable.",
                         metric.equals("delay") ? "efficiency (1/ms)" : "efficiency",
                         Sample::efficiency),

@@ -50,13 +50,13 @@ public record PolicyProfile(String source, Knowledge knows, String differences) 
                     "k-random",
                     EGOIST,
                     Knowledge.MEMBERS,
-                    "The paper does not say which link a peer gives to the ring that keeps the overlay connected;"
+                    "The paper does not specify which link a peer gives to the ring that keeps the overlay connected;"
                             + " here it is the costliest."),
             entry(
                     "k-closest",
                     EGOIST,
                     Knowledge.OWN_COSTS,
-                    "The paper does not say which link a peer gives to the ring that keeps the overlay connected;"
+                    "The paper does not specify which link a peer gives to the ring that keeps the overlay connected;"
                             + " here it is the costliest."),
             entry("k-regular", EGOIST, Knowledge.MEMBERS, "None known."),
             entry(
@@ -114,7 +114,7 @@ public record PolicyProfile(String source, Knowledge knows, String differences) 
                     "capped-best-response",
                     JOURNAL,
                     Knowledge.LINK_STATE,
-                    "Peers at the cap are no candidates; the paper adds a penalty for links to them."),
+                    "Peers at the cap are not candidates; the paper adds a penalty for links to them."),
             entry(
                     "close-random",
                     "CougaR (Kolyvas and Voulgaris, DEBS 2022, arXiv 2207.04911)",

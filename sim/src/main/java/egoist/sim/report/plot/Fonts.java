@@ -26,7 +26,7 @@ final class Fonts {
     static InputStream open() {
         InputStream file = Fonts.class.getResourceAsStream(FILE);
         if (file == null) {
-            throw new IllegalStateException("the program lacks its part " + FILE);
+            throw new IllegalStateException("missing resource " + FILE);
         }
         return file;
     }

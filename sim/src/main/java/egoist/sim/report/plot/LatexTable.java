@@ -60,7 +60,7 @@ public final class LatexTable {
         figures.keySet().forEach(name -> head.add(LatexText.of(name)));
         StringBuilder table = new StringBuilder("% " + folder.name().replaceAll("\\s+", " ")
                 + ": means and half their 95 % confidence intervals over the seeds.\n"
-                + "% Bold: significantly best of its setting. Dagger: worse than it by more than chance explains. Asterisk: some runs were"
+                + "% Bold: significantly best of its setting. Dagger: significantly worse than the best. Asterisk: some runs were"
                 + " still re-wiring.\n");
         table.append("\\begin{tabular}{")
                 .append("l".repeat(names))

@@ -71,7 +71,7 @@ interface Picture {
         paint(graphics);
         graphics.dispose();
         if (!ImageIO.write(image, "png", out)) {
-            throw new IOException("this Java writes no PNG files");
+            throw new IOException("this Java cannot write PNG files");
         }
     }
 }

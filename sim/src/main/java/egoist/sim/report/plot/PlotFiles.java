@@ -184,8 +184,8 @@ public final class PlotFiles {
         List<String> asked = choice.dimensions;
         if (!asked.isEmpty()) {
             if (asked.size() != 2 || !varied.containsAll(asked) || asked.get(0).equals(asked.get(1))) {
-                throw new IllegalArgumentException("a map is over two of what the run varies"
-                        + (varied.isEmpty() ? ", which is nothing" : ": " + String.join(", ", varied)));
+                throw new IllegalArgumentException("a heat map needs two dimensions that the run varies"
+                        + (varied.isEmpty() ? ", but it varies none" : ": " + String.join(", ", varied)));
             }
             return SweepMap.of(rows, asked.get(0), asked.get(1));
         }

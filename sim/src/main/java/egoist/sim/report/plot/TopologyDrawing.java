@@ -91,11 +91,11 @@ record TopologyDrawing(Topology topology, int epoch, boolean emphasizeNew, Map<S
     /** Returns the caption that explains positions and link directions, in one or two lines. */
     private List<String> caption(int width) {
         String places = switch (topology.world().kind()) {
-            case GEO -> "peers at their places on the earth";
-            case PLANE -> "peers at their places in the model";
-            case CIRCLE -> "places unknown: peers on a circle, clockwise by number from the top";
+            case GEO -> "peers at their geographic locations";
+            case PLANE -> "peers at their positions in the model";
+            case CIRCLE -> "locations unknown: peers on a circle, clockwise by number from the top";
         };
-        String bend = "a link bends to the left of its way";
+        String bend = "links bend to the left, seen from their source";
         String line = places + "; " + bend;
         return Fonts.width(line, FONT_SIZE) <= width ? List.of(line) : List.of(places, bend);
     }

@@ -108,7 +108,7 @@ record OwnPaths(PathAlgebra algebra, int peer, List<Link> links, long[] costs, i
                 .limit(MAX_LISTED_TARGETS)
                 .mapToObj(target -> "to " + name.apply(target) + " from "
                         + PeerStory.digits(before.costs[target] / 1000.0) + " to "
-                        + PeerStory.digits(costs[target] / 1000.0) + unit + " by way of " + name.apply(via[target]))
+                        + PeerStory.digits(costs[target] / 1000.0) + unit + " via " + name.apply(via[target]))
                 .collect(Collectors.joining("; "));
         return text.isEmpty() ? "" : " Most changed: " + text + ".";
     }

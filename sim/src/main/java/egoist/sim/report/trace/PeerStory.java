@@ -128,10 +128,10 @@ public final class PeerStory {
     private String cause(RewiringRow row) {
         return switch (row.cause()) {
             case "start" -> "It was given its first links at random.";
-            case "choice" -> "Its turn came, it saw everybody's links, and " + treatment.policy() + " chose.";
+            case "choice" -> "On its turn it saw all links, and " + treatment.policy() + " chose.";
             case "ring" ->
-                "The links everybody had chosen were checked for holding together, and the donated ring"
-                        + " changed; this is no choice of the peer's own.";
+                "The chosen links were checked for connectivity, and the donated ring"
+                        + " changed; this was not the peer's choice.";
             default -> "Between two observations its links changed, by decisions, joins or losses.";
         };
     }
@@ -158,7 +158,7 @@ public final class PeerStory {
         double cost = before ? row.costBefore() : row.costAfter();
         int lost = before ? row.unreachableBefore() : row.unreachableAfter();
         if (Double.isNaN(cost)) {
-            return "nobody to reach";
+            return "no peer to reach";
         }
         return "a cost of " + digits(cost) + unit
                 + (lost == 0 ? "" : " with " + lost + (lost == 1 ? " peer" : " peers") + " out of reach");

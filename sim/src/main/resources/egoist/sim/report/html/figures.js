@@ -261,7 +261,7 @@ class Slot {
       ...at.map(([name, value]) => name + ' = ' + shortly(name, value))].filter(Boolean).join(', ');
     // A value stays on the line of its name.
     this.title.textContent = figure.title + (setting ? ' (' + setting.replaceAll(' = ', '\u00a0=\u00a0') + ')' : '');
-    this.caption.textContent = figure.caption + (figure.kind === 'lines' && figure.ruler[0] > 0 ? ' The upright axis is broken: it does not begin at 0.' : '');
+    this.caption.textContent = figure.caption + (figure.kind === 'lines' && figure.ruler[0] > 0 ? ' The y axis does not start at 0.' : '');
     this.plot.setAttribute('aria-label', figure.title + ', ' + figure.metric + ', ' + setting + ': '
       + figure.series.map(series => series.name).join(', ') + '. The numbers are in the table below.');
     this.table.setAttribute('aria-label', 'Table of ' + figure.title);

@@ -49,7 +49,7 @@ function sentence(setting) {
       + (second.standing === 'worse' ? '' : ' (not significant with these seeds)');
   }
   const mesh = rows.find(row => row.policy === 'full-mesh');
-  if (mesh) line += '. A link to everybody would give ' + cost(mesh);
+  if (mesh) line += '. A full mesh would give ' + cost(mesh);
   return line + '.' + penaltySentence(limited, unit);
 }
 
@@ -81,9 +81,9 @@ const columns = [
 ];
 const halfOf = (row, key) => key === 'cost' ? row.half : row[key + 'Half'];
 const marks = {
-  best: ['★', 'best of its k among the policies that keep to k links'],
-  leading: ['☆', 'best mean of its k, but not significantly ahead of all others'],
-  worse: ['▼', 'worse than the best of its k by more than chance explains (paired t-tests, p < 0.05 by Holm\'s correction)'],
+  best: ['★', 'best at this k among the policies limited to k links'],
+  leading: ['☆', 'best mean at this k, but not significantly ahead of all others'],
+  worse: ['▼', 'significantly worse than the best at this k (paired t-tests, p < 0.05 with Holm\'s correction)'],
   moving: ['↻', 'some runs were still re-wiring at the end']
 };
 
@@ -119,8 +119,8 @@ function showSummary() {
   byId('summary').replaceChildren(make('table', {}, make('thead', {}, make('tr', {}, ...heads)), make('tbody', {}, ...body)));
   const told = Object.entries(marks).filter(([name]) => rows.some(row => name === 'moving' ? row.unconverged : standingOf(row) === name));
   byId('summary-note').textContent = told.map(([, [sign, title]]) => sign + ' ' + title).join('; ') + (told.length ? '. ' : '')
-    + 'Means over the seeds ± half the 95 % confidence interval' + (used.some(([key]) => key === 'ratio') ? '; ratios are paired, seed by seed, in the same world.' : '.')
-    + (wider(chosen.metric) ? ' Of bandwidth, more is better.' : '');
+    + 'Means over the seeds ± half the 95 % confidence interval' + (used.some(([key]) => key === 'ratio') ? '; ratios are paired, seed by seed, in the same network.' : '.')
+    + (wider(chosen.metric) ? ' For bandwidth, more is better.' : '');
   reach();
 }
 
@@ -183,7 +183,7 @@ function showOrigins() {
   const share = row => row.not_measured === null || row.not_measured === undefined ? '' : row.not_measured === 0 ? 'nothing' : text(100 * row.not_measured, 2) + ' %';
   const rows = data.origins.map(row => [row.name, String(row.nodes || ''), row.form, number(row, 'minimum'), number(row, 'median'), number(row, 'maximum'),
     share(row), row.notes.join('; ')]);
-  const cells = [['data', 'nodes', 'read as', 'least', 'median', 'largest', 'not measured', 'notes'], ...rows];
+  const cells = [['data', 'nodes', 'read as', 'minimum', 'median', 'maximum', 'not measured', 'notes'], ...rows];
   const used = cells[0].map((head, i) => rows.some(row => row[i]));
   byId('origins').replaceChildren(tableElement(cells.map(row => row.filter((cell, i) => used[i]))));
 }

@@ -73,7 +73,7 @@ const paperListeners = [];
 function setPaper() {
   const dark = asked === null ? media.matches : asked === 'dark';
   root.dataset.paper = dark ? 'dark' : 'light';
-  byId('paper').textContent = dark ? 'Light paper' : 'Dark paper';
+  byId('paper').textContent = dark ? 'Light theme' : 'Dark theme';
   byId('paper').setAttribute('aria-pressed', String(dark));
   paperListeners.forEach(listener => listener());
 }

@@ -1,6 +1,6 @@
 /* The overlay on a map, epoch by epoch: who linked to whom, who changed and what it was worth. */
 
-const causes = { s: 'first links', c: 'own choice', r: 'donated ring', o: 'seen changed' };
+const causes = { s: 'first links', c: 'own choice', r: 'donated ring', o: 'observed change' };
 
 /** Of how many links of a run all are drawn; of more, those of some peers, about so many. */
 const mostLinks = 1500, someLinks = 300;
@@ -60,7 +60,7 @@ class Topology {
     const missing = !this.runs.length;
     for (const id of ['map', 'epochs', 'epoch-text', 'rewired', 'topology-choices']) byId(id).hidden = missing;
     byId('topology-intro').textContent = missing ? 'The links of this setting are not in this page. ' + data.omitted
-      : 'The links of one replication. Move over a peer to see its links and what they cost; click to keep it. ' + data.omitted;
+      : 'The links of one replication. Hover over a peer to see its links and their costs; click to keep it selected. ' + data.omitted;
     if (missing) return;
     const names = this.runs.map(run => run.policy);
     if (!names.includes(this.policy)) this.policy = (ranked({ point, metric, n, k }).find(row => names.includes(row.policy)) || { policy: names[0] }).policy;
@@ -141,12 +141,12 @@ class Topology {
       this.links.get(peer).filter(link => !old.some(other => other.to === link.to)).length).reduce((a, b) => a + b, 0);
     const head = 'Epoch ' + this.epoch + ' of ' + this.last + (time ? ' (' + time + ')' : '') + ': ';
     const story = this.last === 0 ? 'The links at the end of the run.'
-      : this.epoch === 0 ? head + 'the links everyone started from.'
+      : this.epoch === 0 ? head + 'the initial links.'
         : head + this.rewired.size + (this.rewired.size === 1 ? ' peer' : ' peers') + ' rewired, ' + gained
           + (gained === 1 ? ' link is' : ' links are') + ' new.';
     byId('epoch-text').textContent = story + this.tellDrawn();
     byId('map').setAttribute('aria-label', 'Map of ' + this.run.n + ' peers and their links under ' + this.run.policy + '. ' + story);
-    byId('rewired').querySelector('summary').textContent = 'Who rewired and why';
+    byId('rewired').querySelector('summary').textContent = 'Rewirings and their causes';
     byId('rewired').hidden = this.epoch === 0 || !this.rewired.size;
   }
 
@@ -155,7 +155,7 @@ class Topology {
     const drawn = [...this.links.keys()].filter(peer => this.isDrawn(peer));
     const links = list => list.reduce((sum, peer) => sum + this.links.get(peer).length, 0);
     return ' Drawn are the ' + links(drawn) + ' links of ' + drawn.length + ' peers, of ' + links([...this.links.keys()]) + ' links of '
-      + this.links.size + '; a peer shows its own when you move over it.';
+      + this.links.size + '; hover over a peer to see its links.';
   }
 
   name(peer) {
@@ -180,8 +180,8 @@ class Topology {
       const gone = old.filter(link => !fresh.some(other => other.to === link.to));
       const come = fresh.filter(link => !old.some(other => other.to === link.to));
       rows.push([this.name(peer), causes[cause], list(gone), list(come),
-        text(costBefore) + (lostBefore ? ' (' + lostBefore + ' unreached)' : ''),
-        text(costAfter) + (lostAfter ? ' (' + lostAfter + ' unreached)' : '')]);
+        text(costBefore) + (lostBefore ? ' (' + lostBefore + ' unreachable)' : ''),
+        text(costAfter) + (lostAfter ? ' (' + lostAfter + ' unreachable)' : '')]);
     }
     const inUnit = unit ? ' (' + unit + ')' : '';
     body.replaceChildren(tableElement([['peer', 'cause', 'dropped' + inUnit, 'new' + inUnit, 'cost before', 'cost after'], ...rows]));
