@@ -1,5 +1,6 @@
 package egoist.sim.checkpoint;
 
+import egoist.program.Sha256;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -16,7 +17,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
@@ -70,7 +70,7 @@ public final class CheckpointFile {
             try (FileChannel channel = FileChannel.open(
                     fresh, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
                 DigestOutputStream out =
-                        new DigestOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)), sha256());
+                        new DigestOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)), Sha256.digest());
                 DataOutputStream header = new DataOutputStream(out);
                 header.writeUTF(MAGIC);
                 header.writeUTF(owner);
@@ -121,7 +121,7 @@ public final class CheckpointFile {
     }
 
     private void verifyChecksum() throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.digest();
         byte[] block = new byte[1 << 16];
         try (InputStream in = Files.newInputStream(file)) {
             long left = Files.size(file) - DIGEST_BYTES;
@@ -139,14 +139,6 @@ public final class CheckpointFile {
     /** Deletes the checkpoint, if it exists. */
     public void delete() throws IOException {
         Files.deleteIfExists(file);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK lacks SHA-256", e);
-        }
     }
 
     /** An output stream whose {@code close} only flushes. */

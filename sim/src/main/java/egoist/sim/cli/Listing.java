@@ -4,6 +4,7 @@ import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
 import egoist.cli.Columns;
 import egoist.sim.data.SpreadsheetText;
+import egoist.sim.report.MarkdownText;
 import egoist.sim.report.ResultTable;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -74,17 +75,8 @@ record Listing(String title, List<String> columns, List<List<String>> rows) {
     }
 
     private String markdown() {
-        StringBuilder text = new StringBuilder(line(columns)).append('|');
-        text.append(" --- |".repeat(columns.size())).append('\n');
-        rows.forEach(row -> text.append(line(row)));
+        StringBuilder text = new StringBuilder(MarkdownText.header(columns.toArray(String[]::new)));
+        rows.forEach(row -> text.append(MarkdownText.row(row.toArray(String[]::new))));
         return text.toString();
-    }
-
-    private static String line(List<String> cells) {
-        return "| "
-                + String.join(
-                        " | ",
-                        cells.stream().map(cell -> cell.replace("|", "\\|")).toList())
-                + " |\n";
     }
 }

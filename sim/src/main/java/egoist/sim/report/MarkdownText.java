@@ -10,6 +10,11 @@ import java.util.stream.Collectors;
 public final class MarkdownText {
     private MarkdownText() {}
 
+    /** Returns the header row of a table and the delimiter row below it, ending in a newline. */
+    public static String header(String... names) {
+        return row(names) + "|" + " --- |".repeat(names.length) + "\n";
+    }
+
     /** Returns one table row, ending in a newline. */
     public static String row(String... cells) {
         return Arrays.stream(cells)

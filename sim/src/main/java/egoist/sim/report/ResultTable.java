@@ -90,8 +90,7 @@ public final class ResultTable {
                 List.of("metric", "n", "k", "policy", "seeds", costHeader(rows), "+-95 %", "ratio to BR", "+-95 %"));
         shown(rows).forEach(column -> headers.add(column.heading()));
         headers.addAll(List.of("paths only", "no path %", "links", "verdict"));
-        StringBuilder text = new StringBuilder(MarkdownText.row(headers.toArray(String[]::new)));
-        text.append('|').append(" --- |".repeat(headers.size())).append('\n');
+        StringBuilder text = new StringBuilder(MarkdownText.header(headers.toArray(String[]::new)));
         List<Verdict> verdicts = Verdict.of(rows, ResultColumn.COST);
         for (int i = 0; i < rows.size(); i++) {
             text.append(MarkdownText.row(cells(rows.get(i), verdicts.get(i))));

@@ -189,9 +189,7 @@ public final class ComparisonTable {
     }
 
     private static String markdown(Comparison comparison, Names names) {
-        StringBuilder text = new StringBuilder();
-        text.append(MarkdownText.row(headers(comparison, names))).append('|');
-        text.append(" --- |".repeat(headers(comparison, names).length)).append('\n');
+        StringBuilder text = new StringBuilder(MarkdownText.header(headers(comparison, names)));
         for (Comparison.Row row : comparison.rows()) {
             text.append(MarkdownText.row(cells(comparison, row)));
         }
