@@ -1,5 +1,6 @@
 package egoist.sim.cli;
 
+import egoist.sim.report.results.internal.FolderNames;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.protocol.parameter.Durations;
@@ -151,7 +152,7 @@ final class RunCommand implements Callable<Integer> {
         }
         own.notes().forEach(line -> spec.commandLine().getErr().println("note: " + line));
         Path directory =
-                out == null ? Path.of("results", folderName(sweep.base().name())) : out;
+                out == null ? FolderNames.defaultFolder(Path.of("results"), sweep.base().name()) : out;
         try {
             return prepare(job(sweep, directory, own), engine);
         } catch (IOException | UncheckedIOException e) {
@@ -228,11 +229,6 @@ final class RunCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new UserError("--checkpoint-every: " + e.getMessage(), e);
         }
-    }
-
-    private static String folderName(String scenarioName) {
-        String name = scenarioName.replaceAll("[^A-Za-z0-9._-]+", "-");
-        return name.isBlank() || name.startsWith(".") ? "scenario" : name;
     }
 
     private int run(Job job, RunFolder folder, Engine engine, RunWords words) throws IOException {

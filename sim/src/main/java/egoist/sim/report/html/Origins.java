@@ -1,5 +1,6 @@
 package egoist.sim.report.html;
 
+import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.report.results.internal.ManifestPaths;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,7 +75,7 @@ final class Origins {
         while (scenario.lines().toList().contains(end)) {
             end += "_";
         }
-        String name = manifest.path("name").asString("run").replaceAll("[^A-Za-z0-9._-]+", "-");
+        String name = FolderNames.fileName(manifest.path("name").asString("run"));
         boolean beside = namesFiles(manifest);
         StringBuilder run = new StringBuilder(EGOIST + " sim run ");
         String file = beside ? besideScenario(manifest, results, name + "-again.yaml") : "/dev/stdin";

@@ -1,0 +1,56 @@
+package egoist.sim.report.results.internal;
+
+import egoist.program.Sha256;
+import egoist.sim.report.results.InvalidResultsException;
+import egoist.sim.report.results.ResultFolder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Derives folder names from scenario names. The names are ASCII, so that they work in any locale. Other characters
+ * become hyphens, so different scenarios can have the same <em>short name</em>; a hash then keeps them apart.
+ */
+public final class FolderNames {
+    private static final int HASH_DIGITS = 8;
+
+    private FolderNames() {}
+
+    /**
+     * Returns the default results folder of a scenario. This is the folder with its short name, which released versions
+     * use, unless that folder holds the results of another scenario with the same short name. A scenario that has a
+     * folder with a hash keeps it.
+     */
+    public static Path defaultFolder(Path parent, String scenario) {
+        Path usual = parent.resolve(shortName(scenario));
+        Path hashed = parent.resolve(hashedName(scenario));
+        return Files.exists(hashed) || belongsToAnother(usual, scenario) ? hashed : usual;
+    }
+
+    /** Returns a file name for a scenario without consulting any folder. It has a hash if the name is not ASCII. */
+    public static String fileName(String scenario) {
+        return scenario.chars().allMatch(character -> character < 128) ? shortName(scenario) : hashedName(scenario);
+    }
+
+    private static boolean belongsToAnother(Path folder, String scenario) {
+        String owner;
+        try {
+            owner = new ResultFolder(folder).manifest().path("name").asString("");
+        } catch (InvalidResultsException e) {
+            return false; // A damaged manifest names no owner, and the run replaces it.
+        }
+        return !owner.isEmpty() && !owner.equals(scenario) && shortName(owner).equals(shortName(scenario));
+    }
+
+    private static String shortName(String scenario) {
+        String name = scenario.replaceAll("[^A-Za-z0-9._-]+", "-");
+        return name.isBlank() || name.startsWith(".") ? "scenario" : name;
+    }
+
+    private static String hashedName(String scenario) {
+        // Commands would read a leading hyphen as an option.
+        String name = shortName(scenario).replaceAll("^-+|-+$", "");
+        String hash = Sha256.of(scenario.getBytes(StandardCharsets.UTF_8)).substring(0, HASH_DIGITS);
+        return (name.isEmpty() ? "scenario" : name) + "_" + hash;
+    }
+}
