@@ -197,7 +197,7 @@ final class AssertionParser {
     private IllegalArgumentException syntaxError(String expected) {
         skipSpace();
         String found = at < text.length() ? "'" + text.substring(at) + "'" : "the end";
-        return new IllegalArgumentException(
-                "'" + text + "' is not an assertion: at column " + (at + 1) + " there is " + found + ", not " + expected);
+        return new IllegalArgumentException("'" + text + "' is not an assertion: at column " + (at + 1) + " there is "
+                + found + ", not " + expected);
     }
 }

@@ -69,8 +69,8 @@ public final class CheckpointFile {
         try {
             try (FileChannel channel = FileChannel.open(
                     fresh, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-                DigestOutputStream out =
-                        new DigestOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)), Sha256.digest());
+                DigestOutputStream out = new DigestOutputStream(
+                        new BufferedOutputStream(Channels.newOutputStream(channel)), Sha256.digest());
                 DataOutputStream header = new DataOutputStream(out);
                 header.writeUTF(MAGIC);
                 header.writeUTF(owner);

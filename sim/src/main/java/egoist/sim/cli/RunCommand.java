@@ -1,6 +1,5 @@
 package egoist.sim.cli;
 
-import egoist.sim.report.results.internal.FolderNames;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.protocol.parameter.Durations;
@@ -11,6 +10,7 @@ import egoist.sim.report.MeasureTable;
 import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
 import egoist.sim.report.internal.PolicyNotes;
+import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.run.DryRun;
 import egoist.sim.run.Engine;
 import egoist.sim.run.Interruption;
@@ -151,8 +151,9 @@ final class RunCommand implements Callable<Integer> {
             return ExitCodes.USAGE;
         }
         own.notes().forEach(line -> spec.commandLine().getErr().println("note: " + line));
-        Path directory =
-                out == null ? FolderNames.defaultFolder(Path.of("results"), sweep.base().name()) : out;
+        Path directory = out == null
+                ? FolderNames.defaultFolder(Path.of("results"), sweep.base().name())
+                : out;
         try {
             return prepare(job(sweep, directory, own), engine);
         } catch (IOException | UncheckedIOException e) {

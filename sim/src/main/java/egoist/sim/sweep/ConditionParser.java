@@ -77,7 +77,7 @@ final class ConditionParser {
 
     private IllegalArgumentException syntaxError(String expected) {
         String found = at < text.length() ? "'" + text.substring(at) + "'" : "the end";
-        return new IllegalArgumentException(
-                "'" + text + "' is not a condition: at column " + (at + 1) + " there is " + found + ", not " + expected);
+        return new IllegalArgumentException("'" + text + "' is not a condition: at column " + (at + 1) + " there is "
+                + found + ", not " + expected);
     }
 }

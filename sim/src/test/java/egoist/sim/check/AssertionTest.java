@@ -59,8 +59,8 @@ class AssertionTest {
                 "cost.best-response < 0.8 * cost.k-random | not in 1 of 2: at delay, n = 50, k = 5: 60 against 56",
                 "cost.optimal < 3 | there is no policy 'optimal'; the run has best-response, k-random, BR(0.1)",
                 "efficiency.k-random > 0 | there is no efficiency of k-random under delay",
-                "cost.k-random > 0 where k = 9 | no results to hold it against",
-                "cost.k-random > 0 / 0 | no number"
+                "cost.k-random > 0 where k = 9 | no results to check it against",
+                "cost.k-random > 0 / 0 | not a number"
             })
     void doesNotHold(String line, String why) {
         Outcome outcome = check(line);

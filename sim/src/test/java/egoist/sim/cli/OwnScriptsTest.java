@@ -144,8 +144,8 @@ class OwnScriptsTest {
             """);
         run("late.py").expect(0);
         String said = Files.readString(results().resolve("late.py.log"));
-        assertTrue(said.contains("skip.txt runs no finished cell anew"), said);
-        assertTrue(said.contains("helper.py runs no finished cell anew") && !said.contains("fractions"), said);
+        assertTrue(said.contains("skip.txt does not re-run finished cells"), said);
+        assertTrue(said.contains("helper.py does not re-run finished cells") && !said.contains("fractions"), said);
     }
 
     /** Every program fails in its own way, in a cell of its own, and none of them is left. */
@@ -165,7 +165,7 @@ class OwnScriptsTest {
                 "return []" + " if problem.k > 9 else problem.nearest()[:9]",
                 "at most 2 links are allowed");
         python(expected, "exit", "import os; os._exit(7)", "exit.py ended with code 7 instead of answering (peer ");
-        python(expected, "leave", "raise SystemExit(3)", "leave.py line 2: it ended itself: exit: 3");
+        python(expected, "leave", "raise SystemExit(3)", "leave.py line 2: the script called exit: 3");
         python(expected, "writes", "problem.k = 3", "writes.py line 2: TypeError: a problem can only be read");
         python(
                 expected,
@@ -174,7 +174,7 @@ class OwnScriptsTest {
                         + " if i % 2 else [n[i], n[-1 - i // 2]] if n[i] != n[-1 - i // 2] else n[:2]",
                 "gave two answers to one problem");
         python(expected, "endless", "while True: pass", "endless.py gave no answer within 2 s (peer ");
-        bare(expected, "text", "echo closest", "text answered no JSON: closest");
+        bare(expected, "text", "echo closest", "text answered with invalid JSON: closest");
         bare(
                 expected,
                 "early",

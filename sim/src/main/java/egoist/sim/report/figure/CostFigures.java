@@ -116,7 +116,8 @@ final class CostFigures {
                 new Subject(
                         "ratio",
                         "Ratio to best response",
-                        Figures.quantity(metric) + " divided by that of best response in the same network, seed by seed; "
+                        Figures.quantity(metric)
+                                + " divided by that of best response in the same network, seed by seed; "
                                 + (wide
                                         ? "below 1 is worse than best response."
                                         : "above 1 is worse than best response." + note),

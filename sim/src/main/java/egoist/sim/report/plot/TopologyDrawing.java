@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * Draws a policy's links at the end of an epoch. Peers are placed on a world map, in the model's plane or, if their
  * locations are unknown, on a circle.
  *
- * @param footer whether to emphasize the links that are new in the epoch
+ * @param emphasizeNew whether to emphasize the links that are new in the epoch
  * @param styles style of each policy of the run
  * @param land outlines for the world map
  */

@@ -33,8 +33,8 @@ class UplinksTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "europe | 'europe' is no region or place with its Mbit/s; write them like europe 20.7, asia 15.7",
-                "europe 1, asia | 'asia' is no region or place with its Mbit/s; write them like europe 20.7, asia 15.7",
+                "europe | 'europe' is not a region or place followed by Mbit/s; write for example europe 20.7, asia 15.7",
+                "europe 1, asia | 'asia' is not a region or place followed by Mbit/s; write for example europe 20.7, asia 15.7",
                 "europe 0 | 0 for europe is outside 0.1 to 1000000",
                 "europe 1, europe 2 | europe is named twice"
             })

@@ -77,7 +77,7 @@ class ComparisonTest {
         assertFalse(comparison.sameSeed());
         String text = ComparisonTable.of(comparison, Format.TABLE);
         assertTrue(text.contains("only in A: k-random (delay, n = 8, k = 2)"), text);
-        assertTrue(text.contains("different worlds"), text);
+        assertTrue(text.contains("different network instances"), text);
     }
 
     @Test

@@ -55,14 +55,14 @@ class PeerStoryTest {
                 .peer();
         String story = String.join("\n", PeerStory.of(folder, BEST_RESPONSE, peer, 1, Double.POSITIVE_INFINITY));
         for (String words : List.of(
-                "Its turn came, it saw everybody's links, and best-response chose.",
+                "On its turn it saw all links, and best-response chose.",
                 "dropped ",
                 "linked to ",
                 " % better",
                 "Of its links ",
                 " of 13 peers.",
                 "Most changed: to ",
-                " by way of ")) {
+                " via ")) {
             assertTrue(story.contains(words), words + " in " + story);
         }
     }
