@@ -66,7 +66,7 @@ class ApplicationsTest {
         return Applications.registry().names();
     }
 
-    /** The contract of every entry: figures with names, the same again, and an overlay without links breaks nothing. */
+    /** Every application returns named measurements, is deterministic, and accepts an overlay without links. */
     @ParameterizedTest
     @MethodSource("names")
     void everyApplicationKeepsTheContract(String name) {
@@ -82,7 +82,7 @@ class ApplicationsTest {
         }
     }
 
-    /** Sessions never carry more than the maximum flow, and one more link never makes it less. */
+    /** The sessions never carry more than the maximum flow, and an added link never lowers that flow. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void multipathStaysBelowItsBound(long seed) {
@@ -93,7 +93,10 @@ class ApplicationsTest {
                 "seed " + seed + ": " + measured);
     }
 
-    /** By hand: 0 and 1 link to each other and both to 2; Mbit/s of the ways 0-1, 0-2, 1-2 are 40, 10, 30, and back 40, 20, 10. */
+    /**
+     * Checks an example computed by hand. Peers 0 and 1 link to each other and to 2. The bandwidths 0-1, 0-2 and 1-2
+     * are 40, 10 and 30 Mbit/s, and 40, 20 and 10 in reverse.
+     */
     @Test
     void multipathByHand() {
         int[][] table = {{0, 40_000, 10_000}, {40_000, 0, 30_000}, {20_000, 10_000, 0}};
@@ -105,8 +108,7 @@ class ApplicationsTest {
         overlay.add(1, 2, 30_000);
         overlay.add(2, 0, 20_000);
         List<Measured> measured = new Multipath().measure(new Surroundings(overlay, costs, costs, null, 0));
-        // 0->1: 40 and by way of 2 10; 0->2: 10 and 30 by way of 1; 1->0: 40 and 20; 1->2: 30 and 10; 2->0: 20; 2->1:
-        // 20 by way of 0.
+        // 0->1: 40 direct + 10 via 2; 0->2: 10 + 30 via 1; 1->0: 40 + 20; 1->2: 30 + 10; 2->0: 20; 2->1: 20 via 0.
         double gains = 50 / 40.0 + 40 / 10.0 + 60 / 40.0 + 40 / 30.0 + 20 / 20.0 + 20 / 10.0;
         assertEquals(gains / 6, measured.get(0).value(), 1e-9);
         assertEquals(230.0 / 150, measured.get(2).value(), 1e-9);
@@ -122,7 +124,7 @@ class ApplicationsTest {
         assertTrue(1 <= nodes && nodes <= edges && edges <= 4, "seed " + seed + ": " + measured);
     }
 
-    /** On a ring of both directions there are two ways from everyone to everyone. */
+    /** A ring of two-way links has two disjoint paths between any two peers. */
     @Test
     void aRingBothWaysHasTwoDisjointPaths() {
         Overlay ring = new Overlay(8, 2);

@@ -31,7 +31,10 @@ class SwarmTest {
         assertEquals(2, finished[0][1], 1e-9);
     }
 
-    /** Peer 2 gets two files through one link, and the second of them one chunk after it could. */
+    /**
+     * Peer 2 receives two files over one link, and finishes one chunk later than the link's bandwidth alone would
+     * allow.
+     */
     @Test
     void chunksArePassedOnWhileTheyArrive() {
         Overlay links = new Overlay(3, 2);
@@ -52,7 +55,7 @@ class SwarmTest {
         assertEquals(Double.POSITIVE_INFINITY, finished[0][2]);
     }
 
-    /** No file arrives sooner than its maximum flow allows, nobody has all sooner than its links do, and everybody gets all. */
+    /** Every peer receives every file, but no faster than the maximum flow and its incoming links allow. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
     void nothingIsFasterThanTheLinks(long seed) {

@@ -16,7 +16,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A script's memory and surroundings. The scripts assert what comes back; a failed assertion fails the decision. */
+/**
+ * Tests how a script's memory is stored and in what environment it runs. The scripts contain the assertions, and a
+ * failed one fails the decision.
+ */
 class ScriptMemoryTest {
     private static final String SYSTEM_PYTHON = "/usr/bin/python3";
 
@@ -29,7 +32,7 @@ class ScriptMemoryTest {
                 "mine", Files.writeString(file, script), 60, python, new ScriptOutput("policy.py", line -> {}));
     }
 
-    /** Does what 'egoist sim check' does. */
+    /** Runs the same trial decisions as {@code egoist sim check}. */
     private static void check(Program program) {
         new PolicyTrial(() -> (WiringPolicy) program.entry().create(Map.of())).decide();
     }

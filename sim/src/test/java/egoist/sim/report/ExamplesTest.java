@@ -22,8 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The examples for pandas, R and DuckDB give the figures of summary.csv from runs.csv. Each is skipped where its tool is not
- * installed: Debian's {@code python3-pandas} and {@code r-base-core}; DuckDB comes with the profile {@code examples}.
+ * Checks that the examples for pandas, R and DuckDB reproduce {@code summary.csv} from {@code runs.csv}. A test is
+ * skipped if its tool is missing: Debian's {@code python3-pandas} or {@code r-base-core}, or DuckDB from the Maven
+ * profile {@code examples}.
  */
 class ExamplesTest {
     private static final Path EXAMPLES =

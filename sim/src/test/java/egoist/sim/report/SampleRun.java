@@ -26,7 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Folders of small runs for tests: games among peers strewn over the earth, written as a run writes them. */
+/** Builds small results folders for tests, by playing games among peers scattered over the Earth. */
 public final class SampleRun {
     private final Map<String, WiringPolicy> policies = new LinkedHashMap<>();
     private List<Integer> sizes = List.of(20);
@@ -63,25 +63,25 @@ public final class SampleRun {
         return this;
     }
 
-    /** Leaves a policy out. */
+    /** Removes a policy from the run. */
     public SampleRun without(String policy) {
         policies.remove(policy);
         return this;
     }
 
-    /** Best response under a label of one's own. */
+    /** Adds a policy under the given label. */
     public SampleRun with(String label, WiringPolicy policy) {
         policies.put(label, policy);
         return this;
     }
 
-    /** All links take that many percent of their time. */
+    /** Scales all delays to the given percentage. */
     public SampleRun slow(int percent) {
         slowPercent = percent;
         return this;
     }
 
-    /** Other worlds. */
+    /** Sets the seed from which the networks are generated. */
     public SampleRun worldSeed(long seed) {
         worldSeed = seed;
         return this;
@@ -144,7 +144,10 @@ public final class SampleRun {
                 result.traceHash());
     }
 
-    /** Peers in clusters on the earth; a link takes as long as its length in degrees, and a little more one way. */
+    /**
+     * A network of peers clustered around cities. A link's delay grows with its length in degrees and is slightly
+     * asymmetric.
+     */
     private record Earth(int peers, long seed, int slowPercent) implements LinkCosts, ResultFiles.PeerPlaces {
         private static final double[][] CITIES = {
             {-74, 40.7},

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.spark.launcher.JavaModuleOptions;
 
-/** A master and two workers of one core each, as processes on the loopback address. */
+/** A Spark cluster of one master and two single-core workers, each a process on the loopback address. */
 final class LoopbackCluster implements AutoCloseable {
     private static final Pattern STARTED = Pattern.compile("Starting Spark master at (spark://\\S+)");
     private static final long PATIENCE_SECONDS = 180;
@@ -24,10 +24,10 @@ final class LoopbackCluster implements AutoCloseable {
     private final String master;
 
     /**
-     * Starts it and waits until both workers have registered.
+     * Starts the cluster and waits until both workers have registered.
      *
-     * @param folder for logs and the workers' files
-     * @param sparkHome holds Spark's libraries in {@code jars}
+     * @param folder folder for logs and the workers' files
+     * @param sparkHome folder that has Spark's libraries in {@code jars}
      */
     LoopbackCluster(Path folder, Path sparkHome) throws IOException, InterruptedException {
         this.folder = folder;
@@ -66,12 +66,12 @@ final class LoopbackCluster implements AutoCloseable {
         await(log, text -> text.split("Registering worker", -1).length > 2, "two workers");
     }
 
-    /** URL of the master. */
+    /** Returns the URL of the master. */
     String master() {
         return master;
     }
 
-    /** Kills an executor without warning; returns whether there was one. */
+    /** Kills one executor process. Returns false if none was running. */
     boolean killAnExecutor() {
         return daemons.get(1)
                 .descendants()
@@ -102,7 +102,7 @@ final class LoopbackCluster implements AutoCloseable {
         daemons.add(builder.start());
     }
 
-    /** Waits until a log says something; returns the log. */
+    /** Waits until a log file satisfies a condition, and returns its text. */
     static String await(Path log, Predicate<String> said, String what) throws IOException, InterruptedException {
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         while (System.nanoTime() < endNanos) {

@@ -11,13 +11,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Results of a run on Spark beside those of the same run on threads of this process. */
+/** Compares the results of a run on Spark with those of the same run on local threads. */
 final class SameFiles {
     private static final int CSV_FILES = 10;
 
     private SameFiles() {}
 
-    /** Runs a scenario on threads and compares every CSV file, byte by byte. */
+    /** Runs a scenario on local threads and asserts that every CSV file equals Spark's, byte for byte. */
     static void assertAsOnThreads(Path scenario, Path threads, Path spark) throws IOException {
         StringWriter out = new StringWriter();
         int code = SimCli.commandLine()

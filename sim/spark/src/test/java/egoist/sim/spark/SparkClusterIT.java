@@ -21,12 +21,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command line, the jars and a cluster as users have them: a master and two workers, each a process. */
+/** Runs the packaged jars from the command line on a real cluster: a master and two workers in separate processes. */
 class SparkClusterIT {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final Pattern FINISHED = Pattern.compile("Finished task .*\\(executor (\\d+)\\)");
 
-    /** 40 cells of different length. */
+    /** A scenario with 40 cells of different running times. */
     private static final String CELLS_40 = """
             name: cells
             peers: %d
@@ -83,7 +83,7 @@ class SparkClusterIT {
     }
 
     /**
-     * As {@code bin/spark-submit} starts it, by Spark's own main class: {@code spark-submit --master URL egoist-spark.jar run FILE}.
+     * Starts a run through Spark's main class, as {@code spark-submit --master URL egoist-spark.jar run FILE} does.
      */
     private Process submit(Path file) throws IOException {
         Path spark = ROOT.resolve("sim/spark/target");

@@ -13,7 +13,7 @@ import org.apache.spark.launcher.JavaModuleOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A sweep on Spark within one process of two cores, as a process of its own: the same bytes as on threads. */
+/** Checks that a sweep on local Spark, with two cores in a child process, writes the same bytes as the thread pool. */
 class SparkEngineTest {
     private static final String GRID = """
             name: grid

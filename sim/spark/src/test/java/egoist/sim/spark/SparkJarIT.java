@@ -11,7 +11,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 
-/** The packaged jars, which Spark loads after its own. */
+/** Checks the packaged jars, which come after Spark's own on the class path. */
 class SparkJarIT {
     private static final String SPARK = "target/egoist-spark.jar";
     private static final String SIM = "../target/egoist-sim.jar";
@@ -33,7 +33,10 @@ class SparkJarIT {
         }
     }
 
-    /** Otherwise a run on Spark would count as another build, and share no cells with a local one. */
+    /**
+     * Changed classes would make a Spark run count as another build, so that it could not reuse the cells of a local
+     * run.
+     */
     @Test
     void relocationLeavesTheSimulatorsClassesUnchanged() throws IOException {
         Map<String, Long> onSpark = checksums(SPARK, "egoist/sim/");

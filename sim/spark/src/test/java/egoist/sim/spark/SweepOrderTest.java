@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What executors are sent, on a machine that has no files of the driver. */
+/** Checks that executors can read a sweep without access to the driver's files. */
 class SweepOrderTest {
     static final String CLOSEST = """
             import egoist.protocol.overlay.Wiring;

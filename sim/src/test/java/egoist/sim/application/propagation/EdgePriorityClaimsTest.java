@@ -16,10 +16,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Aliaga's thesis on Perigee: how much sooner than with random links nine tenths of 10,000 peers have a block. Its figures are those
- * of its own score, edge priority, after 10,000 blocks: of its 20 out-links a peer keeps the 16 that delivered most blocks of a round
- * first. All peers judge the same blocks and re-wire together. Games let peers decide in turn, so the rounds are played here, on the
- * simulator's spreads and measure. A minute or two for each row.
+ * Reproduces a result of Aliaga's thesis on Perigee: how much sooner a block reaches 90 % of 10,000 peers than over
+ * random links. The thesis uses its own score, edge priority, for 10,000 blocks: a peer keeps the 16 of its 20
+ * out-links that most often delivered a block first in the round. All peers score the same blocks and rewire
+ * simultaneously. In Egoist's game peers decide in turn, so this test plays the rounds itself and uses only the
+ * simulator's propagation code. Each row takes a minute or two.
  */
 @Tag("experiment")
 class EdgePriorityClaimsTest {
@@ -36,7 +37,7 @@ class EdgePriorityClaimsTest {
             .<List<Integer>>mapToObj(peer -> new ArrayList<>())
             .toList();
 
-    /** Peers lie in a cube of ten dimensions, whose diagonal takes two seconds. */
+    /** Delays between peers in a ten-dimensional cube, whose diagonal corresponds to two seconds. */
     private record Cube(double[][] places) implements LinkCosts {
         private static final int DIMENSIONS = 10;
 
@@ -80,7 +81,9 @@ class EdgePriorityClaimsTest {
         assertEquals(percent, gain, 4);
     }
 
-    /** Opens the missing links at random. Each peer's out-links come first in the overlay. */
+    /**
+     * Gives each peer random links until it has 20, and returns the overlay with each peer's out-links listed first.
+     */
     private Overlay filled() {
         int[] inLinks = new int[PEERS];
         opened.forEach(own -> own.forEach(to -> inLinks[to]++));
@@ -97,7 +100,7 @@ class EdgePriorityClaimsTest {
                     inLinks[to]++;
                 }
             }
-            // Equal scores go by lot.
+            // Shuffling breaks ties between equal scores at random.
             Collections.shuffle(own, random);
             for (int to : own) {
                 links.add(peer, to, world.cost(peer, to, 0));
@@ -117,7 +120,7 @@ class EdgePriorityClaimsTest {
         return random.ints(blocks, 0, PEERS).mapToObj(arrivals::from).toArray(Spread[]::new);
     }
 
-    /** For each peer and out-link how many blocks came by it first. */
+    /** Counts, for each peer and out-link, the blocks that arrived over that link first. */
     private int[][] firstDeliveries(Overlay links, int blocks) {
         int[][] firsts = new int[PEERS][OPENED];
         for (Spread spread : spreads(links, blocks)) {
@@ -147,7 +150,10 @@ class EdgePriorityClaimsTest {
         }
     }
 
-    /** The time until nine tenths have a block. In the thesis the source validates it too. */
+    /**
+     * Returns the time in ms until 90 % of the peers have a block. As in the thesis, it includes validation at the
+     * source.
+     */
     private double millis(Overlay links) {
         int[] weights = new int[PEERS];
         Arrays.fill(weights, 1);

@@ -7,9 +7,12 @@ import egoist.sim.network.LinkCosts;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/** A network of fixed delays and links on it, for both ways to compute a spread. */
+/** An overlay with fixed delays, usable by both {@link FirstArrivals} and {@link EveryCopy}. */
 record FixedDelays(int[][] micros, Overlay links) implements LinkCosts, Carriage {
-    /** Links both ways, each in milliseconds between two letters: {@code "AB 10"}. */
+    /**
+     * Creates two-way links from descriptions such as {@code "AB 10"}: two peers as letters, and the delay in
+     * milliseconds.
+     */
     static FixedDelays of(int peers, String... ways) {
         int[][] micros = new int[peers][peers];
         Overlay links = new Overlay(peers, peers);
@@ -26,9 +29,9 @@ record FixedDelays(int[][] micros, Overlay links) implements LinkCosts, Carriage
     }
 
     /**
-     * Random delays of each ordered pair and random links.
+     * Creates random links and a random delay for each ordered pair.
      *
-     * @param step all delays are multiples of it: a large one makes many copies arrive together
+     * @param step granularity of the delays; a large value makes many copies arrive simultaneously
      */
     static FixedDelays random(int peers, int degree, int step, boolean bothWays, long seed) {
         SplittableRandom random = new SplittableRandom(seed);

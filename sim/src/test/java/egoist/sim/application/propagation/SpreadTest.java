@@ -31,7 +31,10 @@ class SpreadTest {
                 .value();
     }
 
-    /** Computed by hand, in ms: arrivals at B, C, D, E, the time until half and nine tenths of the peers or the weight have it. */
+    /**
+     * Checks an example computed by hand, in ms: the arrivals at B, C, D and E, and the times to reach 50 % and 90 %,
+     * by peers and by weight.
+     */
     @ParameterizedTest
     @CsvSource({
         "0, false, false, 10, 35, 50, 65, 35, 65, 35, 50, 8",
@@ -72,7 +75,7 @@ class SpreadTest {
         assertEquals(mostOfWeight, figure(weighted, "propagation-p90-ms"));
     }
 
-    /** By hand: a copy takes B 8 ms and all others 4 ms. */
+    /** Checks an example computed by hand, in which B needs 8 ms to transmit a copy and all other peers 4 ms. */
     @Test
     void everyPeerSendsAtItsOwnUplink() {
         Relaying relaying =
@@ -83,7 +86,10 @@ class SpreadTest {
                 micros, new EveryCopy(EXAMPLE, relaying, SendingOrder.BY_ID).from(new int[] {0}, 0)[0].arrivalMicros());
     }
 
-    /** Every source, every way to pass on, links both ways and one way, with delays that differ and delays that often agree. */
+    /**
+     * Both simulations agree for every source and forwarding rule, on one-way and two-way links, with and without
+     * frequent ties in the delays.
+     */
     @ParameterizedTest
     @CsvSource({"true, 1", "false, 1", "true, 10000", "false, 10000"})
     void copyByCopyAgreesToTheMicrosecond(boolean bothWays, int step) {
@@ -110,7 +116,10 @@ class SpreadTest {
         }
     }
 
-    /** Copies that take no time to send travel along shortest paths, validation added to every link but the first. */
+    /**
+     * A message without transmission time follows shortest paths, with the validation time added to every link but the
+     * first.
+     */
     @Test
     void everyCopyButThoseToTheFirstSenderIsCounted() {
         FixedDelays network = FixedDelays.random(40, 5, 1, true, 7);

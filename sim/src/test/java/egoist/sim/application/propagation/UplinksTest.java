@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UplinksTest {
-    /** 100 kB take 8 ms at 100 Mbit/s. */
+    /** Transmitting 100 kB at 100 Mbit/s takes 8 ms. */
     @Test
     void aPlaceCountsBeforeItsRegion() {
         List<Place> places = List.of(

@@ -33,7 +33,10 @@ import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 
-/** The report as a browser shows it; skipped where Debian's {@code chromium} and {@code chromium-driver} are not installed. */
+/**
+ * Tests the HTML report in a browser. Skipped unless Debian's {@code chromium} and {@code chromium-driver} are
+ * installed.
+ */
 class ReportInBrowserTest {
     private static final Path BROWSER = Path.of("/usr/bin/chromium");
     private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
@@ -45,7 +48,7 @@ class ReportInBrowserTest {
     private static String page;
     private static String sweepPage;
 
-    /** Eight points on two axes. */
+    /** A sweep of two settings, with eight points. */
     private static final String SWEEP = """
             peers: 14
             k: 2..3
@@ -119,7 +122,7 @@ class ReportInBrowserTest {
         return browser.executeScript(script);
     }
 
-    /** Each policy's curve and band are where the numbers say, in the colours of the policy: sampled from the picture. */
+    /** Samples the chart's pixels to check that each policy's curve and band have the right position and colour. */
     @ParameterizedTest
     @ValueSource(strings = {"light", "dark"})
     void curvesAndBandsAreWhereTheNumbersAre(String scheme) throws IOException {
@@ -188,7 +191,9 @@ class ReportInBrowserTest {
         return false;
     }
 
-    /** How many there are once there are any: a table is filled a moment after it was opened. */
+    /**
+     * Waits until elements match the selector, and returns their number. A table is filled shortly after it is opened.
+     */
     private static int rows(String selector) {
         Object count = browser.executeAsyncScript("""
             const [selector, done] = arguments;
@@ -247,7 +252,7 @@ class ReportInBrowserTest {
         assertEquals(List.of(), browser.manage().logs().get("browser").getAll(), "console messages");
     }
 
-    /** The map over two axes has the summary's numbers, in the colours of its scale: sampled from the picture. */
+    /** Samples the heat map's pixels to check that its colours match the summary's values. */
     @ParameterizedTest
     @ValueSource(strings = {"light", "dark"})
     void theMapOverTwoAxesShowsTheSummary(String scheme) throws IOException {
@@ -354,7 +359,7 @@ class ReportInBrowserTest {
         browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", ""));
     }
 
-    /** They would be left out where they do not stand side by side, and turned ones take nothing from the plot. */
+    /** Labels that do not fit side by side would be omitted, so they are rotated, without shrinking the plot area. */
     @Test
     void longNamesUnderBarsAreTurned() {
         load("light", 390);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the page of a sweep tells, by its data. */
+/** Checks the data in the HTML report of a sweep. */
 class SweptReportTest {
     private static final String SCENARIO = """
             name: swept
@@ -138,7 +138,7 @@ class SweptReportTest {
         }
     }
 
-    /** A stand-in takes what the shell gives the program, which then runs it. */
+    /** A stub launcher records what the shell passes to it, and the test then runs Egoist with that input. */
     @Test
     void theCommandWorksAsPrinted() throws IOException, InterruptedException {
         assumeTrue(Files.isExecutable(Path.of("/bin/sh")), "no shell");

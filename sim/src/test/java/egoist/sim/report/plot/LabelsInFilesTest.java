@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Labels in any script work in file names and in LaTeX. */
+/** Checks that labels in any alphabet work in file names and in LaTeX. */
 class LabelsInFilesTest {
     private static final Path PDFLATEX = Path.of("/usr/bin/pdflatex");
     private static final List<String> LABELS = List.of(

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What goes into a paper: vectors with text as text, of the right size, and a table. */
+/** Checks the output for papers: vector images of the right size with real text, and a LaTeX table. */
 class PaperFiguresTest {
     private static final String LABEL = "ε = 5 % & <b>_x</b>";
 
