@@ -117,7 +117,7 @@ class ApplicationsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void pathsThatShareNoPeerAreNotMoreThanThoseThatShareNoLink(long seed) {
+    void nodeDisjointPathsNeverOutnumberEdgeDisjointOnes(long seed) {
         List<Measured> measured = new DisjointPaths().measure(random(15, 4, seed));
         double edges = value(measured, "edge-disjoint-paths");
         double nodes = value(measured, "node-disjoint-paths");
@@ -126,7 +126,7 @@ class ApplicationsTest {
 
     /** A ring of two-way links has two disjoint paths between any two peers. */
     @Test
-    void aRingBothWaysHasTwoDisjointPaths() {
+    void aTwoWayRingHasTwoDisjointPaths() {
         Overlay ring = new Overlay(8, 2);
         for (int peer = 0; peer < 8; peer++) {
             ring.add(peer, (peer + 1) % 8, 10_000);
@@ -152,7 +152,7 @@ class ApplicationsTest {
     }
 
     @Test
-    void ofManyPeersSomePairsStandForAll() {
+    void largeOverlaysAreMeasuredOnASampleOfPairs() {
         List<Pairs.Source> sources = Pairs.of(1_000);
         int pairs = sources.stream().mapToInt(source -> source.to().length).sum();
         assertTrue(pairs > 2_000 && pairs <= 2_700, pairs + " pairs");

@@ -36,7 +36,7 @@ class SwarmTest {
      * allow.
      */
     @Test
-    void chunksArePassedOnWhileTheyArrive() {
+    void chunksAreForwardedBeforeTheFileIsComplete() {
         Overlay links = new Overlay(3, 2);
         bothWays(links, 0, 1, 8_000);
         bothWays(links, 1, 2, 8_000);
@@ -46,7 +46,7 @@ class SwarmTest {
     }
 
     @Test
-    void whoCannotBeReachedNeverHasTheFile() {
+    void anUnreachablePeerNeverGetsTheFile() {
         Overlay links = new Overlay(3, 2);
         bothWays(links, 0, 1, 8_000);
         double[][] finished = Swarm.finishedSeconds(links, 4, FILE_KBIT);

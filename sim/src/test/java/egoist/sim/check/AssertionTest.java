@@ -80,13 +80,13 @@ class AssertionTest {
                 "cost.a < 1 where q = 2 | not k, n or metric",
                 "cost.a < 1 where metric < delay | not = or !="
             })
-    void tellsWhatIsWrongAndWhere(String line, String why) {
+    void syntaxErrorsGiveTheColumnAndTheExpectedToken(String line, String why) {
         IllegalArgumentException refusal = assertThrows(IllegalArgumentException.class, () -> Assertion.parse(line));
         assertTrue(refusal.getMessage().contains(why), refusal.getMessage());
     }
 
     @Test
-    void aBlockIsOneAssertionALine() {
+    void aBlockHasOneAssertionPerLine() {
         List<Assertion> block = Assertion.parseAll("cost.a < 1\n\n  cost.b < 2\n");
         assertEquals("[cost.a < 1, cost.b < 2]", block.toString());
     }

@@ -85,7 +85,7 @@ class ScriptMemoryTest {
     }
 
     @Test
-    void checkNamesWhatCannotBeKeptEvenAtASecondDecision() throws IOException {
+    void checkReportsUnsupportedMemoryEvenInASecondDecision() throws IOException {
         Program program = open("python3", """
                 def choose(problem):
                     return problem.nearest()[: problem.k], 1 if problem.memory is None else (p for p in problem.costs)

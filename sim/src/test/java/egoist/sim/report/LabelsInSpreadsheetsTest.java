@@ -18,7 +18,7 @@ class LabelsInSpreadsheetsTest {
     private Path directory;
 
     @Test
-    void noCellIsAFormulaAndAllReadsBack() throws Exception {
+    void noCellIsAFormulaAndLabelsReadBackUnchanged() throws Exception {
         Path run = new SampleRun()
                 .with(LABEL, new KRandom())
                 .sizes(6)

@@ -13,7 +13,7 @@ class MeasureTableTest {
     }
 
     @Test
-    void figuresOfOneMeasureHaveEqualDecimals() {
+    void valuesOfOneMeasureHaveEqualDecimals() {
         String table = MeasureTable.of(
                 List.of(row("late", 483.366498, 1.82307049), row("late", 7, 1.3e-15), row("reached", 1, Double.NaN)));
         assertTrue(table.contains("| 483.4 |    1.8 |"), table);

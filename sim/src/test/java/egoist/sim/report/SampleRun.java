@@ -128,7 +128,7 @@ public final class SampleRun {
         boolean mesh = policy instanceof FullMesh;
         GameResult result = (cell.seed() == 0 && !mesh ? game.withRewirings() : game).play(() -> false);
         if (result == null) {
-            throw new IllegalStateException("nobody stopped it");
+            throw new IllegalStateException("the game was stopped unexpectedly");
         }
         List<EpochSample> samples = result.samples();
         EpochSample last = samples.get(samples.size() - 1);

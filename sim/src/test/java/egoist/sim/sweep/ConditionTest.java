@@ -36,20 +36,20 @@ class ConditionTest {
                 "label=\"BR (0.1)\"; true",
                 "\"label\" = \"BR\"; false"
             })
-    void decides(String text, boolean holds) {
+    void evaluatesConditions(String text, boolean holds) {
         assertEquals(holds, Condition.parse(text).holds(CELL), text);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"k", "k=", "=5", "k=5,", "k=5 and", "k=5 k=6", "label=\"BR", "k ~ 5", ", k=5"})
-    void saysWhereItIsWrong(String text) {
+    void syntaxErrorsGiveTheColumn(String text) {
         String message = assertThrows(IllegalArgumentException.class, () -> Condition.parse(text), text)
                 .getMessage();
         assertTrue(message.contains("column"), message);
     }
 
     @Test
-    void namesAndTextsHaveToFit() {
+    void unknownNamesAndOrderedTextAreErrors() {
         String unknown = assertThrows(
                         IllegalArgumentException.class,
                         () -> Condition.parse("q=1").holds(CELL))

@@ -16,7 +16,7 @@ import org.apache.spark.launcher.JavaModuleOptions;
 /** A Spark cluster of one master and two single-core workers, each a process on the loopback address. */
 final class LoopbackCluster implements AutoCloseable {
     private static final Pattern STARTED = Pattern.compile("Starting Spark master at (spark://\\S+)");
-    private static final long PATIENCE_SECONDS = 180;
+    private static final long TIMEOUT_SECONDS = 180;
 
     private final Path folder;
     private final Path sparkHome;
@@ -103,11 +103,11 @@ final class LoopbackCluster implements AutoCloseable {
     }
 
     /** Waits until a log file satisfies a condition, and returns its text. */
-    static String await(Path log, Predicate<String> said, String what) throws IOException, InterruptedException {
-        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    static String await(Path log, Predicate<String> condition, String what) throws IOException, InterruptedException {
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (System.nanoTime() < endNanos) {
             String text = Files.exists(log) ? Files.readString(log) : "";
-            if (said.test(text)) {
+            if (condition.test(text)) {
                 return text;
             }
             Thread.sleep(100);

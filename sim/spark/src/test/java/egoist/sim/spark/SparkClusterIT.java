@@ -145,7 +145,7 @@ class SparkClusterIT {
     }
 
     @Test
-    void fortyCellsOnTwoExecutorsAreAsOnThreads() throws IOException, InterruptedException {
+    void twoExecutorsGiveTheSameResultsAsThreads() throws IOException, InterruptedException {
         Path file = Files.writeString(folder.resolve("cells.yaml"), CELLS_40.formatted(60));
         String log = finish(run(file));
         assertEquals(2, executors(log).size(), "executors used: " + executors(log));

@@ -43,7 +43,7 @@ class SweepOrderTest {
     private Path folder;
 
     @Test
-    void programsComeAlong() throws IOException, ClassNotFoundException {
+    void programsAreSentToExecutors() throws IOException, ClassNotFoundException {
         assumeTrue(
                 Stream.of(System.getenv("PATH").split(File.pathSeparator))
                         .anyMatch(directory -> Files.isExecutable(Path.of(directory, "python3"))),

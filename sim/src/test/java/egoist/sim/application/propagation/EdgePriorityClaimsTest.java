@@ -28,7 +28,7 @@ class EdgePriorityClaimsTest {
     private static final int BLOCKS = 10_000;
     private static final int OPENED = 20;
     private static final int KEPT = 16;
-    private static final int MOST_IN_LINKS = 80;
+    private static final int MAX_IN_LINKS = 80;
     private static final int VALIDATION_MICROS = 500_000;
 
     private final Random random = new Random(1);
@@ -93,7 +93,7 @@ class EdgePriorityClaimsTest {
             while (own.size() < OPENED) {
                 int to = random.nextInt(PEERS);
                 if (to != peer
-                        && inLinks[to] < MOST_IN_LINKS
+                        && inLinks[to] < MAX_IN_LINKS
                         && !own.contains(to)
                         && !opened.get(to).contains(peer)) {
                     own.add(to);

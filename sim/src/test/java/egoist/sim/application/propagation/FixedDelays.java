@@ -13,13 +13,13 @@ record FixedDelays(int[][] micros, Overlay links) implements LinkCosts, Carriage
      * Creates two-way links from descriptions such as {@code "AB 10"}: two peers as letters, and the delay in
      * milliseconds.
      */
-    static FixedDelays of(int peers, String... ways) {
+    static FixedDelays of(int peers, String... descriptions) {
         int[][] micros = new int[peers][peers];
         Overlay links = new Overlay(peers, peers);
-        for (String way : ways) {
-            int from = way.charAt(0) - 'A';
-            int to = way.charAt(1) - 'A';
-            int delay = 1000 * Integer.parseInt(way.substring(3));
+        for (String description : descriptions) {
+            int from = description.charAt(0) - 'A';
+            int to = description.charAt(1) - 'A';
+            int delay = 1000 * Integer.parseInt(description.substring(3));
             micros[from][to] = delay;
             micros[to][from] = delay;
             links.add(from, to, delay);

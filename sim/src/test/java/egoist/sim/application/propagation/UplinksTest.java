@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UplinksTest {
     /** Transmitting 100 kB at 100 Mbit/s takes 8 ms. */
     @Test
-    void aPlaceCountsBeforeItsRegion() {
+    void aPlaceOverridesItsRegion() {
         List<Place> places = List.of(
                 Place.named("London"),
                 Place.named("Paris"),
@@ -38,7 +38,7 @@ class UplinksTest {
                 "europe 0 | 0 for europe is outside 0.1 to 1000000",
                 "europe 1, europe 2 | europe is named twice"
             })
-    void refusalsSayWhatIsWrong(String text, String message) {
+    void errorsNameTheInvalidEntry(String text, String message) {
         assertEquals(
                 "'uplinks': " + message,
                 assertThrows(IllegalArgumentException.class, () -> Uplinks.of(50, text))

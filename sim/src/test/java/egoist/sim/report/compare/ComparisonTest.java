@@ -68,7 +68,7 @@ class ComparisonTest {
     }
 
     @Test
-    void whatOnlyOneHasIsTold() throws IOException {
+    void treatmentsOfOnlyOneRunAreListed() throws IOException {
         Comparison comparison = compare(
                 run("a", new SampleRun().without("k-closest")),
                 run("b", new SampleRun().without("k-random").worldSeed(9)));
@@ -97,32 +97,32 @@ class ComparisonTest {
         assertTrue(comparison.regressed());
         Comparison other = Comparison.within(run, "k-random", ResultColumn.COST, 0.05, 0);
         assertEquals(3, other.rows().size());
-        IllegalArgumentException nobody = assertThrows(
+        IllegalArgumentException unknownPolicy = assertThrows(
                 IllegalArgumentException.class, () -> Comparison.within(run, "best", ResultColumn.COST, 0.05, 0));
-        assertTrue(String.valueOf(nobody.getMessage()).contains("k-closest"), nobody.getMessage());
+        assertTrue(String.valueOf(unknownPolicy.getMessage()).contains("k-closest"), unknownPolicy.getMessage());
     }
 
     @Test
-    void holmRaisesProbabilitiesStepByStep() {
+    void holmAdjustsPValuesStepByStep() {
         double[] adjusted = Comparison.holm(new double[] {0.04, 0.01, Double.NaN, 0.03});
         assertArrayEquals(new double[] {0.06, 0.03, Double.NaN, 0.06}, adjusted, 1e-12);
     }
 
     @Test
-    void knownProbability() {
+    void pValueMatchesAKnownExample() {
         // t = 2.2 / (sqrt(3.7) / sqrt(5)) = 2.5574 with 4 degrees of freedom.
         assertEquals(0.0628, Comparison.pValue(new double[] {1, 5, 0, 2, 3}), 0.0005);
     }
 
     @ParameterizedTest
     @EnumSource(Format.class)
-    void everyFormatTellsTheVerdict(Format format) throws IOException {
+    void everyFormatShowsTheVerdict(Format format) throws IOException {
         Comparison comparison = compare(run("plain", new SampleRun()), run("slow", new SampleRun().slow(110)));
         assertTrue(ComparisonTable.of(comparison, format).contains("worse"));
     }
 
     @Test
-    void seedsOfUnrelatedWorldsAreNoPairs() throws IOException {
+    void seedsOfDifferentNetworkInstancesAreNotPaired() throws IOException {
         Comparison comparison = compare(run("a", new SampleRun()), run("b", new SampleRun().worldSeed(9)));
         assertFalse(comparison.rows().isEmpty());
         for (Comparison.Row row : comparison.rows()) {
@@ -148,7 +148,7 @@ class ComparisonTest {
     }
 
     @Test
-    void unpairedMeansAreComparedAsWelchDid() {
+    void unpairedMeansAreComparedByWelchsTest() {
         double[] a = {27.5, 21, 19, 23.6, 17, 17.9, 16.9, 20.1, 21.9, 22.6, 23.1, 19.6, 19, 21.7, 21.4};
         double[] b = {27.1, 22, 20.8, 23.4, 23.4, 23.5, 25.8, 22, 24.8, 20.2, 21.9, 22.1, 22.9, 30.5, 24.4};
         Welch welch = Welch.of(a, b);

@@ -20,7 +20,7 @@ class BandOverlapTest {
     }
 
     @Test
-    void onlyBandsThatRunTogetherBecomeErrorBars() {
+    void onlyOverlappingBandsBecomeErrorBars() {
         assertFalse(hasErrorBars(80, 80, 80, 80));
         assertFalse(hasErrorBars(110, 80, 50, 20), "curves that cross");
         assertTrue(hasErrorBars(54, 53, 52, 80));

@@ -21,7 +21,7 @@ class PolicyStyleTest {
     }
 
     @Test
-    void withoutColourEachPolicyIsStillItsOwn() {
+    void policiesAreDistinctInGreyscale() {
         List<String> policies =
                 new ArrayList<>(ScenarioRegistries.standard().policies().names());
         assertTrue(policies.size() > 20, policies.toString());

@@ -87,7 +87,7 @@ class HtmlReportTest {
     }
 
     @Test
-    void tellsTheSummaryAndItsFigures() throws IOException {
+    void containsTheSummaryAndItsCharts() throws IOException {
         List<String> lines = Files.readAllLines(folder.resolve("summary.csv"));
         assertEquals(lines.size() - 1, data().path("summary").size());
         List<String> ids = new ArrayList<>();

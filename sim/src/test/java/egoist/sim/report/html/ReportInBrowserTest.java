@@ -69,12 +69,12 @@ class ReportInBrowserTest {
         page = HtmlReport.write(folder).toUri().toString();
         Path swept = folder.resolve("sweep");
         Path scenario = Files.writeString(folder.resolve("sweep.yaml"), SWEEP);
-        StringWriter told = new StringWriter();
+        StringWriter output = new StringWriter();
         int code = SimCli.commandLine()
-                .setOut(new PrintWriter(told))
-                .setErr(new PrintWriter(told))
+                .setOut(new PrintWriter(output))
+                .setErr(new PrintWriter(output))
                 .execute("run", scenario.toString(), "--out", swept.toString());
-        assertEquals(0, code, told.toString());
+        assertEquals(0, code, output.toString());
         sweepPage = swept.resolve(HtmlReport.FILE).toUri().toString();
         ChromeOptions options = new ChromeOptions();
         options.setBinary(BROWSER.toFile());
@@ -213,11 +213,11 @@ class ReportInBrowserTest {
         browser.findElement(By.id("epoch")).sendKeys(Keys.ARROW_RIGHT);
         assertNotEquals(before, browser.findElement(By.id("epoch-text")).getText());
         browser.findElement(By.cssSelector("#rewired summary")).sendKeys(Keys.ENTER);
-        assertTrue(rows("#rewired tbody tr") > 0, "who rewired is told in a table");
+        assertTrue(rows("#rewired tbody tr") > 0, "a table lists the rewirings");
     }
 
     @Test
-    void aTableStandsBehindEachPlot() {
+    void eachPlotHasATableOfItsValues() {
         load("light", 1280);
         browser.findElement(By.cssSelector("#figure-cost-k summary")).sendKeys(Keys.ENTER);
         assertEquals(3, rows("#figure-cost-k tbody tr"), "one row per k");
@@ -255,7 +255,7 @@ class ReportInBrowserTest {
     /** Samples the heat map's pixels to check that its colours match the summary's values. */
     @ParameterizedTest
     @ValueSource(strings = {"light", "dark"})
-    void theMapOverTwoAxesShowsTheSummary(String scheme) throws IOException {
+    void theHeatMapShowsTheSummary(String scheme) throws IOException {
         load(sweepPage, scheme, 1280);
         WebElement plot = browser.findElement(By.id("plot-sweep"));
         run("document.getElementById('figure-sweep').scrollIntoView()");
@@ -291,7 +291,7 @@ class ReportInBrowserTest {
     }
 
     @Test
-    void narrowScreensNeedNoScrollingAside() {
+    void narrowScreensNeedNoHorizontalScrolling() {
         load("light", 390);
         assertEquals(390L, run("return document.documentElement.scrollWidth"));
     }
@@ -312,13 +312,13 @@ class ReportInBrowserTest {
     }
 
     @Test
-    void ofManyLinksThoseOfSomePeersAreDrawn() {
+    void largeOverlaysShowTheLinksOfASampleOfPeers() {
         load("light", 1280);
         assertEquals(List.of(true, true, true, true, true), run("""
                 const drawn = () => topology.segments('kept').concat(topology.segments('fresh'));
                 topology.share = () => 0.5;
                 topology.go(topology.last);
-                const some = drawn(), all = topology.run.n * topology.run.k, told = document.getElementById('epoch-text').textContent;
+                const some = drawn(), all = topology.run.n * topology.run.k, caption = document.getElementById('epoch-text').textContent;
                 const left = [...Array(topology.run.n).keys()].find(peer => !topology.isDrawn(peer));
                 topology.hover(left);
                 const hovered = topology.focus().length;
@@ -326,13 +326,13 @@ class ReportInBrowserTest {
                 const pinned = drawn().filter(line => line.from === left).length;
                 topology.all = true;
                 topology.go(topology.last);
-                return [some.length > 0 && some.length < all, told.includes('Drawn are the ' + some.length + ' links'),
+                return [some.length > 0 && some.length < all, caption.includes('Drawn are the ' + some.length + ' links'),
                   hovered === topology.run.k, pinned === topology.run.k, drawn().length === all];
                 """));
     }
 
     @Test
-    void printedEverythingTakesTheWidthOfThePaper() {
+    void printedContentFitsThePaperWidth() {
         load("dark", 1280);
         run("dispatchEvent(new Event('beforeprint'))");
         assertEquals("light", run("return document.documentElement.dataset.paper"));
@@ -347,7 +347,7 @@ class ReportInBrowserTest {
     }
 
     @Test
-    void onPaperThousandsOfPeersHaveTheirMapAndTheCommandIsWhole() {
+    void printShowsALargeTopologyAndTheWholeCommand() {
         load("light", 1280);
         browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", "print"));
         run("topology.run.n = 3000; dispatchEvent(new Event('beforeprint'))");
@@ -361,7 +361,7 @@ class ReportInBrowserTest {
 
     /** Labels that do not fit side by side would be omitted, so they are rotated, without shrinking the plot area. */
     @Test
-    void longNamesUnderBarsAreTurned() {
+    void longBarLabelsAreRotated() {
         load("light", 390);
         assertEquals(List.of(0L, 30L, true), run("""
                 const bars = names => ({ kind: 'bars', yLabel: 'bit/s', categories: names, series: [{ name: 'ping', y: names.map(() => 1) }] });

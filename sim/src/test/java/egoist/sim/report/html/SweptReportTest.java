@@ -56,12 +56,12 @@ class SweptReportTest {
     }
 
     private static void egoist(String... arguments) {
-        StringWriter told = new StringWriter();
+        StringWriter output = new StringWriter();
         int code = SimCli.commandLine()
-                .setOut(new PrintWriter(told))
-                .setErr(new PrintWriter(told))
+                .setOut(new PrintWriter(output))
+                .setErr(new PrintWriter(output))
                 .execute(arguments);
-        assertEquals(0, code, told.toString());
+        assertEquals(0, code, output.toString());
     }
 
     private static JsonNode data(Path directory) {
@@ -70,7 +70,7 @@ class SweptReportTest {
     }
 
     @Test
-    void curvesAreAgainstWhatWasSwept() {
+    void curvesHaveTheSweptSettingOnTheXAxis() {
         List<String> ids = new ArrayList<>();
         for (JsonNode figure : data.path("figures")) {
             String id = figure.path("id").asString();
@@ -99,7 +99,7 @@ class SweptReportTest {
     }
 
     @Test
-    void bandwidthIsCalledSoAndMoreOfItIsBetter() {
+    void bandwidthIsLabelledAndHigherIsBetter() {
         JsonNode figure = figure("cost-noise", "bandwidth");
         assertEquals("Bandwidth against noise", figure.path("title").asString());
         assertTrue(figure.path("caption").asString().contains("more is better"));
@@ -163,7 +163,7 @@ class SweptReportTest {
     }
 
     @Test
-    void onlyAScenarioThatNamesFilesIsPutBesideThem() {
+    void theCommandCopiesTheScenarioOnlyIfItNamesFiles() {
         String shipped = Origins.command(JsonMapper.shared().readTree("""
             {"name": "a", "scenario": "k: 2", "scenario_file": "/usr/share/a.yaml",
              "set": ["network.latency.file=rtt.csv"], "data_sha256": {"/study/rtt.csv": "0"}}"""), folder);
@@ -175,7 +175,7 @@ class SweptReportTest {
     }
 
     @Test
-    void resultsOfAnOlderVersionHaveAllOfIt() {
+    void resultsOfAnOlderVersionGetAFullReport() {
         Path stored = Path.of("src/test/resources/released/915b121/results-game");
         JsonNode old = data(stored);
         old.path("summary").forEach(row -> assertTrue(row.path("efficiencyHalf").isNumber(), row.toString()));

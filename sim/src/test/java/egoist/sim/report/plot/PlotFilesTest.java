@@ -74,7 +74,7 @@ class PlotFilesTest {
     }
 
     @Test
-    void vectorsAreTheSameEveryTime() throws IOException {
+    void vectorFilesAreDeterministic() throws IOException {
         ResultFolder small =
                 ResultFolder.open(new SampleRun().sizes(8).degrees(2).epochs(3).write(folder.resolve("small")));
         List<Path> first = PlotFiles.write(small, folder.resolve("first"), PlotFiles.Format.SVG, PlotFiles.Choice.ALL);
@@ -104,7 +104,7 @@ class PlotFilesTest {
     }
 
     @Test
-    void ofASweepEveryPointAndItsMapsAreDrawn() throws IOException {
+    void aSweepGetsChartsOfEveryPointAndHeatMaps() throws IOException {
         Path scenario = Files.writeString(folder.resolve("sweep.yaml"), """
                 peers: 8
                 k: [2, 3]
@@ -197,7 +197,7 @@ class PlotFilesTest {
     }
 
     @Test
-    void peersWithoutAPlaceStandOnACircle() throws IOException {
+    void peersWithoutALocationAreDrawnOnACircle() throws IOException {
         Path scenario = Files.writeString(
                 folder.resolve("plane.yaml"),
                 "peers: 9\nk: 2\nseeds: 1\npolicies: [k-regular]\nnetwork: {latency: transit-stub}\n");

@@ -36,7 +36,7 @@ class PeerStoryTest {
     }
 
     @Test
-    void everyChangeIsToldOnce() {
+    void everyChangeIsReportedOnce() {
         for (int peer = 0; peer < 14; peer++) {
             List<String> story = PeerStory.of(folder, BEST_RESPONSE, peer, 0, Double.POSITIVE_INFINITY);
             assertEquals(rows(peer).size() + 1, story.size(), "peer " + peer);
@@ -44,7 +44,7 @@ class PeerStoryTest {
     }
 
     @Test
-    void aChoiceIsToldWithItsReasons() {
+    void aChoiceIsReportedWithItsReasons() {
         int peer = folder.rewirings().stream()
                 .filter(row -> row.treatment().equals(BEST_RESPONSE)
                         && row.cause().equals("choice")
@@ -68,7 +68,7 @@ class PeerStoryTest {
     }
 
     @Test
-    void timesBoundTheStory() {
+    void theTimeRangeLimitsTheTrace() {
         List<String> start = PeerStory.of(folder, BEST_RESPONSE, 3, 0, 0);
         assertEquals(2, start.size());
         assertTrue(start.get(0).startsWith("At the start: peer 3 ("), start.get(0));
@@ -77,7 +77,7 @@ class PeerStoryTest {
     }
 
     @Test
-    void peersThatAreNotThereAreRefused() {
+    void unknownPeersAreRejected() {
         IllegalArgumentException refusal =
                 assertThrows(IllegalArgumentException.class, () -> PeerStory.of(folder, BEST_RESPONSE, 14, 0, 1));
         assertEquals("there is no peer 14; the peers are 0 to 13", refusal.getMessage());
