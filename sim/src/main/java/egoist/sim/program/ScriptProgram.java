@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Loads a policy script. Python scripts run inside Egoist's driver; any other executable implements the line protocol
+ * Loads a policy script. Python scripts run inside Egoist's driver; any other executable implements the program protocol
  * itself. The script describes its parameters in its answer to the first request.
  */
 final class ScriptProgram {
@@ -36,7 +36,7 @@ final class ScriptProgram {
      */
     static final String EXECUTABLE = "executable";
 
-    /** Version of the line protocol between Egoist and a script. */
+    /** Version of the program protocol between Egoist and a script. */
     static final int VERSION = 1;
 
     private static final String DRIVER = "driver.py";

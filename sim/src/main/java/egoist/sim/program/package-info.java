@@ -9,7 +9,7 @@
  *       program) and {@code Unstarted} (a placeholder).
  *   <li>Scripts: {@code ScriptProgram} loads one, {@code ScriptPolicy} adapts it to a policy, {@code ScriptPool} holds
  *       its {@code ScriptProcess} instances, and {@code ScriptOutput} collects what they print.
- *   <li>Line protocol: {@code ProblemLine} and {@code LineBuffer} encode problems, {@code EngineAnswers} answers the
+ *   <li>Program protocol: {@code ProblemLine} and {@code LineBuffer} encode problems, {@code EngineAnswers} answers the
  *       script's queries, and the resource {@code driver.py} is the Python side.
  *   <li>Examples for users: {@code PolicyTemplate}.
  * </ul>

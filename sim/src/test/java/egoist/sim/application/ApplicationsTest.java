@@ -82,7 +82,7 @@ class ApplicationsTest {
         }
     }
 
-    /** The sessions never carry more than the maximum flow, and an added link never lowers that flow. */
+    /** The sessions never carry more than the maximum flow. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void multipathStaysBelowItsBound(long seed) {

@@ -32,8 +32,7 @@ class SwarmTest {
     }
 
     /**
-     * Peer 2 receives two files over one link, and finishes one chunk later than the link's bandwidth alone would
-     * allow.
+     * Peer 2 receives two files over one link, and finishes at most one chunk later than the link's bandwidth allows.
      */
     @Test
     void chunksAreForwardedBeforeTheFileIsComplete() {

@@ -116,10 +116,7 @@ class SpreadTest {
         }
     }
 
-    /**
-     * A message without transmission time follows shortest paths, with the validation time added to every link but the
-     * first.
-     */
+    /** Every link carries one copy, except the link from each receiver back to its first sender. */
     @Test
     void everyCopyButThoseToTheFirstSenderIsCounted() {
         FixedDelays network = FixedDelays.random(40, 5, 1, true, 7);
