@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: sizes
 description: >
-  Does best response keep its lead as overlays grow, and what does sampling lose? Peers join one by one and then take turns until nobody
-  changes anything, or thirty times. Larger still by --set peers=3000, or 10000 with the sampled policies and fewer epochs, since exact best
-  response takes long there.
+  Does best response keep its lead as overlays grow, and what is lost by considering only a sample of peers? Peers join one by one
+  and then take turns until no link changes, for at most 30 epochs.
+# For larger overlays, add --set peers=3000. With 10,000 peers exact best response is slow, so use the sampled policies and fewer epochs.
 mode: game
 peers: [50, 300, 1000]
 k: 5
