@@ -72,7 +72,7 @@ class ClockJumpTest {
                     "who was set ahead sees the others behind, by " + skewMillis + " ms");
 
             newcomersLinkToThem(overlay);
-            whoStartsWithAWrongClockIsRefusedUntilItIsRight(overlay);
+            aNodeWithAWrongClockIsRefusedUntilItIsCorrected(overlay);
         }
     }
 
@@ -87,7 +87,7 @@ class ClockJumpTest {
         assertEquals(0, rejected(overlay.nodes, "clock-skew"));
     }
 
-    private static void whoStartsWithAWrongClockIsRefusedUntilItIsRight(LocalOverlay overlay) throws Exception {
+    private static void aNodeWithAWrongClockIsRefusedUntilItIsCorrected(LocalOverlay overlay) throws Exception {
         Node ahead = overlay.members().get(0);
         overlay.crash(ahead);
         Node wrong = overlay.start(ahead.settings());
