@@ -46,7 +46,6 @@ for page in "$@"; do
   done <"$page" >"$new"
   cp "$new" "$page"
   case $page in
-    README.md) figure results/quickstart cost-k.delay.n50 quickstart-cost-k ;;
     */first-study.md) figure "$folder/results/study" cost-k.delay.n30 first-study-cost-k ;;
   esac
 done
