@@ -71,7 +71,7 @@
         <artifactId>jgrapht-core</artifactId>
         <version>1.5.3</version>
       </dependency>
-      <dependency><!-- reads GML and GraphML, the forms of most published topologies -->
+      <dependency><!-- reads GML and GraphML, the formats of most published topologies -->
         <groupId>org.jgrapht</groupId>
         <artifactId>jgrapht-io</artifactId>
         <version>1.5.3</version>
@@ -457,7 +457,7 @@
         </plugins>
       </build>
     </profile>
-    <profile><!-- jars hold the modes of files, which must not depend on the umask of who cloned and built them -->
+    <profile><!-- jars hold the modes of files, which must not depend on the umask of the clone and the build -->
       <id>modes</id>
       <activation>
         <os>
@@ -636,7 +636,7 @@
             </filters>
             <transformers>
               <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-              <!-- what libraries say of their licences, one after the other -->
+              <!-- concatenates the licence and notice files of the libraries -->
               <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                 <resource>META-INF/LICENSE</resource>
               </transformer>

@@ -56,7 +56,7 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <optional>true</optional><!-- for the program; who embeds a node has logging of their own -->
+      <optional>true</optional><!-- for the command; a program that embeds a node brings its own logging -->
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>

@@ -89,7 +89,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <scope>runtime</scope>
-      <optional>true</optional><!-- who embeds the simulator has logging of their own -->
+      <optional>true</optional><!-- a program that embeds the simulator brings its own logging -->
     </dependency>
   </dependencies>
 
