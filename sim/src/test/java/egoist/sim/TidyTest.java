@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Reads the repository and keeps it tidy: what a reviewer would otherwise have to say every time. */
+/** Checks the repository's conventions, so that reviewers do not have to. */
 class TidyTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final int MAX_CODE_LINES = 420;

@@ -33,7 +33,11 @@ class FairComparisonsTest {
     @TempDir
     private Path folder;
 
-    /** @param text standard output */
+    /**
+     * The output and result folder of a run.
+     *
+     * @param text standard output
+     */
     private record Result(String text, ResultFolder files) {
         Summary.Row row(String policy) {
             return files.summary().stream()

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Policies in Python, and in programs that answer the questions themselves. */
+/** Tests policies in Python, and programs that implement the program protocol directly. */
 class OwnScriptsTest {
     private static final String CLOSEST = "def choose(problem):\n    return problem.nearest()[:problem.k]\n";
 
@@ -65,7 +65,7 @@ class OwnScriptsTest {
     void theBuiltInRulesInPythonGiveTheSameBytes() throws IOException {
         own.write("closest.py", CLOSEST);
         own.write("engine.py", "ring = False\ndef choose(problem):\n    return problem.best_response()\n");
-        // A table by peer is right only because the script begins anew with each world.
+        // Caching by peer id is correct only because the script restarts for each world.
         own.write("table.py", """
             known = {}
             def choose(problem):
@@ -82,7 +82,7 @@ class OwnScriptsTest {
             assertEquals(lines("k-closest"), lines("closest.py"));
             assertEquals(lines("best-response"), lines("engine.py"));
             if (game) {
-                // Delays do not change, so that a table is as good as a decision.
+                // Delays are constant, so a cached decision equals a new one.
                 assertEquals(lines("k-closest").subList(0, 2), lines("table.py").subList(0, 2));
             }
         }
@@ -148,7 +148,7 @@ class OwnScriptsTest {
         assertTrue(said.contains("helper.py does not re-run finished cells") && !said.contains("fractions"), said);
     }
 
-    /** Every program fails in its own way, in a cell of its own, and none of them is left. */
+    /** Each program fails in a different way, in a separate cell, and leaves no process behind. */
     @Test
     void eachMisbehaviourEndsTheCellWithASentence() throws IOException {
         Map<String, String> expected = new LinkedHashMap<>();
@@ -205,7 +205,7 @@ class OwnScriptsTest {
         expected.put(name + ".py", sentence);
     }
 
-    /** A program that says what it is, and then answers every question in the same way. */
+    /** Adds a program that completes the handshake and then gives the same answer to every request. */
     private void bare(Map<String, String> expected, String name, String answer, String sentence) throws IOException {
         program(name, "{\"turn\":0,\"egoist\":1,\"parameters\":[]}", answer);
         expected.put("./" + name, sentence);
@@ -217,7 +217,7 @@ class OwnScriptsTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }
 
-    /** A program without the driver, in a process for each of two threads. */
+    /** Runs a program without the Python driver, with one process for each of two threads. */
     @Test
     void everyProcessIsAskedWhatItIs() throws IOException {
         Path file = own.write("bare", """

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every bad form of a matrix file is refused with one message that says where and what. */
+/** Every kind of invalid matrix file is rejected with one message that gives the position and the cause. */
 class BadMatrixFilesTest {
     @TempDir
     Path folder;
@@ -157,7 +157,7 @@ class BadMatrixFilesTest {
         if (Files.getFileStore(folder).supportsFileAttributeView("posix")) {
             Files.setPosixFilePermissions(locked, PosixFilePermissions.fromString("---------"));
         }
-        // The administrator may read everything; to him the file is merely empty.
+        // Root can read any file, and then finds this one empty.
         refused(locked, Files.isReadable(locked) ? ": is empty" : ": may not be read (permission denied)");
         Path memory = Path.of("/proc/self/mem");
         if (Files.exists(memory)) {
