@@ -33,7 +33,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void noHiddenClockOrChance() {
+    void noHiddenClockOrRandomness() {
         String why =
                 "results follow from the scenario and its seed alone; the Stopwatch only times progress for people";
         check(noClasses()
@@ -90,7 +90,7 @@ class DependencyRulesTest {
     }
 
     @Test
-    void nobodySeesTheCommandLine() {
+    void noPackageDependsOnTheCommandLine() {
         check(classes()
                 .that()
                 .resideInAPackage("egoist.sim.cli..")
@@ -108,7 +108,7 @@ class DependencyRulesTest {
                         .and()
                         .areTopLevelClasses()
                         .and()
-                        .haveNameNotMatching(".*\\.(Listing|RunWords|SimExitCodes|SparkLaunch|package-info)")
+                        .haveNameNotMatching(".*\\.(Listing|RunMessages|SimExitCodes|SparkLaunch|package-info)")
                         .should()
                         .dependOnClassesThat()
                         .resideInAPackage("picocli..")

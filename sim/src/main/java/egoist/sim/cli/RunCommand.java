@@ -202,7 +202,7 @@ final class RunCommand implements Callable<Integer> {
             return ExitCodes.OK;
         }
         before.check();
-        RunWords words = new RunWords(spec.commandLine().getErr(), quiet);
+        RunMessages messages = new RunMessages(spec.commandLine().getErr(), quiet);
         boolean earlier = Files.exists(job.directory.resolve(Manifest.FILE));
         String kept = RunFolder.keptByAnotherBuild(job.directory, job.keys);
         try (RunFolder folder = RunFolder.open(job.directory, job.asked, job.sweep, job.keys)) {
@@ -215,12 +215,12 @@ final class RunCommand implements Callable<Integer> {
             job.programs.keepOutputIn(job.directory);
             engine.carry(job.programs.opened());
             folder.ranOn(engine.place());
-            words.introduce(
+            messages.introduce(
                     job.sweep, job.cells.size(), folder.known(job.cells), earlier, engine.place(), job.directory);
             if (!kept.isEmpty()) {
-                words.say(kept);
+                messages.info(kept);
             }
-            return run(job, folder, engine, words);
+            return run(job, folder, engine, messages);
         }
     }
 
@@ -232,7 +232,7 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    private int run(Job job, RunFolder folder, Engine engine, RunWords words) throws IOException {
+    private int run(Job job, RunFolder folder, Engine engine, RunMessages messages) throws IOException {
         PrintWriter out = spec.commandLine().getOut();
         SweepRun run = new SweepRun(
                 job.asked,
@@ -256,26 +256,26 @@ final class RunCommand implements Callable<Integer> {
             if (output.format() == ResultTable.Format.TABLE) {
                 out.print(MeasureTable.of(folder.measures(run.reference())));
             } else {
-                notes.forEach(note -> words.say("note: " + note));
+                notes.forEach(note -> messages.info("note: " + note));
             }
             out.flush();
-            words.close(job.sweep.base(), folder, run, watch.seconds(), failFast, interrupted);
-            boolean holds = words.check(job.sweep.base().assertions(), rows);
-            int outcome = interrupted ? ExitCodes.INTERRUPTED : outcome(folder, run.complete(), words);
+            messages.close(job.sweep.base(), folder, run, watch.seconds(), failFast, interrupted);
+            boolean holds = messages.check(job.sweep.base().assertions(), rows);
+            int outcome = interrupted ? ExitCodes.INTERRUPTED : outcome(folder, run.complete(), messages);
             return outcome == ExitCodes.OK && !holds ? SimExitCodes.FAILED : outcome;
         } finally {
             interruption.allowExit();
         }
     }
 
-    private int outcome(RunFolder folder, boolean all, RunWords words) {
+    private int outcome(RunFolder folder, boolean all, RunMessages messages) {
         if (folder.failures().isEmpty()) {
             if (!all) {
                 throw new IllegalStateException("cells were neither run nor failed");
             }
             return ExitCodes.OK;
         }
-        boolean bug = words.failures(folder, arguments.command());
+        boolean bug = messages.failures(folder, arguments.command());
         return folder.finished() > 0 ? SimExitCodes.PARTIAL : bug ? ExitCodes.ERROR : ExitCodes.USAGE;
     }
 }

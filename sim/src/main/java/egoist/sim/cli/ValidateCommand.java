@@ -67,8 +67,8 @@ final class ValidateCommand implements Callable<Integer> {
                 .getOut()
                 .println("ok: " + read.base().name() + ", " + cells.size() + " cells, "
                         + DryRun.time(time, Runtime.getRuntime().availableProcessors()));
-        RunWords.data(read).forEach(line -> spec.commandLine().getOut().println(line));
-        RunWords.notes(read).forEach(line -> spec.commandLine().getOut().println(line));
+        RunMessages.data(read).forEach(line -> spec.commandLine().getOut().println(line));
+        RunMessages.notes(read).forEach(line -> spec.commandLine().getOut().println(line));
         own.notes().forEach(line -> spec.commandLine().getOut().println("note: " + line));
         return ExitCodes.OK;
     }

@@ -6,7 +6,7 @@
  * <ul>
  *   <li>Each {@code ...Command} is one subcommand. It parses options and prints; other packages do the work.
  *   <li>Each {@code ...Arguments} class, and {@code FormatArgument}, is a group of options that commands share.
- *   <li>Output: {@code RunWords} prints the messages of a run, and {@code Listing} formats tables.
+ *   <li>Output: {@code RunMessages} prints the messages of a run, and {@code Listing} formats tables.
  *   <li>{@code SparkLaunch} repeats a command on Apache Spark in a child process.
  * </ul>
  *

@@ -151,7 +151,7 @@ class FairComparisonsTest {
     }
 
     @Test
-    void aGameAtRestRewiresNobodyAndACycleIsReported() throws IOException {
+    void aConvergedGameHasNoRewiringsAndACycleIsReported() throws IOException {
         Result result = run("rewired-counts-the-start");
         assertEquals(List.of(19.5, 0.0, 0.0, 0.0), result.bySeed("best-response", ResultColumn.REWIRED));
         assertEquals(List.of(Double.NaN, 6.0, 14.0, 7.0), result.bySeed("best-response", ResultColumn.REST_EPOCH));

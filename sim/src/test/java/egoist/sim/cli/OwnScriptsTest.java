@@ -89,7 +89,7 @@ class OwnScriptsTest {
     }
 
     @Test
-    void chanceAndMemoryAreTheSameOnAnyNumberOfThreads() throws IOException {
+    void randomnessAndMemoryAreTheSameOnAnyNumberOfThreads() throws IOException {
         own.write("memory.py", """
             import random
             def choose(problem, lots=1):
@@ -134,7 +134,7 @@ class OwnScriptsTest {
     }
 
     @Test
-    void whatIsReadTooLateToCountIsTold() throws IOException {
+    void filesReadTooLateForTheKeyAreReported() throws IOException {
         own.write("skip.txt", "0");
         own.write("helper.py", "skip = 0");
         own.write("late.py", """
@@ -150,7 +150,7 @@ class OwnScriptsTest {
 
     /** Each program fails in a different way, in a separate cell, and leaves no process behind. */
     @Test
-    void eachMisbehaviourEndsTheCellWithASentence() throws IOException {
+    void eachFailureEndsTheCellWithAMessage() throws IOException {
         Map<String, String> expected = new LinkedHashMap<>();
         python(expected, "zero", "1 / 0", "zero.py line 2: ZeroDivisionError: division by zero (peer ");
         python(
@@ -219,7 +219,7 @@ class OwnScriptsTest {
 
     /** Runs a program without the Python driver, with one process for each of two threads. */
     @Test
-    void everyProcessIsAskedWhatItIs() throws IOException {
+    void everyProcessGetsAHandshake() throws IOException {
         Path file = own.write("bare", """
             #!/usr/bin/env python3
             import json, sys
@@ -237,7 +237,7 @@ class OwnScriptsTest {
     }
 
     @Test
-    void anotherVersionOfTheQuestionsIsRefused() throws IOException {
+    void anotherProtocolVersionIsRefused() throws IOException {
         program("later", "{\"turn\":0,\"egoist\":2}", ":");
         Run later = run("./later").expect(2);
         assertTrue(
@@ -253,7 +253,7 @@ class OwnScriptsTest {
     }
 
     @Test
-    void anEditOfAModuleBesideRunsTheCellsAnew() throws IOException {
+    void editingAnImportedModuleRerunsTheCells() throws IOException {
         own.write("order.py", "def first(problem):\n    return problem.nearest()[:problem.k]\n");
         own.write("closest.py", "import order\ndef choose(problem):\n    return order.first(problem)\n");
         run("k-closest, closest.py").expect(0);
@@ -295,7 +295,7 @@ class OwnScriptsTest {
     }
 
     @Test
-    void theSameMistakeInEveryCellIsToldOnce() throws IOException {
+    void theSameErrorInEveryCellIsReportedOnce() throws IOException {
         own.write("broken.py", "def choose(problem):\n    return problem.neerest()\n");
         Run run = run("k-closest, broken.py, {policy: broken.py, as: again}", "-j", "2")
                 .expect(4);

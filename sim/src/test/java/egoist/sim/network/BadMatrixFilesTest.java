@@ -166,7 +166,7 @@ class BadMatrixFilesTest {
     }
 
     @Test
-    void aModelWithoutAFileSaysSo() {
+    void aModelWithoutAFileIsAnError() {
         for (String model : List.of("matrix", "snapshots", "coordinates")) {
             var entry = LatencyModels.registry().get(model);
             NetworkDataException refusal = assertThrows(NetworkDataException.class, () -> entry.create(Map.of()));

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Prints the messages of a run to standard error: its size, its outcome, assertions and failed cells. */
-final class RunWords {
+final class RunMessages {
     private final PrintWriter err;
     private final boolean quiet;
 
@@ -33,13 +33,13 @@ final class RunWords {
      *
      * @param quiet whether to print only errors and assertions
      */
-    RunWords(PrintWriter err, boolean quiet) {
+    RunMessages(PrintWriter err, boolean quiet) {
         this.err = err;
         this.quiet = quiet;
     }
 
     /** Prints a line unless {@code --quiet} was given. */
-    void say(String line) {
+    void info(String line) {
         if (!quiet) {
             err.println(line);
             err.flush();
@@ -56,14 +56,14 @@ final class RunWords {
     void introduce(Sweep sweep, int cells, int known, boolean earlier, String place, Path directory) {
         Scenario scenario = sweep.base();
         if (known > 0) {
-            say(known + " of " + cells + " cells are already finished in " + directory + "; --force runs them again");
+            info(known + " of " + cells + " cells are already finished in " + directory + "; --force runs them again");
         } else if (earlier) {
-            say("replacing the results of an earlier run in " + directory);
+            info("replacing the results of an earlier run in " + directory);
         }
-        say("egoist " + Version.text() + " (commit " + Version.commit() + "), scenario " + scenario.name() + ", seed "
+        info("egoist " + Version.text() + " (commit " + Version.commit() + "), scenario " + scenario.name() + ", seed "
                 + scenario.seed() + ", " + cells + " cells " + place);
-        data(sweep).forEach(this::say);
-        notes(sweep).forEach(this::say);
+        data(sweep).forEach(this::info);
+        notes(sweep).forEach(this::info);
     }
 
     /** Returns notes on settings that have no effect, or an effect that the user may not expect. */
@@ -93,18 +93,18 @@ final class RunWords {
     void close(
             Scenario scenario, RunFolder folder, SweepRun run, double seconds, boolean failFast, boolean interrupted) {
         if (!run.speed().text().isEmpty()) {
-            say(run.speed().text());
+            info(run.speed().text());
         }
         int failed = folder.failures().size();
         int total = run.cells().size();
         String counts = total + " cells: " + folder.finished() + " ok, " + failed + " failed, "
                 + (total - folder.finished() - failed) + " skipped";
-        folder.notes().forEach(note -> say("note: " + note));
+        folder.notes().forEach(note -> info("note: " + note));
         String plain = Engines.plain(scenario);
-        say(counts + " in " + Stopwatch.text(seconds) + (plain.isEmpty() ? "" : ", " + plain) + "; results in "
+        info(counts + " in " + Stopwatch.text(seconds) + (plain.isEmpty() ? "" : ", " + plain) + "; results in "
                 + folder.directory());
         if (failFast && failed > 0) {
-            say("stopped at the first failure (--fail-fast); the same command resumes the run");
+            info("stopped at the first failure (--fail-fast); the same command resumes the run");
         }
         if (interrupted) {
             err.println("egoist sim: interrupted; finished results are written, and the same command resumes the run");
