@@ -135,7 +135,7 @@ done
 rm running
 wait "$ssh_job" && wait "$sql_job" && cmp sent echoed || exit 1
 rows=$(sql -c 'select count(*), count(distinct backend) from log')
-echo "$kills relays killed; ssh echoed $(wc -c <echoed) bytes; $(cat inserted) inserts, rows|sessions: $rows"
+echo "$kills relay processes killed; ssh echoed $(wc -c <echoed) bytes; $(cat inserted) inserts, rows|sessions: $rows"
 [ "$rows" = "$(cat inserted)|1" ] || exit 1
 
 for relay in r1 r2; do await on "$relay" curl -sf http://127.0.0.1:61224/readyz; done

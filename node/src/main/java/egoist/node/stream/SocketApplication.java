@@ -156,7 +156,7 @@ abstract class SocketApplication implements Application {
             act(stream, stream::sendEnd);
             return;
         }
-        boolean handOver = length > bytes.length / 2;
+        boolean handOver = length > bytes.length / 4;
         byte[] data = handOver ? bytes : Arrays.copyOf(bytes, length);
         buffer = handOver ? null : bytes;
         act(stream, () -> stream.send(data, length));

@@ -24,13 +24,15 @@ public final class StreamMemory {
     private static final long SMALL_REPLAY = 256 * 1024;
 
     private static final int MAX_BULK_STREAMS = 32;
-    private static final int MAX_SPARE_BUFFERS = 64;
+    /** Calls of {@link #maintain} without a bulk stream after which spare buffers are dropped; about a minute. */
+    private static final int SPARE_TICKS = 240;
 
     private final long heapBytes;
     private final Deque<byte[]> spare = new ArrayDeque<>();
     private long replayLimit;
     private long replayBytes;
     private int bulkStreams;
+    private int ticksWithoutBulk;
 
     public StreamMemory(long heapBytes) {
         this.heapBytes = heapBytes;
@@ -49,9 +51,15 @@ public final class StreamMemory {
     /** Adapts the replay budget to the number of circuits, and drops unused buffers. */
     public void maintain(int circuits) {
         replayLimit = Math.max(0, Math.min(heapBytes / 4, availableBytes() - circuits * CIRCUIT_BYTES));
-        if (bulkStreams == 0) {
-            spare.clear();
+        ticksWithoutBulk = bulkStreams > 0 ? 0 : Math.min(SPARE_TICKS, ticksWithoutBulk + 1);
+        while (!spare.isEmpty() && (ticksWithoutBulk == SPARE_TICKS || !spareFits(0))) {
+            spare.pop();
         }
+    }
+
+    /** Spare buffers count against the replay budget, but give way to bytes that streams hold. */
+    private boolean spareFits(int more) {
+        return replayBytes + (long) (spare.size() + more) * LARGE_BUFFER <= replayLimit;
     }
 
     /** Whether a replay buffer that holds that many bytes may keep them. */
@@ -87,7 +95,7 @@ public final class StreamMemory {
     }
 
     void recycle(byte[] buffer) {
-        if (buffer.length == LARGE_BUFFER && spare.size() < MAX_SPARE_BUFFERS) {
+        if (buffer.length == LARGE_BUFFER && spareFits(1)) {
             spare.push(buffer);
         }
     }
