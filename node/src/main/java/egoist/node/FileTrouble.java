@@ -1,5 +1,6 @@
 package egoist.node;
 
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -7,7 +8,12 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
-/** Turns file exceptions into readable messages. The JDK's messages often contain only the file name. */
+/**
+ * Turns file exceptions into readable messages. The JDK's messages often contain only the file name.
+ *
+ * @hidden
+ */
+@Internal
 public final class FileTrouble {
     private FileTrouble() {}
 

@@ -26,6 +26,7 @@ import egoist.node.view.Traffic;
 import egoist.protocol.Environment;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.StateMachine;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -144,7 +145,12 @@ public final class Node implements NodeView, AutoCloseable {
         announcer.roundTrip(transport.global(from).toString(), roundTripMicros);
     }
 
-    /** Returns the component that carries application streams. It is idle until stream rules are set. */
+    /**
+     * Returns the component that carries application streams. It is idle until stream rules are set.
+     *
+     * @hidden
+     */
+    @Internal
     public Streams streams() {
         return streams;
     }

@@ -1,6 +1,7 @@
 package egoist.node;
 
 import egoist.node.view.Traffic;
+import egoist.protocol.annotation.Internal;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -8,7 +9,10 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Thread-safe counters of the transport. Their keys come from small fixed sets, so they can serve as metric labels.
+ *
+ * @hidden
  */
+@Internal
 public final class NodeCounters {
     private final ConcurrentHashMap<String, LongAdder> rejected = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<String, LongAdder> sent = new ConcurrentHashMap<>();

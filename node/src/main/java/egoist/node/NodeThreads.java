@@ -2,6 +2,7 @@ package egoist.node;
 
 import egoist.node.transport.Reporter;
 import egoist.node.view.NodeEvent;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A <em>standing thread</em> repeats a round of work until it is stopped. A failed round is reported and followed
  * by a back-off that grows from 5 ms to 1 s, so that an error neither kills the thread nor makes it spin. A
  * <em>task</em> runs once on its own thread, and is rejected if the system cannot create one.
+ *
+ * @hidden
  */
+@Internal
 public final class NodeThreads {
     /** The name of the counter of tasks that were rejected because no thread could be created. */
     public static final String NO_THREAD = "no-thread";

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -197,6 +198,20 @@ class TidyTest {
                 .map(line -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT))
                 .map(heading -> heading.replaceAll("[^\\p{L}\\d _-]", "").replace(' ', '-'))
                 .toList();
+    }
+
+    /** The annotation marks a type for programmers, and the tag removes it from the Javadoc. Neither is complete without the other. */
+    @Test
+    void internalTypesAreHiddenFromTheJavadoc() throws IOException {
+        List<Path> inconsistent = new ArrayList<>();
+        for (Path file : javaFiles()) {
+            List<String> lines =
+                    Files.readAllLines(file).stream().map(String::strip).toList();
+            if (Collections.frequency(lines, "@Internal") != Collections.frequency(lines, "* @hidden")) {
+                inconsistent.add(ROOT.relativize(file));
+            }
+        }
+        assertEquals(List.of(), inconsistent);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package egoist.node.address;
 
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -13,7 +14,12 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Access to this machine's network interfaces and routing table. */
+/**
+ * Access to this machine's network interfaces and routing table.
+ *
+ * @hidden
+ */
+@Internal
 public interface LocalNetwork {
     /** The real network configuration, as the kernel reports it. */
     LocalNetwork KERNEL = new LocalNetwork() {

@@ -1,12 +1,18 @@
 package egoist.node.address;
 
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Determines this machine's host name. */
+/**
+ * Determines this machine's host name.
+ *
+ * @hidden
+ */
+@Internal
 public final class MachineName {
     /**
      * The file in which Linux exposes the host name. Reading it avoids the JDK's DNS lookup, which is slow when the

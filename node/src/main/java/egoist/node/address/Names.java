@@ -1,6 +1,7 @@
 package egoist.node.address;
 
 import egoist.node.Endpoint;
+import egoist.protocol.annotation.Internal;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -17,7 +18,10 @@ import java.util.function.LongSupplier;
 /**
  * An asynchronous DNS cache. It resolves host names on its own threads, and keeps the last successful result while the
  * name server is down. IP literals are parsed without a lookup.
+ *
+ * @hidden
  */
+@Internal
 public final class Names implements AutoCloseable {
     private static final long FRESH_NANOS = 60_000_000_000L;
     /** The delay before the next lookup after a failed one, or after the cached addresses proved unreachable. */

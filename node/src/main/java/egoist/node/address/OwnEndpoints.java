@@ -1,6 +1,7 @@
 package egoist.node.address;
 
 import egoist.node.Endpoint;
+import egoist.protocol.annotation.Internal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collection;
@@ -18,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * Determines the endpoints that this node advertises: the configured ones, or else ones derived from the machine's
  * addresses and from the addresses at which other nodes (<em>observers</em>) see it. The first endpoint is the best
  * guess for any node, and the only one that nodes of the first release read.
+ *
+ * @hidden
  */
+@Internal
 public final class OwnEndpoints {
     /** The maximum number of advertised endpoints. */
     public static final int MOST = 4;

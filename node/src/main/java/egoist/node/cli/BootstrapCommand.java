@@ -1,13 +1,19 @@
 package egoist.node.cli;
 
 import egoist.node.NodeSettings;
+import egoist.protocol.annotation.Internal;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Runs a bootstrap node. */
+/**
+ * Runs a bootstrap node.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "bootstrap",
         description =

@@ -1,9 +1,15 @@
 package egoist.node.cli;
 
 import egoist.cli.CommandGroup;
+import egoist.protocol.annotation.Internal;
 import picocli.CommandLine.Command;
 
-/** Groups the commands that manage the overlay's certificate authority. */
+/**
+ * Groups the commands that manage the overlay's certificate authority.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "ca",
         description = "Creates an overlay's certificate authority and issues node certificates.",

@@ -4,6 +4,7 @@ import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.node.FileTrouble;
 import egoist.node.identity.CertificateAuthority;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -16,7 +17,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Creates the certificate authority of an overlay. */
+/**
+ * Creates the certificate authority of an overlay.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "create",
         description =

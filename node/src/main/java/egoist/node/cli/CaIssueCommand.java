@@ -6,6 +6,7 @@ import egoist.node.FileTrouble;
 import egoist.node.config.Secrets;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.Identity;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -17,7 +18,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Creates a node's key and certificate. */
+/**
+ * Creates a node's key and certificate.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "issue",
         description = "Creates a key and a certificate for a node, and prints the lines for its configuration.",

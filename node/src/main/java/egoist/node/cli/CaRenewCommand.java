@@ -7,6 +7,7 @@ import egoist.node.config.Secrets;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.CertificateFiles;
 import egoist.node.identity.Identity;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -17,7 +18,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Issues a new certificate for a node's existing key. */
+/**
+ * Issues a new certificate for a node's existing key.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "renew",
         description = "Renews a certificate created by 'ca issue'. The node's key, id and password stay the same.",

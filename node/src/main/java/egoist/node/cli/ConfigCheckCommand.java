@@ -7,6 +7,7 @@ import egoist.config.ConfigCodes;
 import egoist.config.Problem;
 import egoist.node.Endpoint;
 import egoist.node.config.NodeConfig;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Runs the checks that a node runs at startup, without starting a node. */
+/**
+ * Runs the checks that a node runs at startup, without starting a node.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "check",
         description = "Validates the configuration without starting a node, and prints the access rules.",

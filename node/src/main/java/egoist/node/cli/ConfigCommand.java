@@ -1,9 +1,15 @@
 package egoist.node.cli;
 
 import egoist.cli.CommandGroup;
+import egoist.protocol.annotation.Internal;
 import picocli.CommandLine.Command;
 
-/** Groups the commands for a node's configuration. */
+/**
+ * Groups the commands for a node's configuration.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "config",
         description =

@@ -3,6 +3,7 @@ package egoist.node.cli;
 import egoist.cli.Columns;
 import egoist.cli.ExitCodes;
 import egoist.node.config.NodeFormat;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -13,7 +14,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Lists all settings. */
+/**
+ * Lists all settings.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "keys",
         description = "Lists every setting, its default, and whether a running node reloads it on SIGHUP. A"

@@ -5,6 +5,7 @@ import egoist.cli.ExitCodes;
 import egoist.config.Setting;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeFormat;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -16,7 +17,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Prints every effective setting. */
+/**
+ * Prints every effective setting.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "show",
         description = "Prints the effective value of every setting. Secret files are shown by path only.",

@@ -5,6 +5,7 @@ import egoist.cli.UserError;
 import egoist.node.Endpoint;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.Target;
+import egoist.protocol.annotation.Internal;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -22,7 +23,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Connects standard input and output to a member's service, like netcat. */
+/**
+ * Connects standard input and output to a member's service, like netcat.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "connect",
         description = "Connects standard input and output to a member's service through the running node's"

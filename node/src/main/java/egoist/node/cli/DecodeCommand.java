@@ -5,6 +5,7 @@ import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.node.FileTrouble;
 import egoist.node.wire.LinkEnvelope;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Limits;
 import egoist.protocol.message.MalformedMessageException;
 import egoist.protocol.message.Message;
@@ -23,7 +24,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Prints captured protocol frames as text. */
+/**
+ * Prints captured protocol frames as text.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "decode",
         description =

@@ -19,6 +19,7 @@ import egoist.node.identity.Identity;
 import egoist.node.identity.OverlayKeys;
 import egoist.program.JavaPolicies;
 import egoist.protocol.PeerRecipe;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -38,7 +39,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Runs a small trial overlay in one process. */
+/**
+ * Runs a small trial overlay in one process.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "dev",
         description = "Runs a trial overlay in one process: a bootstrap node and several nodes on the loopback"

@@ -3,6 +3,7 @@ package egoist.node.cli;
 import egoist.cli.Columns;
 import egoist.cli.ExitCodes;
 import egoist.node.config.NodeConfig;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -15,7 +16,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Finds problems that would prevent a node from working. */
+/**
+ * Finds problems that would prevent a node from working.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "doctor",
         description = "Finds problems that would prevent a node with this configuration from working on this machine.",

@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -10,7 +11,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Prints past and new events. */
+/**
+ * Prints past and new events.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "events",
         description = "Prints the latest events; with -f also new ones as they happen.",

@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import egoist.cli.Columns;
 import egoist.cli.ExitCodes;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,7 +15,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Prints the overlay as a graph. */
+/**
+ * Prints the overlay as a graph.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "graph",
         description = "Prints the overlay as a graph: a table of links, JSON, or source for Graphviz.",

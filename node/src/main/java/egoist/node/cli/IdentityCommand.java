@@ -1,9 +1,15 @@
 package egoist.node.cli;
 
 import egoist.cli.CommandGroup;
+import egoist.protocol.annotation.Internal;
 import picocli.CommandLine.Command;
 
-/** Groups the commands for a node's identity. */
+/**
+ * Groups the commands for a node's identity.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "identity",
         description = "Shows a node's identity.",

@@ -6,6 +6,7 @@ import egoist.node.FileTrouble;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.Secrets;
 import egoist.node.identity.Identity;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -20,7 +21,12 @@ import picocli.CommandLine.Spec;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Prints the identity of a node. */
+/**
+ * Prints the identity of a node.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "show",
         description =

@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
+import egoist.protocol.annotation.Internal;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -8,7 +9,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Asks a running node to leave the overlay and stop. */
+/**
+ * Asks a running node to leave the overlay and stop.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "leave",
         description = {

@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import egoist.cli.Columns;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +9,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Prints the link-state database. */
+/**
+ * Prints the link-state database.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "lsdb",
         description = "Prints the link-state database: the latest announcement of every node, or of one.",

@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -16,7 +17,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Writes the round-trip times between members as a matrix that the simulator can read. */
+/**
+ * Writes the round-trip times between members as a matrix that the simulator can read.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "measurements",
         description = "Collects the round-trip times between members, in ms, as a matrix for 'egoist sim run'.",

@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import egoist.cli.Columns;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -10,7 +11,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Prints the members of the overlay. */
+/**
+ * Prints the members of the overlay.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "members",
         description = "Prints the members of the overlay known to this node.",

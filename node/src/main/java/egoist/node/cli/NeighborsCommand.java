@@ -1,11 +1,17 @@
 package egoist.node.cli;
 
 import egoist.cli.Columns;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import tools.jackson.databind.JsonNode;
 
-/** Prints the node's links. */
+/**
+ * Prints the node's links.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "neighbors",
         description = "Prints this node's outgoing and incoming links.",

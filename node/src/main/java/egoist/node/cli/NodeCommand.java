@@ -5,6 +5,7 @@ import egoist.cli.ExplainCommand;
 import egoist.cli.ManCommand;
 import egoist.cli.Program;
 import egoist.cli.Version;
+import egoist.protocol.annotation.Internal;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -13,7 +14,12 @@ import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** The command {@code egoist node} and its error handling. */
+/**
+ * The command {@code egoist node} and its error handling.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "egoist node",
         description = "Runs nodes of a real overlay, and shows their state.",

@@ -1,12 +1,18 @@
 package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
-/** Prints the best path in the overlay. */
+/**
+ * Prints the best path in the overlay.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "path",
         description = "Prints the best overlay path from this node to A, or from A to B, and the cost of the"

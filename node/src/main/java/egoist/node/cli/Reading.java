@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
@@ -9,7 +10,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** The base class of commands that fetch one JSON document from a node's API and print it as a table or as JSON. */
+/**
+ * The base class of commands that fetch one JSON document from a node's API and print it as a table or as JSON.
+ *
+ * @hidden
+ */
+@Internal
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 public sealed class Reading implements Callable<Integer>
         permits StatusCommand,

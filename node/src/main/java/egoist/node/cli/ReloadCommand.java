@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -10,7 +11,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Asks a running node to reload its configuration. */
+/**
+ * Asks a running node to reload its configuration.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "reload",
         description = {

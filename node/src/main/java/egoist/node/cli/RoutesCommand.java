@@ -1,11 +1,17 @@
 package egoist.node.cli;
 
 import egoist.cli.Columns;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import tools.jackson.databind.JsonNode;
 
-/** Prints the best paths to all members. */
+/**
+ * Prints the best paths to all members.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "routes",
         description = "Prints the best overlay path from this node to each member, and the cost of the direct"

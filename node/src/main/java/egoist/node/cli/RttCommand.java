@@ -1,12 +1,18 @@
 package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
 
-/** Prints the round-trip time between two nodes. */
+/**
+ * Prints the round-trip time between two nodes.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "rtt",
         description =

@@ -3,6 +3,7 @@ package egoist.node.cli;
 import egoist.cli.ExitCodes;
 import egoist.node.NodeSettings;
 import egoist.node.config.NodeConfig;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -10,7 +11,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Runs a node. */
+/**
+ * Runs a node.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "start",
         description = "Runs a node until SIGTERM, Ctrl-C or 'egoist node leave' makes it leave.",

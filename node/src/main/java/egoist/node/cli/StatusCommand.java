@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +12,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
-/** Prints the state of the node. */
+/**
+ * Prints the state of the node.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "status",
         description = "Prints the state of the node. Exits with 3 if the node is not ready.",

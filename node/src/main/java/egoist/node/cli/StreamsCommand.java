@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import egoist.cli.Columns;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,7 +10,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
-/** Prints the application streams that a node carries. */
+/**
+ * Prints the application streams that a node carries.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "streams",
         description = "Prints the application streams that start at, end at or pass through this node, and"

@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,7 +10,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Explains the path to a member. */
+/**
+ * Explains the path to a member.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "why",
         description = "Explains the path to A. Prints the best path through each of this node's links, how long"

@@ -7,6 +7,7 @@ import egoist.node.NodeLimits;
 import egoist.node.NodeSettings;
 import egoist.node.stream.rule.StreamRules;
 import egoist.protocol.PeerRecipe;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +33,9 @@ import org.jspecify.annotations.Nullable;
  * @param api the settings of the HTTP API
  * @param log the log settings
  * @param settings every effective setting with its origin; includes the paths of secret files but no secrets
+ * @hidden
  */
+@Internal
 public record NodeConfig(
         String name,
         String overlay,

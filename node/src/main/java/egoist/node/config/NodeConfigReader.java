@@ -14,6 +14,7 @@ import egoist.node.NodeLimits;
 import egoist.node.address.MachineName;
 import egoist.node.stream.rule.StreamRules;
 import egoist.protocol.PeerRecipe;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameters;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +28,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a node's configuration. Flags override environment variables, these override the file, and the file overrides defaults.
+ *
+ * @hidden
  */
+@Internal
 public final class NodeConfigReader {
     private final Map<String, String> environment;
     private final ConfigReader reader =

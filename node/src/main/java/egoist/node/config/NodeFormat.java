@@ -8,6 +8,7 @@ import egoist.node.NodeLimits;
 import egoist.node.stream.rule.StreamRules;
 import egoist.program.JavaPolicies;
 import egoist.protocol.PeerConfig;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.Metrics;
 import egoist.protocol.parameter.Parameter;
@@ -24,7 +25,10 @@ import java.util.Set;
  * Defines every key of a node's configuration file. Validation, command-line flags, environment variables and the
  * documentation are all derived from this definition. The keys {@code k}, {@code policy} and {@code metric} and the
  * block {@code protocol} are the same as in a scenario.
+ *
+ * @hidden
  */
+@Internal
 public final class NodeFormat {
     /**
      * Protocol settings whose defaults differ from those of a scenario, because a real node can lose neighbours and

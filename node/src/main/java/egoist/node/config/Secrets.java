@@ -6,6 +6,7 @@ import egoist.node.identity.Credentials;
 import egoist.node.identity.DenyList;
 import egoist.node.identity.Identity;
 import egoist.node.identity.OverlayKeys;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,12 @@ import java.security.GeneralSecurityException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the files that hold a node's secrets. Error messages never include the contents of these files. */
+/**
+ * Reads the files that hold a node's secrets. Error messages never include the contents of these files.
+ *
+ * @hidden
+ */
+@Internal
 public final class Secrets {
     /** The file in the data directory that holds the node's private key when no key store is configured. */
     public static final String KEY_FILE = "node.key";

@@ -7,6 +7,7 @@ import egoist.node.transport.WallClock;
 import egoist.protocol.Environment;
 import egoist.protocol.StateMachine;
 import egoist.protocol.Timer;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.LinkClose;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Pong;
@@ -35,7 +36,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The peer's clock stops while this process is stalled, for example by a long garbage collection or a suspended
  * machine. Otherwise the peer would mistake its own stall for silence of the other nodes and declare them failed.
+ *
+ * @hidden
  */
+@Internal
 public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     private static final int MAX_MESSAGES = 16_384;
     private static final long MAX_WAIT_MICROS = 250_000;

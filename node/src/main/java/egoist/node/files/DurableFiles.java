@@ -1,5 +1,6 @@
 package egoist.node.files;
 
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -17,7 +18,10 @@ import java.util.Set;
 /**
  * Writes files atomically and durably. The new contents are written to a temporary file, synced to disk and renamed
  * over the old file, so that a complete version exists even after a power cut.
+ *
+ * @hidden
  */
+@Internal
 public final class DurableFiles {
     /** The suffix of the temporary file. */
     private static final String UNFINISHED = ".new";

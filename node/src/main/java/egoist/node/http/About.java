@@ -2,6 +2,7 @@ package egoist.node.http;
 
 import egoist.config.Setting;
 import egoist.protocol.PeerConfig;
+import egoist.protocol.annotation.Internal;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -12,7 +13,9 @@ import java.util.function.Supplier;
  * @param settings supplies the effective configuration, without secrets
  * @param orders executes the operator's reload and log-level requests
  * @param peer the configuration of the peer
+ * @hidden
  */
+@Internal
 public record About(String version, Supplier<List<Setting>> settings, Orders orders, PeerConfig peer) {
     /** Creates the information for a node that supports neither reloading nor changing the log level. */
     public About(String version, Supplier<List<Setting>> settings, PeerConfig peer) {

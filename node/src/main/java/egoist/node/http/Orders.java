@@ -1,11 +1,15 @@
 package egoist.node.http;
 
+import egoist.protocol.annotation.Internal;
 import java.util.List;
 
 /**
  * State-changing operations (<em>orders</em>) that an operator can request through the HTTP API with the node's token.
  * Called on the HTTP server's threads.
+ *
+ * @hidden
  */
+@Internal
 public interface Orders {
     /** Rejects every request; for a node that has no configuration to reload. */
     Orders NONE = new Orders() {

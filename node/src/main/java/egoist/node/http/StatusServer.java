@@ -8,6 +8,7 @@ import egoist.node.view.NodeView;
 import egoist.node.view.OverlayPicture;
 import egoist.node.view.OverlayWatch;
 import egoist.node.view.PathHistory;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
@@ -26,7 +27,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The HTTP API of one node: {@code /} (the live map), {@code /healthz}, {@code /readyz}, {@code /metrics} and
  * {@code /v1/...}. Slow clients and clients beyond the connection limit are disconnected.
+ *
+ * @hidden
  */
+@Internal
 public final class StatusServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StatusServer.class);
     private static final int THREADS = 4;

@@ -2,6 +2,7 @@ package egoist.node.http;
 
 import egoist.node.files.DurableFiles;
 import egoist.node.identity.PrivateFiles;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,7 +12,12 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** The secret that state-changing API requests must present. It is never logged. */
+/**
+ * The secret that state-changing API requests must present. It is never logged.
+ *
+ * @hidden
+ */
+@Internal
 public final class Token {
     private static final int BYTES = 24;
     private static final String SCHEME = "Bearer ";

@@ -1,6 +1,7 @@
 package egoist.node.identity;
 
 import egoist.node.files.DurableFiles;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +20,10 @@ import java.util.List;
 /**
  * The certificate authority of an overlay. Its certificates prove membership. The operator keeps its key store. Nodes receive
  * its certificate ({@link #writeCertificate}) and a key store of their own ({@link #issue}, then {@link Identity#store}).
+ *
+ * @hidden
  */
+@Internal
 public final class CertificateAuthority {
     private final Identity identity;
     private final String overlay;

@@ -1,10 +1,16 @@
 package egoist.node.identity;
 
 import egoist.node.files.DurableFiles;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Writes files that are readable only by their owner from the moment of creation. */
+/**
+ * Writes files that are readable only by their owner from the moment of creation.
+ *
+ * @hidden
+ */
+@Internal
 public final class PrivateFiles {
     private PrivateFiles() {}
 

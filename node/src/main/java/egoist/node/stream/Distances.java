@@ -1,10 +1,16 @@
 package egoist.node.stream;
 
 import egoist.node.identity.GlobalId;
+import egoist.protocol.annotation.Internal;
 import java.util.List;
 import java.util.Map;
 
-/** The round trips that a node has measured, and those that it can request from members. */
+/**
+ * The round trips that a node has measured, and those that it can request from members.
+ *
+ * @hidden
+ */
+@Internal
 public interface Distances {
     /** For a node that measures no delays. */
     Distances NONE = new Distances() {

@@ -1,10 +1,16 @@
 package egoist.node.stream;
 
 import egoist.node.stream.circuit.Refusal;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.util.Locale;
 
-/** Why a stream failed to start, as a message and as a reason that can be counted. */
+/**
+ * Why a stream failed to start, as a message and as a reason that can be counted.
+ *
+ * @hidden
+ */
+@Internal
 public final class StreamFailure extends IOException {
     private final Reason reason;
 

@@ -7,6 +7,7 @@ import egoist.node.transport.Legs;
 import egoist.node.transport.Reporter;
 import egoist.node.view.Member;
 import egoist.node.view.NodeEvent;
+import egoist.protocol.annotation.Internal;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -21,7 +22,9 @@ import java.util.function.Supplier;
  * @param distances known round trips
  * @param reporter receives events
  * @param opened receives the time in which each stream from here reached its service, in microseconds
+ * @hidden
  */
+@Internal
 public record StreamGround(
         NodeSettings settings,
         Legs legs,

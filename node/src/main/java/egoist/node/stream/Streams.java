@@ -16,6 +16,7 @@ import egoist.node.transport.Leg;
 import egoist.node.transport.LegRefused;
 import egoist.node.transport.Legs;
 import egoist.node.view.Carried;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +26,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The streams of one node. Without rules, it opens no port, starts no thread and accepts no stream connection. */
+/**
+ * The streams of one node. Without rules, it opens no port, starts no thread and accepts no stream connection.
+ *
+ * @hidden
+ */
+@Internal
 public final class Streams implements AutoCloseable {
     private static final long TICK_MILLIS = 250;
     /** The file in the data directory that records which member each name refers to. */

@@ -1,8 +1,14 @@
 package egoist.node.transport;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Message;
 
-/** Receives the validated input of the transport. Implementations must not block. */
+/**
+ * Receives the validated input of the transport. Implementations must not block.
+ *
+ * @hidden
+ */
+@Internal
 public interface Delivery {
     /**
      * Delivers a validated message to the peer. {@code from} is the sender's local id, or the id that stands for the

@@ -1,13 +1,17 @@
 package egoist.node.transport;
 
 import egoist.node.identity.GlobalId;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.net.Socket;
 
 /**
  * A stream connection: one TCP connection between two nodes that is part of a circuit. It begins with an authenticated record,
  * followed by the TLS bytes of the circuit's ends. It is closed unless it is {@link #settled} in time.
+ *
+ * @hidden
  */
+@Internal
 public final class Leg implements AutoCloseable {
     private final LegSocket socket;
     private final GlobalId next;

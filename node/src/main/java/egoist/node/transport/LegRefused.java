@@ -1,9 +1,15 @@
 package egoist.node.transport;
 
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown when a relay refuses to carry a circuit. A <em>leg</em> is one TCP connection of a circuit. */
+/**
+ * Thrown when a relay refuses to carry a circuit. A <em>leg</em> is one TCP connection of a circuit.
+ *
+ * @hidden
+ */
+@Internal
 public final class LegRefused extends IOException {
     private final Reason reason;
 

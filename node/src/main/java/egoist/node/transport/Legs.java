@@ -4,6 +4,7 @@ import egoist.node.Endpoint;
 import egoist.node.Underlay;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
+import egoist.protocol.annotation.Internal;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes and accepts stream connections ({@link Leg}s), on the same port as links. Until a {@link Taker} is set, they are closed
  * like any other non-TLS client.
+ *
+ * @hidden
  */
+@Internal
 public final class Legs {
     /** The member can be the exit of circuits. */
     public static final int EXITS = 1;

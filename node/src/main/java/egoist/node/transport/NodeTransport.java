@@ -11,6 +11,7 @@ import egoist.node.view.Refusal;
 import egoist.node.wire.StreamPing;
 import egoist.node.wire.StreamPong;
 import egoist.protocol.Bootstrap;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Chirp;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.PathEcho;
@@ -30,7 +31,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The transport between a peer and the network. It sends each message over TLS or UDP according to its kind, and
  * delivers received messages. Nodes are identified by local ids, with 0 for this node.
+ *
+ * @hidden
  */
+@Internal
 public class NodeTransport implements AutoCloseable {
     private final LinkContext context;
     private final Delivery delivery;

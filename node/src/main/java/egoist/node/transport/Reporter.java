@@ -2,8 +2,14 @@ package egoist.node.transport;
 
 import egoist.node.view.NodeEvent;
 import egoist.node.view.StreamAccess;
+import egoist.protocol.annotation.Internal;
 
-/** Receives events from the components of a node. Implementations must not block. */
+/**
+ * Receives events from the components of a node. Implementations must not block.
+ *
+ * @hidden
+ */
+@Internal
 @FunctionalInterface
 public interface Reporter {
     void happened(NodeEvent event);

@@ -2,13 +2,16 @@ package egoist.node.transport;
 
 import egoist.node.NodeCounters;
 import egoist.node.NodeSettings;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 
 /**
  * The former name of {@link NodeTransport}.
  *
  * @deprecated use {@link NodeTransport}
+ * @hidden
  */
+@Internal
 @Deprecated
 public final class Switchboard extends NodeTransport {
     /**

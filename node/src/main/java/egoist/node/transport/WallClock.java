@@ -1,12 +1,16 @@
 package egoist.node.transport;
 
+import egoist.protocol.annotation.Internal;
 import java.util.function.LongSupplier;
 
 /**
  * The node's time. Its <em>steady clock</em> is the machine's clock at startup advanced by a monotonic clock, so it
  * never jumps or goes back. It diverges from the machine's clock when the machine is suspended or its clock is set,
  * and only other nodes' clocks can show which of the two is right.
+ *
+ * @hidden
  */
+@Internal
 public final class WallClock {
     private static final long NANOS_PER_MICRO = 1000;
     private static final long MICROS_PER_MILLI = 1000;

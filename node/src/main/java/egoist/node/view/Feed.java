@@ -1,11 +1,17 @@
 package egoist.node.view;
 
+import egoist.protocol.annotation.Internal;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A bounded buffer of the latest events. Events are numbered, so that a reader can resume after an interruption. */
+/**
+ * A bounded buffer of the latest events. Events are numbered, so that a reader can resume after an interruption.
+ *
+ * @hidden
+ */
+@Internal
 public final class Feed {
     private final int capacity;
     private final ArrayDeque<Entry> entries = new ArrayDeque<>();

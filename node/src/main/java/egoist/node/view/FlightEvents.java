@@ -1,5 +1,6 @@
 package egoist.node.view;
 
+import egoist.protocol.annotation.Internal;
 import jdk.jfr.Category;
 import jdk.jfr.Description;
 import jdk.jfr.Event;
@@ -11,7 +12,10 @@ import jdk.jfr.Timespan;
 /**
  * Events of a node for the JDK's Flight Recorder: probes, announcements, decisions and changes of state. They cost almost
  * nothing without a recording.
+ *
+ * @hidden
  */
+@Internal
 public final class FlightEvents implements NodeListener {
     private static final String CATEGORY = "Egoist";
 

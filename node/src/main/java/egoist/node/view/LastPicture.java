@@ -1,5 +1,6 @@
 package egoist.node.view;
 
+import egoist.protocol.annotation.Internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -7,7 +8,10 @@ import org.jspecify.annotations.Nullable;
  * Caches the latest snapshot (<em>picture</em>) of the overlay as a node knows it. The snapshot and its paths are
  * recomputed only when the node's members, links or announcements have changed, so frequent requests are cheap.
  * Thread-safe.
+ *
+ * @hidden
  */
+@Internal
 public final class LastPicture {
     private final NodeView view;
     private @Nullable Known known;

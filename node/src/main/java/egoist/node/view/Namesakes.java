@@ -1,11 +1,17 @@
 package egoist.node.view;
 
 import egoist.node.internal.NameMatching;
+import egoist.protocol.annotation.Internal;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Finds members that share a name, which makes the name ambiguous. */
+/**
+ * Finds members that share a name, which makes the name ambiguous.
+ *
+ * @hidden
+ */
+@Internal
 public final class Namesakes {
     private Namesakes() {}
 

@@ -1,5 +1,6 @@
 package egoist.node.view;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Leaving;
 import egoist.protocol.metric.Metrics;
 import egoist.protocol.metric.PathAlgebra;
@@ -18,7 +19,10 @@ import java.util.stream.Collectors;
 /**
  * An immutable snapshot (<em>picture</em>) of the overlay as one node, the <em>observing node</em>, knows it: the
  * members, the links with their costs, and the best paths.
+ *
+ * @hidden
  */
+@Internal
 public final class OverlayPicture {
     private static final int NONE = -1;
     private static final int BRIEF = 8;

@@ -1,5 +1,6 @@
 package egoist.node.view;
 
+import egoist.protocol.annotation.Internal;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes to the {@link Feed} both the node's own events and the changes in its link-state database, so that readers
  * see the rewirings of the whole overlay. Only one thread may call {@link #look}.
+ *
+ * @hidden
  */
+@Internal
 public final class OverlayWatch implements NodeListener {
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
 

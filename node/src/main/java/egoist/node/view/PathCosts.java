@@ -1,6 +1,7 @@
 package egoist.node.view;
 
 import egoist.node.view.OverlayPicture.Path;
+import egoist.protocol.annotation.Internal;
 import java.util.OptionalLong;
 
 /**
@@ -12,7 +13,9 @@ import java.util.OptionalLong;
  * @param mean the mean cost of the paths, in the unit of the metric
  * @param meanDirect the mean cost of the direct connections to all measured live members; only for the metric delay
  * @param shorter the number of members whose path beats the direct connection by at least 10% and 5 ms
+ * @hidden
  */
+@Internal
 public record PathCosts(int reachable, int unreachable, OptionalLong mean, OptionalLong meanDirect, int shorter) {
     private static final long MIN_GAIN_MICROS = 5_000;
 

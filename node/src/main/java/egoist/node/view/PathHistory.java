@@ -1,6 +1,7 @@
 package egoist.node.view;
 
 import egoist.node.view.OverlayPicture.Path;
+import egoist.protocol.annotation.Internal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks when the best path to each member last changed, and counts the changes, by comparing periodic snapshots.
  * Thread-safe.
+ *
+ * @hidden
  */
+@Internal
 public final class PathHistory {
     private Map<String, Route> routes = Map.of();
     private @Nullable OverlayPicture last;

@@ -2,6 +2,7 @@ package egoist.node.view;
 
 import egoist.node.view.OverlayPicture.Arc;
 import egoist.node.view.OverlayPicture.Path;
+import egoist.protocol.annotation.Internal;
 import java.util.Optional;
 
 /**
@@ -9,7 +10,9 @@ import java.util.Optional;
  *
  * @param how the source: {@code measured} by this node, {@code announced} by one of the two, or {@code path} for the
  *     sum of the overlay paths in both directions
+ * @hidden
  */
+@Internal
 public record RoundTrip(long micros, String how) {
 
     /**

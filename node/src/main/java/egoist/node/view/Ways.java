@@ -2,6 +2,7 @@ package egoist.node.view;
 
 import egoist.node.view.OverlayPicture.Arc;
 import egoist.node.view.OverlayPicture.Path;
+import egoist.protocol.annotation.Internal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,7 +10,10 @@ import java.util.List;
 /**
  * Computes the alternative paths (<em>ways</em>) to a member: the best path through each outgoing link of the
  * observing node. No path passes through that node again.
+ *
+ * @hidden
  */
+@Internal
 public final class Ways {
     private Ways() {}
 

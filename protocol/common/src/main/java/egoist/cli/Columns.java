@@ -1,11 +1,17 @@
 package egoist.cli;
 
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** A plain-text table whose columns are at least two spaces apart, so that other programs can split it. */
+/**
+ * A plain-text table whose columns are at least two spaces apart, so that other programs can split it.
+ *
+ * @hidden
+ */
+@Internal
 public final class Columns {
     private final String[] titles;
     private final List<String[]> rows = new ArrayList<>();

@@ -1,9 +1,15 @@
 package egoist.cli;
 
+import egoist.protocol.annotation.Internal;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A command that only groups subcommands. Without one, it prints its help. */
+/**
+ * A command that only groups subcommands. Without one, it prints its help.
+ *
+ * @hidden
+ */
+@Internal
 public class CommandGroup implements Runnable {
     @Spec
     private CommandSpec spec;

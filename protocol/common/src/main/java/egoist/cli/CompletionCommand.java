@@ -1,12 +1,18 @@
 package egoist.cli;
 
+import egoist.protocol.annotation.Internal;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim completion} and {@code egoist node completion}. {@code egoist completion} joins their outputs. */
+/**
+ * {@code egoist sim completion} and {@code egoist node completion}. {@code egoist completion} joins their outputs.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "completion",
         hidden = true,

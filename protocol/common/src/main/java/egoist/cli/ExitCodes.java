@@ -1,6 +1,13 @@
 package egoist.cli;
 
-/** The exit codes that {@code egoist sim} and {@code egoist node} share. Scripts rely on them, so they never change. */
+import egoist.protocol.annotation.Internal;
+
+/**
+ * The exit codes that {@code egoist sim} and {@code egoist node} share. Scripts rely on them, so they never change.
+ *
+ * @hidden
+ */
+@Internal
 public final class ExitCodes {
     public static final int OK = 0;
     /** The command failed for the reason in its message, or because of a bug in Egoist. */

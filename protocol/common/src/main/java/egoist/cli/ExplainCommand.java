@@ -1,6 +1,7 @@
 package egoist.cli;
 
 import egoist.config.Code;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -10,7 +11,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim explain} and {@code egoist node explain}: print the long explanation of an error code. */
+/**
+ * {@code egoist sim explain} and {@code egoist node explain}: print the long explanation of an error code.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "explain",
         description = "Explains an error code. Without a code, lists all codes.",

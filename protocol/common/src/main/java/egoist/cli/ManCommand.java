@@ -1,5 +1,6 @@
 package egoist.cli;
 
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim man} and {@code egoist node man}. {@code egoist man} runs both. */
+/**
+ * {@code egoist sim man} and {@code egoist node man}. {@code egoist man} runs both.
+ *
+ * @hidden
+ */
+@Internal
 @Command(
         name = "man",
         hidden = true,

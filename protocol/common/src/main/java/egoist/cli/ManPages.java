@@ -1,5 +1,6 @@
 package egoist.cli;
 
+import egoist.protocol.annotation.Internal;
 import java.util.IllegalFormatException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +15,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Writes manual pages in roff format, from the same picocli model that {@code --help} uses. */
+/**
+ * Writes manual pages in roff format, from the same picocli model that {@code --help} uses.
+ *
+ * @hidden
+ */
+@Internal
 public final class ManPages {
     private ManPages() {}
 

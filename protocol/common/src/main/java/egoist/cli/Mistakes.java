@@ -1,6 +1,7 @@
 package egoist.cli;
 
 import egoist.config.Nearest;
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,12 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The handler for invalid command lines. It prints the error, the nearest valid name and how to get help. */
+/**
+ * The handler for invalid command lines. It prints the error, the nearest valid name and how to get help.
+ *
+ * @hidden
+ */
+@Internal
 public final class Mistakes implements IParameterExceptionHandler {
     @Override
     public int handleParseException(ParameterException error, String[] arguments) {

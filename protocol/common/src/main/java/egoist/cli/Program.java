@@ -1,10 +1,16 @@
 package egoist.cli;
 
+import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 
-/** Sets up the picocli command line of the simulator and the node, so that both print help and errors alike. */
+/**
+ * Sets up the picocli command line of the simulator and the node, so that both print help and errors alike.
+ *
+ * @hidden
+ */
+@Internal
 public final class Program {
     private Program() {}
 

@@ -1,6 +1,13 @@
 package egoist.cli;
 
-/** The version and the commit of this build, as recorded in the jar. */
+import egoist.protocol.annotation.Internal;
+
+/**
+ * The version and the commit of this build, as recorded in the jar.
+ *
+ * @hidden
+ */
+@Internal
 public final class Version {
     private Version() {}
 

@@ -1,5 +1,6 @@
 package egoist.cli;
 
+import egoist.protocol.annotation.Internal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -12,7 +13,10 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /**
  * Prints each example of a help text on one line, so that it can be copied. By default, picocli breaks lines at dots and
  * colons.
+ *
+ * @hidden
  */
+@Internal
 public final class WholeExamples {
     private WholeExamples() {}
 

@@ -1,8 +1,14 @@
 package egoist.config;
 
+import egoist.protocol.annotation.Internal;
 import java.util.List;
 
-/** The error codes that apply to every kind of configuration file, {@code E001} to {@code E099}. */
+/**
+ * The error codes that apply to every kind of configuration file, {@code E001} to {@code E099}.
+ *
+ * @hidden
+ */
+@Internal
 public final class ConfigCodes {
     public static final Code UNREADABLE = new Code("E001", "the file cannot be read", """
         The file does not exist, is a directory, or you lack permission to read it. A relative path is resolved

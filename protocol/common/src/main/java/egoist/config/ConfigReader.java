@@ -2,6 +2,7 @@ package egoist.config;
 
 import egoist.config.YamlValue.YamlMap;
 import egoist.config.YamlValue.YamlScalar;
+import egoist.protocol.annotation.Internal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,7 +12,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads configuration files of one {@link Format} and reports all their errors at once. */
+/**
+ * Reads configuration files of one {@link Format} and reports all their errors at once.
+ *
+ * @hidden
+ */
+@Internal
 public final class ConfigReader {
     private final Format format;
     private final CrossCheck crossCheck;

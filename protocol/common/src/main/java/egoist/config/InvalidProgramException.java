@@ -1,8 +1,14 @@
 package egoist.config;
 
+import egoist.protocol.annotation.Internal;
 import java.util.List;
 
-/** Thrown when a user's {@link Program} cannot be used. The message gives the reason and is ready to print. */
+/**
+ * Thrown when a user's {@link Program} cannot be used. The message gives the reason and is ready to print.
+ *
+ * @hidden
+ */
+@Internal
 public final class InvalidProgramException extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 

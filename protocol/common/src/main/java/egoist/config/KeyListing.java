@@ -1,5 +1,6 @@
 package egoist.config;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
 import java.util.ArrayList;
@@ -9,7 +10,12 @@ import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Lists every key of a {@link Format}, and every entry of its registries, as Markdown tables. */
+/**
+ * Lists every key of a {@link Format}, and every entry of its registries, as Markdown tables.
+ *
+ * @hidden
+ */
+@Internal
 public final class KeyListing {
     private final List<String> lines = new ArrayList<>();
     private final Map<String, Shape.Selected> registries = new LinkedHashMap<>();

@@ -1,5 +1,6 @@
 package egoist.config;
 
+import egoist.protocol.annotation.Internal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -7,7 +8,9 @@ import java.util.List;
  * The path from the top of a configuration to one of its values.
  *
  * @param parts keys (String) and positions in lists (Integer, from 0)
+ * @hidden
  */
+@Internal
 public record KeyPath(List<Object> parts) {
     public static final KeyPath ROOT = new KeyPath(List.of());
 

@@ -1,11 +1,17 @@
 package egoist.config;
 
+import egoist.protocol.annotation.Internal;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 
-/** Finds the valid name nearest to a mistyped one. */
+/**
+ * Finds the valid name nearest to a mistyped one.
+ *
+ * @hidden
+ */
+@Internal
 public final class Nearest {
     private static final int LONGEST = 100;
 

@@ -1,5 +1,6 @@
 package egoist.config;
 
+import egoist.protocol.annotation.Internal;
 import java.util.List;
 
 /**
@@ -8,7 +9,9 @@ import java.util.List;
  * @param line the line, counted from 1; 0 for the source as a whole
  * @param column the column in characters, counted from 1
  * @param length the number of characters to underline, at least 1
+ * @hidden
  */
+@Internal
 public record Origin(Source source, int line, int column, int length) {
     /** The location given to default values. */
     public static final Origin DEFAULT = new Origin(Source.DEFAULTS, 0, 0, 1);

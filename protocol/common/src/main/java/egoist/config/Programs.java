@@ -1,5 +1,6 @@
 package egoist.config;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameter;
 import java.nio.file.Path;
 import java.util.List;
@@ -7,7 +8,10 @@ import java.util.Map;
 
 /**
  * Opens user programs for one registry, as in {@code policies: [best-response, MyPolicy.java]}. See {@link Program}.
+ *
+ * @hidden
  */
+@Internal
 public interface Programs {
     /** The additional keys that a reference to a Java program accepts. */
     List<Key> JAVA_KEYS = List.of(

@@ -1,12 +1,18 @@
 package egoist.config;
 
+import egoist.protocol.annotation.Internal;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses the notation for a set of integers: {@code 2..8}, {@code 20..100 step 20} or {@code 2,4,8}. */
+/**
+ * Parses the notation for a set of integers: {@code 2..8}, {@code 20..100 step 20} or {@code 2,4,8}.
+ *
+ * @hidden
+ */
+@Internal
 public final class RangeText {
     private static final String ONE = "([0-9]{1,9})(?: *\\.\\. *([0-9]{1,9})(?: +step +([0-9]{1,9}))?)?";
     private static final String MANY = ONE.replace("([0-9]", "(?:[0-9]");

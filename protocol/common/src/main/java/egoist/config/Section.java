@@ -3,6 +3,7 @@ package egoist.config;
 import egoist.config.YamlValue.YamlList;
 import egoist.config.YamlValue.YamlMap;
 import egoist.config.YamlValue.YamlScalar;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
@@ -18,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A block of a configuration, with defaults filled in. During validation, call {@link #sound} before reading a value.
  * Reading an invalid value, or a key of another shape, throws an exception.
+ *
+ * @hidden
  */
+@Internal
 public final class Section {
     private final Shape.Block shape;
     private final YamlMap map;

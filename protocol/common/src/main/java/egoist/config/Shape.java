@@ -2,6 +2,7 @@ package egoist.config;
 
 import egoist.config.YamlValue.YamlMap;
 import egoist.config.YamlValue.YamlScalar;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
@@ -14,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The type of a configuration value. The JSON Schema, validation, defaults, the template and the reference pages are
  * all derived from shapes.
+ *
+ * @hidden
  */
+@Internal
 public sealed interface Shape {
     /** Describes the allowed values, as the end of the sentence "it must be ...". */
     String expects();

@@ -1,12 +1,18 @@
 package egoist.config;
 
+import egoist.protocol.annotation.Internal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A text that supplies settings: a file, one {@code --set}, an environment variable, a flag, or the defaults. */
+/**
+ * A text that supplies settings: a file, one {@code --set}, an environment variable, a flag, or the defaults.
+ *
+ * @hidden
+ */
+@Internal
 public final class Source {
     /** Where the text comes from. */
     public enum Kind {

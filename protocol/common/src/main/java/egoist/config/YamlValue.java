@@ -1,12 +1,18 @@
 package egoist.config;
 
+import egoist.protocol.annotation.Internal;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A parsed YAML value with its location in the source. */
+/**
+ * A parsed YAML value with its location in the source.
+ *
+ * @hidden
+ */
+@Internal
 public sealed interface YamlValue {
     Origin origin();
 

@@ -8,6 +8,7 @@ import egoist.protocol.PeerRecipe;
 import egoist.protocol.RingOrder;
 import egoist.protocol.StateMachine;
 import egoist.protocol.Timer;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Message;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringProblem;
@@ -20,7 +21,10 @@ import java.util.function.Consumer;
 /**
  * Wraps a peer and logs each input with the calls that it causes. The time, the machine's load and the operator's link
  * biases are held constant during an input, so that the log contains everything the peer reads.
+ *
+ * @hidden
  */
+@Internal
 public final class JournaledPeer implements StateMachine {
     /**
      * Header key: the peer breaks ties between equal links in its own order. Journals of commit 915b121 lack it; their

@@ -2,6 +2,7 @@ package egoist.journal;
 
 import egoist.config.Program;
 import egoist.program.CheckedPolicy;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.policy.WiringPolicy;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param files the absolute paths of the policy and then of the jars that it needs
  * @param hashes the SHA-256 digest of each file
  * @param type the name of the class, or empty
+ * @hidden
  */
+@Internal
 public record OwnPolicy(String name, List<Path> files, List<String> hashes, String type) {
     private static final String FILE = "own.file.";
     private static final String HASH = "own.sha256.";

@@ -7,6 +7,7 @@ import egoist.protocol.PeerRecipe;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.RingOrder;
 import egoist.protocol.Timer;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Message;
 import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
@@ -21,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Feeds a journal to a new peer. For each input, it compares the peer's calls with the log. It also repeats each
  * logged decision and compares the result. An identical replay shows that the node and this build behave the same.
+ *
+ * @hidden
  */
+@Internal
 public final class Replay {
     /** The first line of a journal. */
     static final String VERSION = "egoist-journal 1";

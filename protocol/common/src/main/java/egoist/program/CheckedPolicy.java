@@ -2,6 +2,7 @@ package egoist.program;
 
 import egoist.config.InvalidProgramException;
 import egoist.config.Program;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
@@ -13,7 +14,10 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Wraps a user-written policy and checks every decision against the contract of {@link WiringPolicy}. Every hundredth
  * problem, starting with the first, is solved twice. That detects most policies that are not deterministic.
+ *
+ * @hidden
  */
+@Internal
 public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
     private static final int ASKED_TWICE = 100;
 

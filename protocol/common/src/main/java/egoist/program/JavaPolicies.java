@@ -3,6 +3,7 @@ package egoist.program;
 import egoist.config.Program;
 import egoist.config.Programs;
 import egoist.config.Source;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Opens policies in Java files and jars without asking for permission. A node uses this, because its operator trusts
  * its configuration.
+ *
+ * @hidden
  */
+@Internal
 public final class JavaPolicies implements Programs {
     private final Map<Named, Program> opened = new ConcurrentHashMap<>();
 

@@ -2,6 +2,7 @@ package egoist.program;
 
 import egoist.config.InvalidProgramException;
 import egoist.config.Program;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,7 +18,10 @@ import java.util.regex.Pattern;
 /**
  * Opens a policy, metric or model from a jar, or from a Java file that is compiled in memory. Its code runs inside
  * this process.
+ *
+ * @hidden
  */
+@Internal
 public final class JavaProgram {
     /** A regular expression for the names of Java files and jars. */
     public static final String NAMES = ".+\\.(?:java|jar)";

@@ -1,10 +1,16 @@
 package egoist.program;
 
+import egoist.protocol.annotation.Internal;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Computes SHA-256 digests. */
+/**
+ * Computes SHA-256 digests.
+ *
+ * @hidden
+ */
+@Internal
 public final class Sha256 {
     private Sha256() {}
 

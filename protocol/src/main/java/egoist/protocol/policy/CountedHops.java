@@ -1,5 +1,6 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
@@ -12,7 +13,10 @@ import java.util.Optional;
  * Wraps a policy so that it accounts for the time each peer takes to validate a message before forwarding it. That
  * time is added to the cost of every link. This overstates each path by one validation, which does not change any
  * choice.
+ *
+ * @hidden
  */
+@Internal
 public final class CountedHops implements WiringPolicy {
     /** The parameter that sets the validation time. */
     public static final Parameter VALIDATION = Parameter.duration(

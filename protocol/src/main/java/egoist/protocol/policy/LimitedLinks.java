@@ -1,5 +1,6 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -15,7 +16,9 @@ import java.util.stream.Stream;
  * @param policy a policy whose links carry traffic in both directions
  * @param mostLinks maximum number of links per peer, or {@link TwoWayLinks#ANY_LINKS}
  * @param inLinks maximum number of in-links per link that a peer opens; 0 for no limit
+ * @hidden
  */
+@Internal
 public record LimitedLinks(WiringPolicy policy, int mostLinks, double inLinks) implements WiringPolicy {
     private static final List<Parameter> PARAMETERS = List.of(
             Parameter.integer(

@@ -1,5 +1,6 @@
 package egoist.protocol.policy;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import java.util.Arrays;
@@ -7,7 +8,10 @@ import java.util.Arrays;
 /**
  * Helpers for policies whose links carry traffic in both directions. A peer can then send over its in-links, and they
  * count towards its number of links.
+ *
+ * @hidden
  */
+@Internal
 public final class TwoWayLinks {
     /** No limit on the number of links. */
     public static final int ANY_LINKS = 0;

@@ -1,11 +1,17 @@
 package egoist.sim.application;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
 import egoist.sim.application.propagation.Propagation;
 import java.util.List;
 
-/** The applications that a scenario can select by name. */
+/**
+ * The applications that a scenario can select by name.
+ *
+ * @hidden
+ */
+@Internal
 public final class Applications {
     private Applications() {}
 

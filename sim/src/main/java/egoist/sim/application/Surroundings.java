@@ -1,5 +1,6 @@
 package egoist.sim.application;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.sim.engine.Carriage;
@@ -23,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  * @param places location of each peer
  * @param carriage transports single messages while the simulation continues; null if the links are fixed
  * @param silent peers that send their own data but relay nothing; not modified
+ * @hidden
  */
+@Internal
 public record Surroundings(
         Overlay overlay,
         LinkCosts delays,

@@ -1,5 +1,6 @@
 package egoist.sim.check;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.sweep.Point;
 import java.math.BigDecimal;
@@ -22,7 +23,10 @@ import java.util.stream.Stream;
  * quantity of the summary, averaged over the seeds. The assertion must hold in every setting (metric, n and k) that
  * satisfies the {@code where} clause. A policy label needs double quotes if it has characters other than letters,
  * digits, {@code -} and {@code _}.
+ *
+ * @hidden
  */
+@Internal
 public final class Assertion {
     private final String text;
     private final Term left;

@@ -1,6 +1,7 @@
 package egoist.sim.checkpoint;
 
 import egoist.program.Sha256;
+import egoist.protocol.annotation.Internal;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -22,7 +23,10 @@ import java.util.Arrays;
 /**
  * A checkpoint on disk: an owner key, the content, and a SHA-256 of both. A new checkpoint is written to a temporary
  * file, synced and then renamed over the old one, so a crash never leaves a partial checkpoint in its place.
+ *
+ * @hidden
  */
+@Internal
 public final class CheckpointFile {
     private static final String MAGIC = "egoist checkpoint 1";
     private static final int DIGEST_BYTES = 32;

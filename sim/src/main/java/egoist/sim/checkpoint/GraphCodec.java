@@ -6,6 +6,7 @@ import com.esotericsoftware.kryo.kryo5.Serializer;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import com.esotericsoftware.kryo.kryo5.objenesis.strategy.StdInstantiatorStrategy;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,7 +17,10 @@ import java.util.List;
  * Serializes an object graph with Kryo, preserving shared references. It writes only the classes listed in a
  * {@link GraphTypes}. <em>External</em> objects, which the reader can rebuild itself, are written as an index and
  * replaced by the reader's own instances.
+ *
+ * @hidden
  */
+@Internal
 public final class GraphCodec {
     private static final int BUFFER = 1 << 16;
 

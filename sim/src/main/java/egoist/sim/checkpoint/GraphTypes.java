@@ -1,5 +1,6 @@
 package egoist.sim.checkpoint;
 
+import egoist.protocol.annotation.Internal;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Modifier;
@@ -20,7 +21,10 @@ import java.util.Set;
  * The classes that an object graph may contain, found by following field types from the root classes. New fields are
  * therefore picked up automatically. A field whose declared type does not determine its class is rejected unless
  * {@link #stand} lists the possible classes.
+ *
+ * @hidden
  */
+@Internal
 public final class GraphTypes {
     private final Map<Class<?>, List<Class<?>>> implementations = new HashMap<>();
     private final Set<Class<?>> outside = new LinkedHashSet<>();

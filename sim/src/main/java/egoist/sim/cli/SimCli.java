@@ -5,6 +5,7 @@ import egoist.cli.ExplainCommand;
 import egoist.cli.ManCommand;
 import egoist.cli.Program;
 import egoist.cli.Version;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.run.Engine;
 import egoist.sim.scenario.ScenarioCodes;
 import java.util.Map;
@@ -91,7 +92,9 @@ public final class SimCli implements Runnable {
      * Creates the command line parser with a given engine.
      *
      * @param engine runs the cells of {@code run}; null for the engine that the options select
+     * @hidden
      */
+    @Internal
     public static CommandLine commandLine(@Nullable Engine engine) {
         IFactory usual = CommandLine.defaultFactory();
         IFactory factory = new IFactory() {

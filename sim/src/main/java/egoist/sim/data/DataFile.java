@@ -1,5 +1,6 @@
 package egoist.sim.data;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.data.internal.HeapLimit;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -23,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * An input file, plain or compressed with gzip and in any common encoding, or a folder of such files. A workbook ({@code .xlsx}) appears
  * as the CSV text of one sheet. Whatever the file holds, reading it ends within fixed limits or with a {@link DataException}.
+ *
+ * @hidden
  */
+@Internal
 public final class DataFile {
     /** The most bytes, after decompression, of a file that is held in memory as a whole. */
     public static final int MAX_BYTES = 256 << 20;

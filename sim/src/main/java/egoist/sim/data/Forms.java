@@ -1,10 +1,16 @@
 package egoist.sim.data;
 
+import egoist.protocol.annotation.Internal;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The entry point for reading measured networks: selects a file's format and applies the settings that all formats share. */
+/**
+ * The entry point for reading measured networks: selects a file's format and applies the settings that all formats share.
+ *
+ * @hidden
+ */
+@Internal
 public final class Forms {
     private static final Form PAIRS = new PairListFormat();
     private static final Form MATRIX = new MatrixFormat();

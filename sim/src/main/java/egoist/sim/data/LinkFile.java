@@ -1,5 +1,6 @@
 package egoist.sim.data;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.data.internal.HeapLimit;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param links grouped by the values of the {@link #SETTING} columns; a graph, or a table without these columns, has
  *     one group
  * @param columns the {@link #SETTING} columns that the table has
+ * @hidden
  */
+@Internal
 public record LinkFile(Path file, Map<List<String>, List<Ends>> links, List<String> columns) {
     /**
      * The columns that identify a link's run, in the order of the keys of {@code links}. A key has an empty string for

@@ -1,5 +1,6 @@
 package egoist.sim.data;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -12,7 +13,9 @@ import java.util.function.UnaryOperator;
  *     unmeasured pairs and on the diagonal
  * @param diagonal for each row, the value from its node to itself, such as the delay within a region; 0 if there is
  *     none
+ * @hidden
  */
+@Internal
 public record Measurements(List<Node> nodes, int[][] values, Understood understood, int[] diagonal) {
     /** The most nodes in one network. Their matrix takes 100 MB. */
     public static final int MAX_NODES = 5_000;

@@ -1,11 +1,17 @@
 package egoist.sim.data;
 
+import egoist.protocol.annotation.Internal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** Finds the rows of a measured network that differ suspiciously from the others. */
+/**
+ * Finds the rows of a measured network that differ suspiciously from the others.
+ *
+ * @hidden
+ */
+@Internal
 public final class OddRows {
     /** By default, scenarios leave out nodes with a larger share of missing pairs. */
     private static final double MAX_MISSING_SHARE = 0.1;

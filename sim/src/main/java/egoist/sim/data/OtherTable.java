@@ -1,10 +1,16 @@
 package egoist.sim.data;
 
+import egoist.protocol.annotation.Internal;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Tables that often accompany a measured network and could be mistaken for one. */
+/**
+ * Tables that often accompany a measured network and could be mistaken for one.
+ *
+ * @hidden
+ */
+@Internal
 public enum OtherTable {
     /** The sessions during which nodes were present. */
     SESSIONS(

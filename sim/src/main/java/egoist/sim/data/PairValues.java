@@ -1,5 +1,6 @@
 package egoist.sim.data;
 
+import egoist.protocol.annotation.Internal;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,7 +11,10 @@ import java.util.Map;
 /**
  * Collects a network pair by pair, in any order and with any number of measurements for each pair. The result has the requested {@link
  * Statistic} of each pair. If no pair was measured in both directions, each value counts for both.
+ *
+ * @hidden
  */
+@Internal
 public final class PairValues {
     private static final int MAX_WARNINGS = 5;
 

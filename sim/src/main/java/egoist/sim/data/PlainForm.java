@@ -2,6 +2,7 @@ package egoist.sim.data;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +14,10 @@ import java.util.List;
 /**
  * Writes a measured network in the plain format: n lines of n comma-separated numbers, which are round trips in ms or
  * bandwidths in Mbit/s, with {@code nan} for unmeasured pairs. Node names go to a file of labels beside it.
+ *
+ * @hidden
  */
+@Internal
 public final class PlainForm {
     private PlainForm() {}
 

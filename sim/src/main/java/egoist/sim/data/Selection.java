@@ -1,5 +1,6 @@
 package egoist.sim.data;
 
+import egoist.protocol.annotation.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -18,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param sheet the sheet of a workbook, by name or by number from 1
  * @param transpose whether senders and receivers are swapped, so that the rows of a matrix are receivers
  * @param shortestPaths whether a graph yields its best paths (true) or only its links (false)
+ * @hidden
  */
+@Internal
 public record Selection(
         @Nullable String format,
         @Nullable String from,

@@ -1,6 +1,13 @@
 package egoist.sim.data;
 
-/** How several measurements of one pair are combined into one value. */
+import egoist.protocol.annotation.Internal;
+
+/**
+ * How several measurements of one pair are combined into one value.
+ *
+ * @hidden
+ */
+@Internal
 public enum Statistic {
     MEDIAN,
     MINIMUM,

@@ -1,5 +1,6 @@
 package egoist.sim.data;
 
+import egoist.protocol.annotation.Internal;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Streams the rows of a text table, such as node labels, loads, sessions or pairs. It detects the separator, the
  * decimal separator and the encoding, and handles quotes, titles and comments.
+ *
+ * @hidden
  */
+@Internal
 public final class Table implements Closeable {
     /** The most cells in a row. */
     private static final int MAX_CELLS = 1_000_000;

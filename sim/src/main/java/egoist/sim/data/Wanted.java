@@ -1,5 +1,6 @@
 package egoist.sim.data;
 
+import egoist.protocol.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param missing a number that means "not measured", such as 0 or 99999; NaN if every number is a measurement
  * @param named whether a first row and column of numbers are node names
  * @param selection the format, columns and rows to read
+ * @hidden
  */
+@Internal
 public record Wanted(
         Quantity quantity,
         @Nullable Unit unit,

@@ -1,5 +1,6 @@
 package egoist.sim.dataset;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.data.Quantity;
 import java.net.URI;
 import java.util.List;
@@ -12,7 +13,9 @@ import java.util.Map;
  * @param credit the authors or the work to cite
  * @param settings reader settings, such as {@code unit} and {@code missing}, that apply where a scenario leaves them at {@code auto}
  * @param files one file, or the snapshots in the order of time
+ * @hidden
  */
+@Internal
 public record DataSet(
         String name,
         Quantity quantity,

@@ -1,6 +1,7 @@
 package egoist.sim.dataset;
 
 import egoist.program.Sha256;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.dataset.DataSet.RemoteFile;
 import java.io.File;
 import java.io.IOException;
@@ -19,7 +20,10 @@ import java.util.Optional;
 /**
  * A catalogue of data sets and the cache of their files, {@code CACHE/NAME/FILE}. A file enters the cache only whole and with the
  * right digest, and is checked again before each use. Several threads and processes may share a cache.
+ *
+ * @hidden
  */
+@Internal
 public final class DataSets {
     private final List<DataSet> catalogue;
     private final Path folder;

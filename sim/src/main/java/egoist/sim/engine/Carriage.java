@@ -1,9 +1,14 @@
 package egoist.sim.engine;
 
+import egoist.protocol.annotation.Internal;
+
 /**
  * The overlay as an application sees it while sending messages over it: the current links, and the delay or loss of
  * each message. The overlay may change between calls. The times passed to successive calls must not decrease.
+ *
+ * @hidden
  */
+@Internal
 public interface Carriage {
     /** Returned in place of a delay if the message is lost. */
     long LOST = Network.LOST;

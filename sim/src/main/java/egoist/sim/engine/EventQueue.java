@@ -1,5 +1,6 @@
 package egoist.sim.engine;
 
+import egoist.protocol.annotation.Internal;
 import java.util.Arrays;
 
 /**
@@ -22,7 +23,10 @@ import java.util.Arrays;
  *
  * <p>A push or pop takes a few nanoseconds regardless of the number of pending events, and allocates nothing once the
  * arrays have grown.
+ *
+ * @hidden
  */
+@Internal
 public final class EventQueue {
     /** Size of a payload, in bits. */
     public static final int PAYLOAD_BITS = 54;

@@ -2,6 +2,7 @@ package egoist.sim.engine;
 
 import egoist.protocol.PeerConfig;
 import egoist.protocol.Timer;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.DelayMetric;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Wiring;
@@ -25,7 +26,10 @@ import java.util.Map;
  * phase, ni(20000) ms. Then, k times, it draws a neighbour ni(n), redrawing itself and duplicates, and that link's
  * latency, 1 + ni(200) ms. The microsecond variant adds 7919 * (k i + j) mod 1000 us to the latency of link j of peer
  * i, and 7907 i mod 1000 us to the peer's phase, so that few events are simultaneous.
+ *
+ * @hidden
  */
+@Internal
 public final class FloodWorkload implements Underlay, LinkCosts {
     /** Number of links per peer in the standard workload. */
     public static final int DEGREE = 5;

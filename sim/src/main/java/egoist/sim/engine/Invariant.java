@@ -1,6 +1,13 @@
 package egoist.sim.engine;
 
-/** A condition that must hold after every event of a simulation. Tests register it with {@link Simulator#check}. */
+import egoist.protocol.annotation.Internal;
+
+/**
+ * A condition that must hold after every event of a simulation. Tests register it with {@link Simulator#check}.
+ *
+ * @hidden
+ */
+@Internal
 @FunctionalInterface
 public interface Invariant {
     /**

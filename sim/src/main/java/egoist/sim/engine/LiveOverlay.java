@@ -1,8 +1,14 @@
 package egoist.sim.engine;
 
 import egoist.protocol.Peer;
+import egoist.protocol.annotation.Internal;
 
-/** Exposes a running simulation's overlay to an application. Each query first advances the simulation to its time. */
+/**
+ * Exposes a running simulation's overlay to an application. Each query first advances the simulation to its time.
+ *
+ * @hidden
+ */
+@Internal
 public final class LiveOverlay implements Carriage {
     private final Simulator simulator;
 

@@ -1,6 +1,7 @@
 package egoist.sim.engine;
 
 import egoist.protocol.PeerConfig;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.network.LinkCosts;
 import egoist.sim.network.TrueCosts;
 import egoist.sim.network.World;
@@ -11,7 +12,9 @@ import egoist.sim.random.SeedStreams;
  *
  * @param truth the true cost of each possible link; visible to observers but never to peers
  * @param oddConfig for peers with an odd id: {@code config}, or the same with another degree
+ * @hidden
  */
+@Internal
 public record Setting(
         PeerConfig config,
         int peers,

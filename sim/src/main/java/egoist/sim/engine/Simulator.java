@@ -5,6 +5,7 @@ import egoist.protocol.Peer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.Timer;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Message;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
@@ -26,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Events are message arrivals, timers, completed rewiring decisions, joins and departures. Each join starts a new
  * <em>incarnation</em> of a peer, with fresh state. Timers and decisions reach only the incarnation that requested
  * them. Messages reach the incarnation that is online when they arrive, as in a real network.
+ *
+ * @hidden
  */
+@Internal
 public final class Simulator implements AutoCloseable {
     /** Maximum number of peers. Events store ids in 16 bits, and one id is reserved for the roster. */
     public static final int MAX_PEERS = 65_535;

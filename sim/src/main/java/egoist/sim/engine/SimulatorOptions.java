@@ -1,5 +1,6 @@
 package egoist.sim.engine;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.churn.ChurnEvent;
 import egoist.sim.fault.Fault;
 import egoist.sim.misbehaviour.Claims;
@@ -17,7 +18,9 @@ import java.util.List;
  * @param faults the faults to inject; their effects combine
  * @param claims what misbehaving peers announce
  * @param quick whether to use the fast path, which skips events that have no effect; does not affect results
+ * @hidden
  */
+@Internal
 public record SimulatorOptions(
         long joinOverMicros,
         long decisionMicros,

@@ -4,6 +4,7 @@ import egoist.program.CheckedPolicy;
 import egoist.protocol.Environment;
 import egoist.protocol.Peer;
 import egoist.protocol.PeerConfig;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.overlay.AnnouncementArray;
 import egoist.protocol.overlay.AnnouncementStore;
@@ -30,7 +31,9 @@ import java.util.random.RandomGenerator;
  * from the {@link Setting} are not saved.
  *
  * @param <T> type of the observations; a final class that {@link GraphTypes} can traverse
+ * @hidden
  */
+@Internal
 public final class Snapshot<T> {
     private final Class<T> seenType;
     private final Setting setting;

@@ -1,10 +1,15 @@
 package egoist.sim.engine;
 
+import egoist.protocol.annotation.Internal;
+
 /**
  * A 64-bit fingerprint of a run, computed from the time, type and peers of each event in order. A simulation adds
  * every input of a peer except pings, pongs and announcements that are not new to the peer. Equal hashes indicate
  * equal runs. Observers, the number of threads and the fast path do not affect the hash.
+ *
+ * @hidden
  */
+@Internal
 public final class TraceHash {
     private static final long TIME_FACTOR = 0x9E3779B97F4A7C15L;
     private static final long FACTOR = 0xD1342543DE82EF95L;

@@ -1,8 +1,14 @@
 package egoist.sim.engine;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Message;
 
-/** Counts the bits and messages sent, by message kind, separately for originated and forwarded messages. */
+/**
+ * Counts the bits and messages sent, by message kind, separately for originated and forwarded messages.
+ *
+ * @hidden
+ */
+@Internal
 public final class Traffic {
     private static final int KINDS = Message.Kind.values().length;
 

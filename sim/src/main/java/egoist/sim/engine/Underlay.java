@@ -1,13 +1,17 @@
 package egoist.sim.engine;
 
 import egoist.protocol.Timer;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.sim.network.World;
 
 /**
  * The engine's model of the physical network and of the hosts that peers run on. Every method must be a pure function
  * of its arguments, so that its result does not depend on the order of events.
+ *
+ * @hidden
  */
+@Internal
 public interface Underlay {
     /**
      * Returns the delay of a message sent at {@code atMicros}, or {@link PathAlgebra#NO_LINK} if it cannot be

@@ -1,5 +1,6 @@
 package egoist.sim.experiment;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.sweep.Point;
 import java.io.Serializable;
 import java.util.LinkedHashMap;
@@ -16,7 +17,9 @@ import java.util.Map;
  * @param policy the index of the policy in the scenario's list
  * @param label the policy's label in tables and files
  * @param seed the number of the replication, from 0; cells with equal point, peers and seed share one world
+ * @hidden
  */
+@Internal
 public record Cell(int index, Point point, int peers, String metric, int degree, int policy, String label, int seed)
         implements Serializable {
     /** Creates a cell of an experiment without axes. */

@@ -1,9 +1,15 @@
 package egoist.sim.experiment;
 
+import egoist.protocol.annotation.Internal;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one cell. {@link Experiment} is the main implementation. */
+/**
+ * Runs one cell. {@link Experiment} is the main implementation.
+ *
+ * @hidden
+ */
+@Internal
 @FunctionalInterface
 public interface CellRun {
     /**

@@ -1,5 +1,6 @@
 package egoist.sim.experiment;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.checkpoint.CheckpointFile;
 import egoist.sim.engine.Simulator;
 import egoist.sim.game.GameWatch;
@@ -9,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Receives the progress of running cells and decides when simulations are checkpointed. It is called on the cells'
  * threads and must not affect results.
+ *
+ * @hidden
  */
+@Internal
 public interface CellWatch {
     /** A watch that ignores progress and keeps no checkpoints. */
     CellWatch NONE = new CellWatch() {};

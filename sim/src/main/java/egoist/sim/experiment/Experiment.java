@@ -1,6 +1,7 @@
 package egoist.sim.experiment;
 
 import egoist.protocol.PeerConfig;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
@@ -32,7 +33,12 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the cells of a grid, each as a wiring game or as a message-level simulation, in the world of its seed. */
+/**
+ * Runs the cells of a grid, each as a wiring game or as a message-level simulation, in the world of its seed.
+ *
+ * @hidden
+ */
+@Internal
 public final class Experiment implements CellRun {
     /** A full mesh logs its rewirings only if its degree is below this. */
     private static final int SMALL_MESH = 10;

@@ -1,5 +1,6 @@
 package egoist.sim.experiment;
 
+import egoist.protocol.annotation.Internal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs cells on a thread pool and delivers their results in cell order, so that output does not depend on the number
  * of threads. A cell whose policy ignores k is run once, and its result is used for every k.
+ *
+ * @hidden
  */
+@Internal
 public final class ExperimentRunner {
     private final int threads;
     private final AtomicBoolean stopped = new AtomicBoolean();

@@ -1,5 +1,6 @@
 package egoist.sim.experiment;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.scenario.Scenario;
@@ -17,7 +18,9 @@ import java.util.Map;
  * Enumerates the cells of a sweep from the scenario at each point and the condition that selects among them.
  *
  * @param scenarios the scenario at each point, in the order of the axes
+ * @hidden
  */
+@Internal
 public record Grid(Map<Point, Scenario> scenarios, Condition where) {
     public Grid {
         scenarios = Collections.unmodifiableMap(new LinkedHashMap<>(scenarios));

@@ -1,5 +1,7 @@
 package egoist.sim.experiment;
 
+import egoist.protocol.annotation.Internal;
+
 /**
  * The traffic of one type of protocol message after the warm-up.
  *
@@ -9,5 +11,7 @@ package egoist.sim.experiment;
  * @param messages the number of messages sent by all peers
  * @param lost how many of them never arrived
  * @param repeated how many of them arrived twice
+ * @hidden
  */
+@Internal
 public record KindTraffic(String kind, double originated, double forwarded, long messages, long lost, long repeated) {}

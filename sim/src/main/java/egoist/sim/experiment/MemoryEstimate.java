@@ -1,5 +1,6 @@
 package egoist.sim.experiment;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
 import egoist.sim.measure.CostTable;
 import egoist.sim.network.TrueCosts;
@@ -22,7 +23,9 @@ import java.util.Set;
  *
  * @param bytes the estimated peak
  * @param biggest a description of the largest part
+ * @hidden
  */
+@Internal
 public record MemoryEstimate(long bytes, String biggest) {
     private static final double BYTES_PER_PAIR = 8;
     private static final double BYTES_PER_PEER = 5_000;

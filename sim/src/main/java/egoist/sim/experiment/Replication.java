@@ -1,5 +1,6 @@
 package egoist.sim.experiment;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
@@ -21,7 +22,9 @@ import java.util.Map;
  * @param traffic the protocol traffic by message type; empty in a game
  * @param measures additional measurements
  * @param mostRelays the maximum number of intermediate peers on the policy's routes
+ * @hidden
  */
+@Internal
 public record Replication(
         Cell cell,
         Map<ResultColumn, Double> figures,

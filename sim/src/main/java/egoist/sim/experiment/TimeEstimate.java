@@ -1,5 +1,6 @@
 package egoist.sim.experiment;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.game.GameProgress;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.sweep.Point;
@@ -13,7 +14,9 @@ import java.util.Map;
  *
  * @param seconds the total time on one core
  * @param known the number of finished cells that the estimate is based on; 0 for the model alone
+ * @hidden
  */
+@Internal
 public record TimeEstimate(double seconds, int known) {
     /** The fixed overhead of a cell: creating its world and writing its rows. */
     private static final double MIN_SECONDS = 0.005;

@@ -1,5 +1,6 @@
 package egoist.sim.fault;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -7,7 +8,12 @@ import egoist.protocol.parameter.Registry;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The registry of faults that a scenario can use. */
+/**
+ * The registry of faults that a scenario can use.
+ *
+ * @hidden
+ */
+@Internal
 public final class FaultModels {
     private static final String LATEST = "10000d";
 

@@ -1,5 +1,6 @@
 package egoist.sim.fault;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.random.SplitMix64;
 import java.util.BitSet;
 import java.util.regex.Matcher;
@@ -9,7 +10,10 @@ import java.util.regex.Pattern;
  * A set of peers parsed from text: {@code all}, ids and ranges like {@code 3,7,20-29}, or a percentage like
  * {@code 10%}. A percentage selects a fixed pseudo-random subset, and a smaller percentage selects a subset of a
  * larger one. A suffix, as in {@code 10%/2}, selects an independent subset.
+ *
+ * @hidden
  */
+@Internal
 public final class PeerSet {
     private static final Pattern SHARE = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,6})?)%(?:/(\\d{1,9}))?");
     private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");

@@ -1,11 +1,15 @@
 package egoist.sim.fault;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.random.SplitMix64;
 
 /**
  * A message in transit, as faults see it: they can drop, delay or duplicate it. One instance is reused for all
  * messages.
+ *
+ * @hidden
  */
+@Internal
 public final class Transit {
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 

@@ -1,5 +1,6 @@
 package egoist.sim.game;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.WiringPolicies;
@@ -25,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  *     delay only
  * @param newcomers the number of peers that each join the final overlay separately, with every policy; see
  *     {@link NewcomerStudy}
+ * @hidden
  */
+@Internal
 public record GameConfig(
         int epochs,
         long epochMicros,

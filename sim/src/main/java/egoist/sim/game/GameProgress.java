@@ -1,5 +1,7 @@
 package egoist.sim.game;
 
+import egoist.protocol.annotation.Internal;
+
 /**
  * The progress of a game.
  *
@@ -10,7 +12,9 @@ package egoist.sim.game;
  * @param players the number of turns per epoch
  * @param before the number of games of the same cell that are already finished
  * @param games the total number of games of the cell
+ * @hidden
  */
+@Internal
 public record GameProgress(int epochs, int planned, boolean mayRest, int turns, int players, int before, int games) {
     /** The number of epochs within which most games converge. */
     public static final int EPOCHS_TO_REST = 10;

@@ -1,5 +1,6 @@
 package egoist.sim.game;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import java.util.List;
@@ -13,7 +14,9 @@ import java.util.List;
  * @param overlay the final links with their true costs
  * @param traceHash a hash of every wiring installed, in order
  * @param cycleEpochs the period of a game that cycles for ever; 0 if it converged or no cycle is known
+ * @hidden
  */
+@Internal
 public record GameResult(
         List<EpochSample> samples,
         boolean converged,

@@ -1,5 +1,6 @@
 package egoist.sim.game;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
@@ -21,7 +22,10 @@ import java.util.stream.IntStream;
  * Measures what a newcomer pays when it joins, with one policy, an overlay wired by another, relative to what best
  * response would cost it (EGOIST, ToN 2011, section V.D). Each newcomer joins separately, has no in-links, and links
  * to k members. Its cost is the mean cost, or width, of its paths to all members.
+ *
+ * @hidden
  */
+@Internal
 public final class NewcomerStudy {
     private static final double[] QUARTILES = {0.25, 0.5, 0.75};
     private static final String[] NAMES = {"newcomer-cost-ratio-p25", "newcomer-cost-ratio", "newcomer-cost-ratio-p75"};

@@ -1,5 +1,6 @@
 package egoist.sim.game;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PrimitiveDijkstra;
@@ -9,7 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Records every change of wiring and its effect on the peer's cost. Each change takes two shortest-path searches. */
+/**
+ * Records every change of wiring and its effect on the peer's cost. Each change takes two shortest-path searches.
+ *
+ * @hidden
+ */
+@Internal
 public final class RewiringLog {
     private final PathAlgebra algebra;
     private final int @Nullable [] @Nullable [] weights;

@@ -1,5 +1,6 @@
 package egoist.sim.game;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.PathSums;
@@ -35,7 +36,10 @@ import org.jspecify.annotations.Nullable;
  * another policy's links; policies that need the donated ring start from random links. They get the ring as in section
  * 3.2 of the CoNEXT 2008 paper: whenever the chosen wirings are not strongly connected, every peer donates a link to a
  * ring ordered by id.
+ *
+ * @hidden
  */
+@Internal
 public final class WiringGame {
     private final GameConfig config;
     private final WiringPolicy policy;

@@ -1,10 +1,16 @@
 package egoist.sim.measure;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 import java.util.List;
 
-/** Measures the relative error of the delays that network coordinates predict, over all pairs. */
+/**
+ * Measures the relative error of the delays that network coordinates predict, over all pairs.
+ *
+ * @hidden
+ */
+@Internal
 public final class CoordinateError {
     private static final double[] LEVELS = {0.1, 0.5, 0.9};
 

@@ -1,5 +1,6 @@
 package egoist.sim.measure;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.sim.network.LinkCosts;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -7,7 +8,10 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 /**
  * Link costs by row, cached if they are constant and there are at most {@value #REMEMBERED_PEERS} peers. All policies,
  * degrees and threads that use a world share its table.
+ *
+ * @hidden
  */
+@Internal
 public final class CostTable {
     /**
      * The maximum number of peers for caching. Above it, the memory (4 bytes per pair) is not worth the time saved.

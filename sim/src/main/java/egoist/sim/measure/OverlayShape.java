@@ -1,5 +1,6 @@
 package egoist.sim.measure;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.ShortestPaths;
@@ -20,7 +21,9 @@ import java.util.Arrays;
  * @param pathLongest the worst path cost of all; NaN if there is no path
  * @param stretchMean the mean stretch; NaN if no pair has one
  * @param stretch95 the 95th percentile of the stretch; NaN if no pair has one
+ * @hidden
  */
+@Internal
 public record OverlayShape(
         long directedLinks,
         double inDegreeDeviation,

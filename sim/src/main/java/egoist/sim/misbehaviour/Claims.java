@@ -1,6 +1,7 @@
 package egoist.sim.misbehaviour;
 
 import egoist.protocol.PeerConfig;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Coordinate;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.sim.random.SeedStreams;
@@ -9,7 +10,10 @@ import java.util.BitSet;
 /**
  * Applies a {@link Misbehaviour} to one replication: which peers misbehave, what they announce, and how others audit
  * it.
+ *
+ * @hidden
  */
+@Internal
 public final class Claims {
     /** The claims if all peers announce true costs and relay traffic. */
     public static final Claims HONEST = new Claims(Misbehaviour.NONE, new BitSet(), new SeedStreams(0));

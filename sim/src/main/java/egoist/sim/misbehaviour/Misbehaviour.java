@@ -1,6 +1,7 @@
 package egoist.sim.misbehaviour;
 
 import egoist.protocol.PeerConfig;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -22,7 +23,9 @@ import java.util.stream.IntStream;
  * @param relays whether they forward other peers' data
  * @param audit how peers check announced costs
  * @param tolerance factor by which an announced cost may be too high or too low and still pass the audit
+ * @hidden
  */
+@Internal
 public record Misbehaviour(
         double share,
         double costFactor,

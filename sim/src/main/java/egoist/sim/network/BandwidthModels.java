@@ -1,5 +1,6 @@
 package egoist.sim.network;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
@@ -19,7 +20,12 @@ public final class BandwidthModels {
         return registry(DataSets.ofUser());
     }
 
-    /** Returns a new registry in which the key {@code data} selects from the given data sets. */
+    /**
+     * Returns a new registry in which the key {@code data} selects from the given data sets.
+     *
+     * @hidden
+     */
+    @Internal
     public static Registry<BandwidthModel> registry(DataSets sets) {
         MatrixFiles files = new MatrixFiles(sets, Quantity.BANDWIDTH);
         return new Registry<BandwidthModel>("bandwidth model")

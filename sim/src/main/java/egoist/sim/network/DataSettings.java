@@ -1,5 +1,6 @@
 package egoist.sim.network;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.sim.data.Form;
@@ -22,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings that all models with measured data share: the file, the meaning of its numbers, and the placeholder for
  * missing values.
+ *
+ * @hidden
  */
+@Internal
 public final class DataSettings {
     private static final String AUTO = "auto";
     private static final int MAX_POSITION = 99_999;

@@ -1,5 +1,6 @@
 package egoist.sim.network;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Registry;
 import egoist.sim.data.Quantity;
 import egoist.sim.dataset.DataSets;
@@ -23,7 +24,12 @@ public final class LatencyModels {
         return registry(DataSets.ofUser());
     }
 
-    /** Returns a new registry in which the key {@code data} selects from the given data sets. */
+    /**
+     * Returns a new registry in which the key {@code data} selects from the given data sets.
+     *
+     * @hidden
+     */
+    @Internal
     public static Registry<LatencyModel> registry(DataSets sets) {
         MatrixFiles files = new MatrixFiles(sets, Quantity.LATENCY);
         return new Registry<LatencyModel>("latency model")

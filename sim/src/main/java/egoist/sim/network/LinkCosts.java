@@ -1,5 +1,6 @@
 package egoist.sim.network;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 
 /**
@@ -8,7 +9,10 @@ import egoist.protocol.metric.PathAlgebra;
  * <p>Delay is in one-way microseconds. Under load, a link costs its sender's load in thousandths (EGOIST, CoNEXT 2008,
  * section 4.1). Bandwidth is the available kbit/s. Under every metric, a peer cannot link to itself or to a peer
  * without a measured delay.
+ *
+ * @hidden
  */
+@Internal
 public interface LinkCosts {
     int peers();
 

@@ -1,5 +1,6 @@
 package egoist.sim.network;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.data.FileSummary;
 import egoist.sim.random.SeedStreams;
 import java.util.List;
@@ -10,7 +11,9 @@ import java.util.stream.Stream;
  * once per scenario, when its files are read; all replications and threads share it.
  *
  * @param lossProbability the probability that a message is lost, 0 to 1
+ * @hidden
  */
+@Internal
 public record Network(
         LatencyModel latency, JitterModel jitter, LoadModel load, BandwidthModel bandwidth, double lossProbability) {
 

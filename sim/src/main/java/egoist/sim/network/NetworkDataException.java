@@ -1,11 +1,15 @@
 package egoist.sim.network;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.data.DataException;
 
 /**
  * Signals an unusable file of network data. The message is meant for the user: it names the file, the line and column
  * if known, what was found and what is allowed.
+ *
+ * @hidden
  */
+@Internal
 public final class NetworkDataException extends IllegalArgumentException {
     public NetworkDataException(String message) {
         super(message);

@@ -1,5 +1,6 @@
 package egoist.sim.network;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.sim.network.BandwidthModel.Bandwidths;
 import egoist.sim.network.JitterModel.Jitter;
@@ -10,7 +11,10 @@ import java.util.List;
 /**
  * The physical network of one replication, shared by all its policies and degrees. Every value is a pure function of
  * the seed, the peers and the virtual time. Thread-safe.
+ *
+ * @hidden
  */
+@Internal
 public final class World {
     private final Placement placement;
     private final Jitter jitter;

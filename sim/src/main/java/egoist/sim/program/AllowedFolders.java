@@ -1,5 +1,6 @@
 package egoist.sim.program;
 
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The folders from which the user allows scenarios to start programs. They are stored one per line in the user's
  * configuration.
+ *
+ * @hidden
  */
+@Internal
 public final class AllowedFolders {
     private final Path file;
 

@@ -8,6 +8,7 @@ import egoist.config.Source;
 import egoist.program.CheckedPolicy;
 import egoist.program.JavaProgram;
 import egoist.program.Sha256;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.parameter.Durations;
@@ -30,7 +31,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Opens the user's programs that a scenario names, if they may be started. A program may be started if the user named
  * it on the command line, or if both the program and the scenario are in folders that the user has allowed.
+ *
+ * @hidden
  */
+@Internal
 public final class OwnPrograms {
     /** Selects which programs may be started. */
     private enum Rule {

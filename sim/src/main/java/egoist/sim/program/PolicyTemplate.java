@@ -1,5 +1,6 @@
 package egoist.sim.program;
 
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,7 +9,12 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import javax.lang.model.SourceVersion;
 
-/** Provides a complete example policy, in Python or Java, for users to edit. */
+/**
+ * Provides a complete example policy, in Python or Java, for users to edit.
+ *
+ * @hidden
+ */
+@Internal
 public final class PolicyTemplate {
     private PolicyTemplate() {}
 

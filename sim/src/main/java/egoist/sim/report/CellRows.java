@@ -1,5 +1,6 @@
 package egoist.sim.report;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.overlay.Wiring;
 import egoist.sim.experiment.KindTraffic;
 import egoist.sim.experiment.Replication;
@@ -16,7 +17,9 @@ import java.util.Map;
  * the cell are omitted, so cells with identical results can share the rows.
  *
  * @param rows the rows by file name, with their fields in column order
+ * @hidden
  */
+@Internal
 public record CellRows(Map<String, List<List<String>>> rows) {
     static final String RUNS = "runs.csv";
     static final String WIRINGS = "wirings.csv";

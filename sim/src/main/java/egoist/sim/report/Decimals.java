@@ -1,5 +1,6 @@
 package egoist.sim.report;
 
+import egoist.protocol.annotation.Internal;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.function.ToDoubleFunction;
@@ -7,7 +8,10 @@ import java.util.function.ToDoubleFunction;
 /**
  * Chooses one number of decimals for a table column, so that its values align and show no more precision than they
  * have.
+ *
+ * @hidden
  */
+@Internal
 public final class Decimals {
     private static final int MAX_DECIMALS = 9;
 

@@ -1,5 +1,6 @@
 package egoist.sim.report;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.check.Assertion;
 import egoist.sim.check.Assertion.Finding;
 import egoist.sim.check.Assertion.Setting;
@@ -7,7 +8,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Checks a scenario's assertions against the summary of its run. */
+/**
+ * Checks a scenario's assertions against the summary of its run.
+ *
+ * @hidden
+ */
+@Internal
 public final class Findings {
     private Findings() {}
 

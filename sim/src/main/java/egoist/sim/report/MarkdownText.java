@@ -1,12 +1,16 @@
 package egoist.sim.report;
 
+import egoist.protocol.annotation.Internal;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /**
  * Writes Markdown tables. Backslashes, vertical bars and {@code <} are escaped, so that users' text cannot end a cell
  * or insert HTML.
+ *
+ * @hidden
  */
+@Internal
 public final class MarkdownText {
     private MarkdownText() {}
 

@@ -1,5 +1,6 @@
 package egoist.sim.report;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Replication;
 import egoist.sim.measure.Measured;
@@ -13,7 +14,10 @@ import java.util.Map;
 /**
  * Summarizes the measurements other than costs. Each combination of policy, setting and measure gets its mean over the
  * seeds, with a confidence interval, and its ratio to the reference policy, paired by seed.
+ *
+ * @hidden
  */
+@Internal
 public final class MeasureSummary {
     private MeasureSummary() {}
 

@@ -3,6 +3,7 @@ package egoist.sim.report;
 import com.github.freva.asciitable.AsciiTable;
 import com.github.freva.asciitable.Column;
 import com.github.freva.asciitable.HorizontalAlign;
+import egoist.protocol.annotation.Internal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,10 @@ import java.util.Map;
 /**
  * Formats the measurements other than costs as a terminal table. Measures with many values, such as distributions,
  * appear only in the CSV files.
+ *
+ * @hidden
  */
+@Internal
 public final class MeasureTable {
     private static final int COLUMNS = 8;
     private static final int DIGITS = 4;

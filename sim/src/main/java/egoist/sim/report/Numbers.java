@@ -1,5 +1,6 @@
 package egoist.sim.report;
 
+import egoist.protocol.annotation.Internal;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -7,7 +8,10 @@ import java.math.RoundingMode;
 /**
  * Formats numbers by rounding their exact binary value. {@link Double#toString} is avoided because its digits differ
  * between JDK 17 and later versions, and results must be identical on all of them.
+ *
+ * @hidden
  */
+@Internal
 public final class Numbers {
     private static final MathContext NINE_DIGITS = new MathContext(9, RoundingMode.HALF_EVEN);
 

@@ -2,6 +2,7 @@ package egoist.sim.report;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.data.SpreadsheetText;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Replication;
@@ -41,7 +42,10 @@ import java.util.function.ToDoubleFunction;
  *
  * <p>The swept settings are the last columns of every file. Costs are in ms (delay), load units (load) or Mbit/s
  * (bandwidth). A value that does not apply is empty.
+ *
+ * @hidden
  */
+@Internal
 public final class ResultFiles implements AutoCloseable {
     /** Number of peers of the largest full mesh whose links are written to {@code wirings.csv}. */
     static final int MESH_PEERS = 100;

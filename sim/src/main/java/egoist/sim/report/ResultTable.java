@@ -2,6 +2,7 @@ package egoist.sim.report;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.result.ResultColumn;
 import java.io.IOException;
@@ -16,7 +17,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Formats the summary of a run for standard output. */
+/**
+ * Formats the summary of a run for standard output.
+ *
+ * @hidden
+ */
+@Internal
 public final class ResultTable {
     private ResultTable() {}
 

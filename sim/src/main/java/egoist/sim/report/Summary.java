@@ -1,5 +1,6 @@
 package egoist.sim.report;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Replication;
 import egoist.sim.result.ResultColumn;
@@ -78,7 +79,12 @@ public final class Summary {
                 : List.copyOf(rows.get(0).figures.keySet());
     }
 
-    /** Returns those of the given quantities that a summary lists in addition to the cost. */
+    /**
+     * Returns those of the given quantities that a summary lists in addition to the cost.
+     *
+     * @hidden
+     */
+    @Internal
     public static List<ResultColumn> beside(Collection<ResultColumn> figures) {
         return figures.stream()
                 .filter(figure -> figure.overSeeds() != OverSeeds.INTERVAL && figure.overSeeds() != OverSeeds.NOTHING)
@@ -95,7 +101,9 @@ public final class Summary {
      * Summarizes the replications. Rows are in order of first appearance.
      *
      * @param reference label of the policy that ratios refer to; it need not have been run
+     * @hidden
      */
+    @Internal
     public static List<Row> of(Collection<Replication> replications, String reference) {
         Map<Key, List<Replication>> groups = new LinkedHashMap<>();
         Map<Key, Map<Integer, Double>> referenceCosts = new LinkedHashMap<>();

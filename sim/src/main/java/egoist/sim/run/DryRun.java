@@ -1,6 +1,7 @@
 package egoist.sim.run;
 
 import egoist.cli.UserError;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.MemoryEstimate;
@@ -15,7 +16,12 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Reports or checks the work and the memory of a run before it starts. Writes nothing. */
+/**
+ * Reports or checks the work and the memory of a run before it starts. Writes nothing.
+ *
+ * @hidden
+ */
+@Internal
 public record DryRun(
         List<Cell> cells, List<Cell> left, MemoryEstimate memory, TimeEstimate time, Engine engine, long heapBytes) {
     /**

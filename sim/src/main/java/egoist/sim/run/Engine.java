@@ -1,5 +1,6 @@
 package egoist.sim.run;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellWatch;
 import egoist.sim.experiment.ExperimentRunner;
@@ -9,7 +10,12 @@ import egoist.sim.store.CellKeys;
 import egoist.sim.store.CellStore;
 import java.util.List;
 
-/** Runs cells, on threads of this process or on a cluster. All engines give byte-identical results. */
+/**
+ * Runs cells, on threads of this process or on a cluster. All engines give byte-identical results.
+ *
+ * @hidden
+ */
+@Internal
 public interface Engine {
     /**
      * The cells to run and the store for their results.

@@ -2,6 +2,7 @@ package egoist.sim.run;
 
 import egoist.cli.UserError;
 import egoist.cli.Version;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.data.FileSummary;
 import egoist.sim.data.Understood;
 import egoist.sim.program.KeptProgram;
@@ -32,7 +33,10 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Reads and writes {@code manifest.json}, which records the status of a run and everything needed to repeat it. Paths
  * are stored as {@link ManifestPaths} defines, so that the folder can be moved.
+ *
+ * @hidden
  */
+@Internal
 public final class Manifest {
     public static final String FILE = "manifest.json";
 

@@ -1,6 +1,7 @@
 package egoist.sim.run;
 
 import egoist.config.InvalidProgramException;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
@@ -18,7 +19,10 @@ import java.util.stream.IntStream;
 
 /**
  * Tests a user's policy on random problems: checks that its answers are legal and repeatable, and measures its speed.
+ *
+ * @hidden
  */
+@Internal
 public final class PolicyTrial {
     /** The number of random problems that {@link #decide} poses. */
     public static final int PROBLEMS = 200;

@@ -1,5 +1,6 @@
 package egoist.sim.run;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.ManifestPaths;
@@ -14,7 +15,12 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** Copies the user's programs into the result folder, so that a run can be repeated after the originals are edited. */
+/**
+ * Copies the user's programs into the result folder, so that a run can be repeated after the originals are edited.
+ *
+ * @hidden
+ */
+@Internal
 public final class ProgramCopies {
     /** The name of the subfolder that contains the copies. */
     public static final String FOLDER = "programs";

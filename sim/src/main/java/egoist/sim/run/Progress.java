@@ -1,5 +1,6 @@
 package egoist.sim.run;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.engine.Simulator;
 import egoist.sim.experiment.Cell;
 import egoist.sim.game.GameProgress;
@@ -17,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * Shows the progress of a run on standard error: a bar with the remaining time on a terminal, otherwise a line every
  * ten seconds, and nothing in quiet mode. Includes the speed of running simulations and the epoch and turn of running
  * games. Thread-safe.
+ *
+ * @hidden
  */
+@Internal
 public final class Progress implements AutoCloseable {
     private static final double LINE_SECONDS = 10;
     private static final double BAR_SECONDS = 0.5;

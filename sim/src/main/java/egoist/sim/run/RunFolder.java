@@ -1,6 +1,7 @@
 package egoist.sim.run;
 
 import egoist.cli.UserError;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.ExperimentRunner;
 import egoist.sim.experiment.Replication;
@@ -34,7 +35,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The result folder of one run. It is opened before the first cell and always contains every cell finished so far. */
+/**
+ * The result folder of one run. It is opened before the first cell and always contains every cell finished so far.
+ *
+ * @hidden
+ */
+@Internal
 public final class RunFolder implements AutoCloseable {
     /** The maximum number of checkpoint files that a message lists. */
     private static final int MAX_LISTED = 3;

@@ -2,6 +2,7 @@ package egoist.sim.run;
 
 import egoist.cli.UserError;
 import egoist.config.Checked;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.program.OwnPrograms;
@@ -27,7 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param untilCi the target half width of the 95 % confidence interval of every mean cost, as a share of the mean; 0
  *     to run the scenario's number of seeds
  * @param mostSeeds the maximum number of seeds for {@code untilCi}
+ * @hidden
  */
+@Internal
 public record RunSpec(
         Path file,
         String text,

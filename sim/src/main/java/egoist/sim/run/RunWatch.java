@@ -1,5 +1,6 @@
 package egoist.sim.run;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Durations;
 import egoist.sim.checkpoint.CheckpointFile;
 import egoist.sim.engine.Simulator;
@@ -15,7 +16,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the progress of running cells, and schedules their checkpoints, which are stored under the cell's key. */
+/**
+ * Reports the progress of running cells, and schedules their checkpoints, which are stored under the cell's key.
+ *
+ * @hidden
+ */
+@Internal
 public final class RunWatch implements CellWatch {
     /**
      * The interval between progress reports of a game. A game may play 100,000 turns per second, too many to report

@@ -1,5 +1,6 @@
 package egoist.sim.run;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Grid;
 import egoist.sim.report.Interval;
 import egoist.sim.report.Summary;
@@ -15,7 +16,9 @@ import java.util.Map;
  *
  * @param target the half width of the 95 % interval as a share of the mean
  * @param most the maximum number of seeds
+ * @hidden
  */
+@Internal
 public record SeedsUntil(double target, int most) {
     /**
      * With fewer seeds an interval is too often narrow by chance: it covers the mean in 91 to 92 % of runs, not 95 %.

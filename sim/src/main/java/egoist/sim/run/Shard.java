@@ -1,6 +1,7 @@
 package egoist.sim.run;
 
 import egoist.cli.UserError;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -11,7 +12,9 @@ import java.util.regex.Pattern;
  * {@code index}-th.
  *
  * @param index from 1 to {@code count}
+ * @hidden
  */
+@Internal
 public record Shard(int index, int count) {
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,6})/([0-9]{1,6})");
 

@@ -2,6 +2,7 @@ package egoist.sim.run;
 
 import egoist.cli.UserError;
 import egoist.config.Nearest;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,9 @@ import java.util.stream.Stream;
  * The scenarios that come with Egoist.
  *
  * @param home the checkout or installation directory, which contains the folder {@code scenarios}
+ * @hidden
  */
+@Internal
 public record ShippedScenarios(Path home) {
     private static final String SUFFIX = ".yaml";
 

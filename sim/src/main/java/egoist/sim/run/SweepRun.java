@@ -1,5 +1,6 @@
 package egoist.sim.run;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellWatch;
 import egoist.sim.experiment.Grid;
@@ -13,7 +14,10 @@ import java.util.Map;
 /**
  * Runs a sweep into a result folder. There is one round of cells, or with {@code --until-ci} as many rounds as the
  * confidence intervals need.
+ *
+ * @hidden
  */
+@Internal
 public final class SweepRun {
     private final RunSpec spec;
     private final Grid grid;

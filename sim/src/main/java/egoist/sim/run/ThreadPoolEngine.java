@@ -1,5 +1,6 @@
 package egoist.sim.run;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.CellRun;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.ExperimentRunner;
@@ -8,7 +9,12 @@ import egoist.sim.store.StoredRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** The default engine, which runs cells on threads of this process. */
+/**
+ * The default engine, which runs cells on threads of this process.
+ *
+ * @hidden
+ */
+@Internal
 public final class ThreadPoolEngine implements Engine {
     private final int threads;
     private volatile ExperimentRunner runner;

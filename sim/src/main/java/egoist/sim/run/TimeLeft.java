@@ -1,5 +1,6 @@
 package egoist.sim.run;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.TimeEstimate;
@@ -13,7 +14,10 @@ import java.util.Set;
 /**
  * Estimates the remaining time of a run. Running cells are extrapolated from their progress, and waiting cells from
  * similar cells that are running or finished. Times are in seconds since the start of the run. Thread-safe.
+ *
+ * @hidden
  */
+@Internal
 public final class TimeLeft {
     /** The share of its work that a cell must have done before its progress is extrapolated. */
     private static final double MIN_PROGRESS = 0.002;

@@ -1,12 +1,18 @@
 package egoist.sim.run;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.engine.Simulator;
 import egoist.sim.game.GameProgress;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Tracks the progress and the combined speed of the running simulations and games. */
+/**
+ * Tracks the progress and the combined speed of the running simulations and games.
+ *
+ * @hidden
+ */
+@Internal
 public final class Underway {
     private static final double MICROS_PER_SECOND = 1e6;
 

@@ -1,5 +1,6 @@
 package egoist.sim.scenario;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameters;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +8,10 @@ import java.util.List;
 /**
  * Produces notes on the speed of a scenario in mode protocol: which parts cannot use the fast path, and which policy
  * is slow.
+ *
+ * @hidden
  */
+@Internal
 public final class Engines {
     /** The number of peers above which sampling the candidates is recommended. */
     private static final int MANY_PEERS = 2000;

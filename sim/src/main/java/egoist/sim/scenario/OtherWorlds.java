@@ -1,5 +1,6 @@
 package egoist.sim.scenario;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.network.Placement;
 import egoist.sim.network.internal.NodePreference;
 import egoist.sim.random.SeedStreams;
@@ -8,7 +9,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Warns about files of links or weights that refer to peer ids although each seed places the peers differently. */
+/**
+ * Warns about files of links or weights that refer to peer ids although each seed places the peers differently.
+ *
+ * @hidden
+ */
+@Internal
 public final class OtherWorlds {
     private OtherWorlds() {}
 

@@ -1,10 +1,16 @@
 package egoist.sim.scenario;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Durations;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Warns about measured time series that are shorter than the run and therefore repeat. */
+/**
+ * Warns about measured time series that are shorter than the run and therefore repeat.
+ *
+ * @hidden
+ */
+@Internal
 public final class Repeats {
     private Repeats() {}
 

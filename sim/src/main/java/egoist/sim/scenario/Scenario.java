@@ -3,6 +3,7 @@ package egoist.sim.scenario;
 import egoist.config.Axis;
 import egoist.config.Selection;
 import egoist.config.Setting;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.Preference;
@@ -51,7 +52,9 @@ import java.util.List;
  * @param data how each data file was read
  * @param text the text of the file, without overrides
  * @param settings every effective value and its origin
+ * @hidden
  */
+@Internal
 public record Scenario(
         String name,
         String description,

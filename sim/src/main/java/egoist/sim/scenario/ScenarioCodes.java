@@ -2,12 +2,18 @@ package egoist.sim.scenario;
 
 import egoist.config.Code;
 import egoist.config.ConfigCodes;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.data.Forms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The error codes specific to scenarios, {@code E100} and up, and the list of all codes for {@code explain}. */
+/**
+ * The error codes specific to scenarios, {@code E100} and up, and the list of all codes for {@code explain}.
+ *
+ * @hidden
+ */
+@Internal
 public final class ScenarioCodes {
     static final Code TOO_MANY_LINKS = new Code("E101", "more links than there are peers to link to", """
         A peer can link to every other peer once, so k is at most the number of peers minus one. In a grid, the

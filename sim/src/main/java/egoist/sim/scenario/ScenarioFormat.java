@@ -4,6 +4,7 @@ import egoist.config.Format;
 import egoist.config.Key;
 import egoist.config.Shape;
 import egoist.protocol.PeerConfig;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
@@ -19,7 +20,10 @@ import java.util.List;
 /**
  * Describes all keys of a scenario file. Validation, the JSON Schema, the template and the documentation are derived
  * from this description.
+ *
+ * @hidden
  */
+@Internal
 public final class ScenarioFormat {
     private static final int MAX_PEERS = 100_000;
 

@@ -9,6 +9,7 @@ import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.config.Selection;
 import egoist.config.Source;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.Preference;
@@ -33,7 +34,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** Reads a scenario file and returns either a runnable {@link Scenario} or all errors in the file. */
+/**
+ * Reads a scenario file and returns either a runnable {@link Scenario} or all errors in the file.
+ *
+ * @hidden
+ */
+@Internal
 public final class ScenarioReader {
     private final ScenarioRegistries registries;
     private final ConfigReader reader;

@@ -1,5 +1,6 @@
 package egoist.sim.scenario;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.Metrics;
 import egoist.protocol.parameter.Registry;
@@ -28,7 +29,10 @@ import java.util.List;
 /**
  * The registries of everything that a scenario can name. Each entry appears in the schema, the checks and the
  * documentation.
+ *
+ * @hidden
  */
+@Internal
 public record ScenarioRegistries(
         Registry<WiringPolicy> policies,
         Registry<Metric> metrics,

@@ -3,10 +3,16 @@ package egoist.sim.scenario;
 import egoist.config.Format;
 import egoist.config.KeyListing;
 import egoist.config.Template;
+import egoist.protocol.annotation.Internal;
 import java.util.List;
 import java.util.Map;
 
-/** Generates the JSON Schema, the template and the key reference from {@link ScenarioFormat}. */
+/**
+ * Generates the JSON Schema, the template and the key reference from {@link ScenarioFormat}.
+ *
+ * @hidden
+ */
+@Internal
 public final class ScenarioSchema {
     private ScenarioSchema() {}
 

@@ -1,6 +1,7 @@
 package egoist.sim.scenario;
 
 import egoist.config.Axis;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.data.FileSummary;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
@@ -15,7 +16,9 @@ import java.util.Map;
  * @param base the scenario before the axes are applied
  * @param scenarios the scenario at each point, with the last axis changing fastest; a single entry if there are no
  *     axes
+ * @hidden
  */
+@Internal
 public record Sweep(Scenario base, Map<Point, Scenario> scenarios) {
     public Sweep {
         scenarios = Collections.unmodifiableMap(new LinkedHashMap<>(scenarios));

@@ -1,6 +1,7 @@
 package egoist.sim.scenario;
 
 import egoist.config.Setting;
+import egoist.protocol.annotation.Internal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -10,7 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reports settings that were given but have no effect. They are not errors, because one scenario may be run in several ways. */
+/**
+ * Reports settings that were given but have no effect. They are not errors, because one scenario may be run in several ways.
+ *
+ * @hidden
+ */
+@Internal
 public final class Unused {
     /** Defaults that 'init' writes into every scenario, so that the user did not choose them. */
     private static final Map<String, String> TEMPLATE = Map.ofEntries(

@@ -1,6 +1,7 @@
 package egoist.sim.store;
 
 import egoist.protocol.Peer;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Experiment;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -20,7 +21,10 @@ import org.jgrapht.Graph;
 
 /**
  * Identifies the build by a hash of the code that results depend on. A jar and a class directory give the same hash.
+ *
+ * @hidden
  */
+@Internal
 public final class Build {
     private static final Pattern RESULT_CLASSES = Pattern.compile(
             "(egoist/(protocol|sim)/(?!cli/|run/|spark/|report/[a-z]+/)|org/jgrapht/|org/apache/commons/math3/).*\\.class");

@@ -6,6 +6,7 @@ import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Replication;
 import egoist.sim.measure.Measured;
@@ -31,7 +32,10 @@ import java.util.zip.GZIPOutputStream;
  * cells with the same outcome can share it.
  *
  * <p>This is version 2, of commit fe06bc0. {@link FirstCellFormat} reads version 1.
+ *
+ * @hidden
  */
+@Internal
 public final class CellCodec {
     private static final String HEAD = "cell";
     private static final String VERSION = "2";

@@ -2,6 +2,7 @@ package egoist.sim.store;
 
 import egoist.config.Program;
 import egoist.config.Setting;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.scenario.Scenario;
@@ -21,7 +22,10 @@ import java.util.regex.Pattern;
  * Computes the <em>key</em> of a cell: a hash of everything that determines its outcome. That is the settings at its
  * point of the sweep, its policy, metric, n, number of links and seed, the contents of the data files, and the build.
  * Labels and other cells do not affect the key.
+ *
+ * @hidden
  */
+@Internal
 public final class CellKeys {
     /** Matches the settings that select cells but have no effect within a cell. */
     private static final Pattern GRID_SETTINGS =

@@ -1,5 +1,6 @@
 package egoist.sim.store;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.Replication;
@@ -18,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param figures the replication without its time series and other detail
  * @param places the rows of {@code peers.csv} for its world
  * @param notes notes for the user about its world
+ * @hidden
  */
+@Internal
 public record CellRecord(Replication figures, CellRows rows, List<List<String>> places, List<String> notes) {
     public CellRecord {
         places = List.copyOf(places);

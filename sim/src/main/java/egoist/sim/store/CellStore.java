@@ -1,5 +1,6 @@
 package egoist.sim.store;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,7 +16,10 @@ import java.util.Optional;
  * Stores the finished cells of a result folder, one file each, named by the cell's {@link CellKeys key}. Files are
  * written atomically, even if the process is killed or the disk is full. A file that is damaged later counts as
  * missing. Thread-safe.
+ *
+ * @hidden
  */
+@Internal
 public final class CellStore {
     /** The name of the store's subfolder in a result folder. */
     public static final String FOLDER = "cells";

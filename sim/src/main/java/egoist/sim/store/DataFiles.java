@@ -1,5 +1,6 @@
 package egoist.sim.store;
 
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,9 @@ import java.util.stream.Stream;
  * names differ only in numbers are included. A folder includes all its files.
  *
  * @param hashes the hashes by absolute path
+ * @hidden
  */
+@Internal
 public record DataFiles(Map<Path, String> hashes) {
     /** Hashes the files and their series, reading each file once. */
     public static DataFiles of(Collection<Path> files) throws IOException {

@@ -3,6 +3,7 @@ package egoist.sim.store;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.NamedCsvRecord;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.data.SpreadsheetText;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Replication;
@@ -26,7 +27,10 @@ import java.util.stream.Stream;
  * settings and cannot be recomputed, so a cell is found by the fingerprint and cost in its line of {@code runs.csv}.
  * Two cells can share both and still differ, for example if an axis changes only what is measured on the final
  * overlay. The rows of the other CSV files then decide.
+ *
+ * @hidden
  */
+@Internal
 public final class FinishedCells {
     private final Path folder;
     private final List<ResultRows.Run> runs;

@@ -1,6 +1,7 @@
 package egoist.sim.store;
 
 import egoist.program.Sha256;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,7 +12,12 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
-/** Computes SHA-256 hashes in hexadecimal. */
+/**
+ * Computes SHA-256 hashes in hexadecimal.
+ *
+ * @hidden
+ */
+@Internal
 public final class Hash {
     private Hash() {}
 

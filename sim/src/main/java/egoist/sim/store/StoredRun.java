@@ -1,5 +1,6 @@
 package egoist.sim.store;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellRun;
 import egoist.sim.experiment.Experiment;
@@ -10,7 +11,12 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Returns a cell's figures from the store, after running and storing the cell if it is missing. */
+/**
+ * Returns a cell's figures from the store, after running and storing the cell if it is missing.
+ *
+ * @hidden
+ */
+@Internal
 public final class StoredRun implements CellRun {
     private final Experiment experiment;
     private final CellStore store;

@@ -1,6 +1,7 @@
 package egoist.sim.wiring;
 
 import egoist.config.Nearest;
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
@@ -22,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A policy that keeps fixed links from a file, so that an overlay built by other means can be compared with policies.
  * The instance from the registry only holds the file; {@link #in} selects the links for one world.
+ *
+ * @hidden
  */
+@Internal
 public final class FixedWirings implements WiringPolicy {
     private static final List<Parameter> PARAMETERS = List.of(
             Parameter.file("file", null, "the links: wirings.csv of a run, any table with columns from,to, or GraphML"),

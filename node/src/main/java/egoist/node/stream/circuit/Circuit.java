@@ -3,6 +3,7 @@ package egoist.node.stream.circuit;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.way.Way;
 import egoist.node.transport.Leg;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This is the implementation of version 1 of the protocol, which cannot resume streams. Nodes no longer use it; it remains for
  * programs that were written against it.
+ *
+ * @hidden
  */
+@Internal
 public final class Circuit implements AutoCloseable {
     private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(15);

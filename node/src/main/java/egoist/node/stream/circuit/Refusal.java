@@ -1,5 +1,6 @@
 package egoist.node.stream.circuit;
 
+import egoist.protocol.annotation.Internal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
@@ -7,7 +8,9 @@ import java.nio.charset.StandardCharsets;
  * Why an exit refuses a stream.
  *
  * @param text details, may be empty
+ * @hidden
  */
+@Internal
 public record Refusal(Reason reason, String text) {
     private static final int MAX_TEXT = 200;
 

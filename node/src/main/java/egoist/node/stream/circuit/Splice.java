@@ -1,5 +1,6 @@
 package egoist.node.stream.circuit;
 
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This is the implementation of version 1 of the protocol, which cannot resume streams. Nodes no longer use it; it remains for
  * programs that were written against it.
+ *
+ * @hidden
  */
+@Internal
 public final class Splice implements StreamUser {
     private static final int KEEP_ALIVE_MILLIS = 5000;
     /** Time limit for a stream that one side has ended while the other is silent. */

@@ -1,6 +1,13 @@
 package egoist.node.stream.circuit;
 
-/** The user of a circuit's stream at this end. Called by the thread that reads the circuit. */
+import egoist.protocol.annotation.Internal;
+
+/**
+ * The user of a circuit's stream at this end. Called by the thread that reads the circuit.
+ *
+ * @hidden
+ */
+@Internal
 public interface StreamUser {
     /** For a circuit without a stream. */
     StreamUser NOBODY = new StreamUser() {

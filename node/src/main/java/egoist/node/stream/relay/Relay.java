@@ -7,6 +7,7 @@ import egoist.node.stream.rule.StreamRules;
 import egoist.node.transport.Leg;
 import egoist.node.transport.LegRefused;
 import egoist.node.transport.Legs;
+import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,7 +18,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
-/** Copies circuits between entries and exits. It connects to members only, and sees nothing but ciphertext. */
+/**
+ * Copies circuits between entries and exits. It connects to members only, and sees nothing but ciphertext.
+ *
+ * @hidden
+ */
+@Internal
 public final class Relay {
     /** Initial buffer size; doubles when filled. */
     private static final int MIN_BUFFER = 16 * 1024;

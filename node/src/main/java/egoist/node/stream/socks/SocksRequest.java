@@ -1,6 +1,7 @@
 package egoist.node.stream.socks;
 
 import egoist.node.stream.rule.Target;
+import egoist.protocol.annotation.Internal;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,10 @@ import java.nio.charset.StandardCharsets;
 /**
  * Reads a SOCKS 5 request and writes the replies. Never reads past the end of the request, so the application's data
  * stays in the stream.
+ *
+ * @hidden
  */
+@Internal
 public final class SocksRequest {
     private static final int VERSION = 5;
     private static final int NO_AUTHENTICATION = 0;

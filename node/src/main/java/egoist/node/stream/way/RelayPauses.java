@@ -2,11 +2,17 @@ package egoist.node.stream.way;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.identity.GlobalId;
+import egoist.protocol.annotation.Internal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The relays that are avoided for a while. */
+/**
+ * The relays that are avoided for a while.
+ *
+ * @hidden
+ */
+@Internal
 public final class RelayPauses {
     private static final long BROKEN_AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);
     private static final long AT_ONCE_NANOS = TimeUnit.SECONDS.toNanos(5);

@@ -2,6 +2,7 @@ package egoist.node.stream.way;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.identity.GlobalId;
+import egoist.protocol.annotation.Internal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the route to one exit. A relay is measured if the reported round trips promise a gain of 10 % and 5 ms, and is chosen
  * when three measurements in a row confirm that. The direct route is always a candidate.
+ *
+ * @hidden
  */
+@Internal
 public final class WayChoice {
     /** A route must be shorter by 10 % and 5 ms to be worth a change. */
     private static final double SHARE = 0.9;

@@ -1,5 +1,6 @@
 package egoist.sim.spark;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.ExperimentRunner;
 import egoist.sim.program.KeptProgram;
@@ -16,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * Runs cells on a Spark cluster. Each batch of cells is a job with a single task, so its results are stored as soon as
  * it finishes, and a cell that crashes its executors does not fail other jobs. Spark itself retries tasks whose
  * executor died.
+ *
+ * @hidden
  */
+@Internal
 public final class SparkEngine implements Engine, AutoCloseable {
     /** Maximum number of cells in a batch, which limits the work lost when an executor dies. */
     private static final int MAX_BATCH_SIZE = 32;

@@ -1,5 +1,6 @@
 package egoist.sim.application.propagation;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.engine.Carriage;
 import egoist.sim.engine.EventQueue;
 import java.util.Arrays;
@@ -13,7 +14,10 @@ import java.util.TreeSet;
  * the result equals that of {@link FirstArrivals}.
  *
  * <p>If a request or its reply is lost, the peer requests the message from the next peer that announces it.
+ *
+ * @hidden
  */
+@Internal
 public final class EveryCopy {
     private static final int NOBODY = -1;
     private static final int PEER_BITS = 16;

@@ -1,5 +1,6 @@
 package egoist.sim.application.propagation;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.sim.network.LinkCosts;
@@ -15,7 +16,10 @@ import java.util.PriorityQueue;
  *
  * <p>If copies arrive simultaneously, the sender with the lowest id counts as the first. Instances are not
  * thread-safe.
+ *
+ * @hidden
  */
+@Internal
 public final class FirstArrivals {
     private static final int NOBODY = -1;
     private static final Comparator<Event> ORDER =

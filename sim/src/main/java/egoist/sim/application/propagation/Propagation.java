@@ -1,5 +1,6 @@
 package egoist.sim.application.propagation;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.random.SplitMix64;
@@ -26,7 +27,9 @@ import java.util.List;
  * @param exponential whether weights are exponentially distributed, like Perigee's hash power, instead of equal
  * @param sources number of messages, whose sources are drawn by weight; if there are at most this many peers, each
  *     sends one
+ * @hidden
  */
+@Internal
 public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boolean exponential, int sources)
         implements Application {
     /** Name of the parameter that sets upload bandwidths by region or place. */

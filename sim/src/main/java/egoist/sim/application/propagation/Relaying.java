@@ -1,5 +1,6 @@
 package egoist.sim.application.propagation;
 
+import egoist.protocol.annotation.Internal;
 import java.util.BitSet;
 
 /**
@@ -11,7 +12,9 @@ import java.util.BitSet;
  * @param shared whether a peer sends all copies at once, sharing its uplink, instead of one after another
  * @param announced whether a peer first announces the message and sends it only on request
  * @param silent peers that send their own messages but forward no others; not modified
+ * @hidden
  */
+@Internal
 public record Relaying(
         long validationMicros, long copyMicros, long[] copyMicrosOf, boolean shared, boolean announced, BitSet silent) {
     private static final long[] EQUAL_UPLINKS = {};

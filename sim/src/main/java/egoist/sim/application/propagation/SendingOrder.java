@@ -1,9 +1,15 @@
 package egoist.sim.application.propagation;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 
-/** The order in which a peer sends a message to its neighbours. */
+/**
+ * The order in which a peer sends a message to its neighbours.
+ *
+ * @hidden
+ */
+@Internal
 @FunctionalInterface
 public interface SendingOrder {
     /** Ascending order of ids. It always favours low ids, so it suits only examples that are computed by hand. */

@@ -1,5 +1,6 @@
 package egoist.sim.application.propagation;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.network.Place;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,7 +13,9 @@ import java.util.regex.Pattern;
  *
  * @param mbps bandwidth of peers whose location is not listed
  * @param named bandwidths by region or place; a place takes precedence over its region
+ * @hidden
  */
+@Internal
 public record Uplinks(double mbps, Map<String, Double> named) {
     static final double MIN_MBPS = 0.1;
     static final double MAX_MBPS = 1_000_000;

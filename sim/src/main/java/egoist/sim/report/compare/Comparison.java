@@ -1,5 +1,6 @@
 package egoist.sim.report.compare;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Interval;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows.Run;
@@ -26,7 +27,9 @@ import org.apache.commons.math3.stat.inference.TTest;
  * @param onlyA treatments that only A has
  * @param onlyB treatments that only B has
  * @param sameSeed whether both runs have the same scenario seed
+ * @hidden
  */
+@Internal
 public record Comparison(
         ResultColumn quantity, List<Row> rows, List<Treatment> onlyA, List<Treatment> onlyB, boolean sameSeed) {
 

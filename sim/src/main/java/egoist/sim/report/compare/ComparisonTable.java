@@ -5,6 +5,7 @@ import com.github.freva.asciitable.Column;
 import com.github.freva.asciitable.HorizontalAlign;
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.data.SpreadsheetText;
 import egoist.sim.report.MarkdownText;
 import egoist.sim.report.Numbers;
@@ -24,7 +25,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Formats a comparison as a terminal table, CSV, JSON or Markdown. */
+/**
+ * Formats a comparison as a terminal table, CSV, JSON or Markdown.
+ *
+ * @hidden
+ */
+@Internal
 public final class ComparisonTable {
     private static final String[] COLUMNS = {
         "metric",

@@ -1,5 +1,6 @@
 package egoist.sim.report.compare;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Interval;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
@@ -12,7 +13,10 @@ import java.util.Map;
 /**
  * How a policy's cost compares with the best in its setting. Mesh policies are not ranked, because they ignore the
  * limit of k links.
+ *
+ * @hidden
  */
+@Internal
 public enum Standing {
     /** The policy has the best mean. It is the winner only if no other policy is {@link #CLOSE}. */
     BEST,

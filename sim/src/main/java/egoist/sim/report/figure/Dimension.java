@@ -1,5 +1,6 @@
 package egoist.sim.report.figure;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Durations;
 import egoist.sim.report.Summary;
 import java.util.Comparator;
@@ -13,7 +14,9 @@ import java.util.regex.Pattern;
  *
  * @param values the values as written in the results; sorted if they are numbers or durations, otherwise in order of
  *     appearance
+ * @hidden
  */
+@Internal
 public record Dimension(String name, List<String> values) {
     static final String PEERS = "n";
     static final String DEGREE = "k";

@@ -1,5 +1,6 @@
 package egoist.sim.report.figure;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.results.Treatment;
 import java.util.List;
 
@@ -10,7 +11,9 @@ import java.util.List;
  * @param setting the setting shown; n or k is 0 if it varies along the x axis
  * @param categories labels of the positions 0, 1, ... on the x axis; empty if x is numeric
  * @param warmup the x at which the warm-up ends in a chart over time; otherwise NaN
+ * @hidden
  */
+@Internal
 public record Figure(
         String id,
         Kind kind,

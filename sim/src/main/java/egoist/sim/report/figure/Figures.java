@@ -1,5 +1,6 @@
 package egoist.sim.report.figure;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
@@ -18,7 +19,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
-/** Builds all charts for which a run's result files have data. */
+/**
+ * Builds all charts for which a run's result files have data.
+ *
+ * @hidden
+ */
+@Internal
 public final class Figures {
     private Figures() {}
 

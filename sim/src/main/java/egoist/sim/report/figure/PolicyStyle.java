@@ -1,5 +1,6 @@
 package egoist.sim.report.figure;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.results.ResultFolder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,7 +15,9 @@ import java.util.Map;
  * @param color colour as {@code #rrggbb}
  * @param dash lengths of dashes and gaps in pixels; empty for a solid line
  * @param prominent whether the line is thick and drawn on top, as for a user's own policy
+ * @hidden
  */
+@Internal
 public record PolicyStyle(String color, List<Integer> dash, Marker marker, boolean prominent) {
     /**
      * The built-in policies, whose index selects their style. Add new ones at the end, so that existing styles do not

@@ -1,8 +1,14 @@
 package egoist.sim.report.figure;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Numbers;
 
-/** Formats durations of virtual time for display. */
+/**
+ * Formats durations of virtual time for display.
+ *
+ * @hidden
+ */
+@Internal
 public final class Span {
     private Span() {}
 

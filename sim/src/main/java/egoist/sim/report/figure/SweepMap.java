@@ -1,5 +1,6 @@
 package egoist.sim.report.figure;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Interval;
 import egoist.sim.report.Summary;
 import java.util.ArrayList;
@@ -18,7 +19,9 @@ import java.util.Map;
  * @param rows values of the dimension {@code y}
  * @param held the fixed values of the run's other dimensions, in order
  * @param penalty whether the costs include the penalty for pairs without a path
+ * @hidden
  */
+@Internal
 public record SweepMap(
         String value,
         String metric,

@@ -1,5 +1,6 @@
 package egoist.sim.report.figure;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.results.Link;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows.FinalLink;
@@ -19,7 +20,9 @@ import java.util.function.Predicate;
  *
  * @param log the rewirings in order; empty if they were not recorded
  * @param finals the links at the end of the run
+ * @hidden
  */
+@Internal
 public record Topology(Treatment treatment, World world, List<RewiringRow> log, List<FinalLink> finals) {
     /**
      * Maximum number of links that are all drawn. Larger overlays show only the links of a sample of peers, about

@@ -1,5 +1,6 @@
 package egoist.sim.report.figure;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.results.ResultRows.PeerPlace;
 import egoist.sim.sweep.Point;
 import java.util.ArrayList;
@@ -12,7 +13,9 @@ import java.util.List;
  * @param xs longitudes in degrees, or x in the model's plane
  * @param ys latitudes in degrees, or y in the model's plane
  * @param names names of the locations; empty strings if unknown
+ * @hidden
  */
+@Internal
 public record World(Point point, int seed, Kind kind, List<Double> xs, List<Double> ys, List<String> names) {
     /** The coordinate system of the positions. */
     public enum Kind {

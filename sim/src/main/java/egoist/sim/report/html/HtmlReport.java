@@ -1,6 +1,7 @@
 package egoist.sim.report.html;
 
 import egoist.program.Sha256;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.results.ResultFolder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +19,10 @@ import tools.jackson.databind.json.JsonMapper;
  * Writes {@code report.html}, a single file with a run's data, the chart library, styles and scripts. Its content
  * security policy lists the scripts by hash and forbids all requests, so the page works offline and cannot reveal that
  * it was opened. Equal results give identical bytes.
+ *
+ * @hidden
  */
+@Internal
 public final class HtmlReport {
     /** Name of the report in a results folder. */
     public static final String FILE = "report.html";

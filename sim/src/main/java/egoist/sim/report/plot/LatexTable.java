@@ -1,5 +1,6 @@
 package egoist.sim.report.plot;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Decimals;
 import egoist.sim.report.Interval;
 import egoist.sim.report.Numbers;
@@ -20,7 +21,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the summary of a run as a LaTeX table that needs no packages. */
+/**
+ * Formats the summary of a run as a LaTeX table that needs no packages.
+ *
+ * @hidden
+ */
+@Internal
 public final class LatexTable {
     private LatexTable() {}
 

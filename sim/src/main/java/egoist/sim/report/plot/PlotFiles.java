@@ -1,5 +1,6 @@
 package egoist.sim.report.plot;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Summary;
 import egoist.sim.report.figure.Figure;
 import egoist.sim.report.figure.Figures;
@@ -21,7 +22,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Writes each chart of a run to its own file, such as {@code cost-k.delay.n50.png}. */
+/**
+ * Writes each chart of a run to its own file, such as {@code cost-k.delay.n50.png}.
+ *
+ * @hidden
+ */
+@Internal
 public final class PlotFiles {
     /** The output file formats. */
     public enum Format {

@@ -1,9 +1,14 @@
 package egoist.sim.report.results;
 
+import egoist.protocol.annotation.Internal;
+
 /**
  * Thrown if a run's result files are missing or invalid. The message names the file and, where known, the line and
  * column.
+ *
+ * @hidden
  */
+@Internal
 public final class InvalidResultsException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,7 @@
 package egoist.sim.report.results;
 
 import egoist.config.Nearest;
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.results.ResultRows.Run;
 import egoist.sim.result.ResultColumn;
 import java.util.ArrayList;
@@ -12,7 +13,10 @@ import java.util.TreeSet;
 
 /**
  * Exposes a measure from {@code measures.csv} like a column of {@code runs.csv}, so that runs can be compared by it.
+ *
+ * @hidden
  */
+@Internal
 public final class MeasuredFigure {
     private record Replication(Treatment treatment, int seed) {}
 

@@ -1,5 +1,6 @@
 package egoist.sim.report.results;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Interval;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.CsvTable.Row;
@@ -22,7 +23,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
  *
  * @param directory the folder, which contains at least {@code runs.csv}
  * @param figures the quantities to read; a value is NaN if the files predate its column
+ * @hidden
  */
+@Internal
 public record ResultFolder(Path directory, List<ResultColumn> figures) {
     /** Creates a reader for the standard quantities. */
     public ResultFolder(Path directory) {

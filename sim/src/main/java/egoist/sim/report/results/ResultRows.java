@@ -1,5 +1,6 @@
 package egoist.sim.report.results;
 
+import egoist.protocol.annotation.Internal;
 import egoist.sim.report.Interval;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.sweep.Point;
@@ -9,7 +10,10 @@ import java.util.Map;
 /**
  * Record types for the rows of a run's CSV files. Costs are in the metric's unit, and values that do not apply are
  * NaN.
+ *
+ * @hidden
  */
+@Internal
 public final class ResultRows {
     private ResultRows() {}
 

@@ -1,5 +1,6 @@
 package egoist.sim.report.results;
 
+import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metrics;
 import egoist.sim.sweep.Point;
 import java.util.Set;
@@ -9,7 +10,9 @@ import java.util.Set;
  * treatments, using the seeds as samples.
  *
  * @param point the values of the swept settings
+ * @hidden
  */
+@Internal
 public record Treatment(String policy, int degree, int peers, String metric, Point point) {
     private static final Set<String> MESHES = Set.of("full-mesh", "one-relay", "quorum-mesh", "direct");
 
