@@ -117,7 +117,7 @@ class PropagationInProtocolTest {
         String quiet = "policies: [" + policy + "]\nnetwork: {latency: euclidean}\n";
         boolean same = run(quiet, (run, world) -> {
             List<Measured> simulated = propagation(run.measures());
-            assertEquals(22, simulated.size(), simulated.toString());
+            assertEquals(35, simulated.size(), simulated.toString());
             assertEquals(standingStill(run, world), simulated);
             return true;
         });
