@@ -124,7 +124,7 @@ final class ProtocolKeys {
                         1_000_000,
                         "number of candidates, half of them the nearest by coordinates, half random; 0 for all"
                                 + " members"),
-                Parameter.duration("epoch", "60s", "0s", "7d", "T, time from one rewiring to the next; 0s for never"),
+                Parameter.duration("epoch", "60s", "0s", "7d", "time from one rewiring to the next; 0s for never"),
                 Parameter.number(
                         "epoch-jitter", 0.0, 0, 0.5, "maximum random share by which an epoch is longer or shorter"),
                 Parameter.choice("repair", "delayed", List.of("delayed", "immediate"), "when a lost link is replaced"),

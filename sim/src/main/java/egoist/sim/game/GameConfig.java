@@ -70,7 +70,7 @@ public record GameConfig(
                     "60s",
                     "1ms",
                     "1d",
-                    "T, virtual length of an epoch; a changing network advances by this time per epoch"),
+                    "virtual length of an epoch; a changing network advances by this time per epoch"),
             Parameter.choice("order", "id", List.of("id", "random"), "order of turns in an epoch"),
             Parameter.choice(
                     "start",

@@ -99,7 +99,7 @@ public final class ScenarioFormat {
                         0.0,
                         0,
                         1e12,
-                        "M, the cost of an unreachable target, in ms or units of load; 0 for n times the most"
+                        "the cost of an unreachable target, in ms or units of load; 0 for n times the most"
                                 + " expensive link")),
                 Key.of(Parameter.integer(
                         "seeds",

@@ -156,7 +156,7 @@ class WiringsInAndOutTest {
         String story = Run.egoist("trace", rivals.toString(), "--peer", "3")
                 .expect(ExitCodes.OK)
                 .out();
-        assertTrue(story.contains("Of its links"), "the peer's paths are those of the run: " + story);
+        assertTrue(story.contains(" other peers, it reached "), "the peer's paths are those of the run: " + story);
     }
 
     @Test

@@ -90,10 +90,10 @@ record OwnPaths(PathAlgebra algebra, int peer, List<Link> links, long[] costs, i
                     long count = Arrays.stream(via)
                             .filter(first -> first == link.neighbour())
                             .count();
-                    return name.apply(link.neighbour()) + " to " + count;
+                    return count + " via " + name.apply(link.neighbour());
                 })
                 .collect(Collectors.joining(", "));
-        return " Of its links " + shares + " of " + (costs.length - 1) + " peers.";
+        return " Of the " + (costs.length - 1) + " other peers, it reached " + shares + ".";
     }
 
     /** Returns a sentence about the targets whose path cost differs most from {@code before}. */

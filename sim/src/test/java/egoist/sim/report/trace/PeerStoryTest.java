@@ -59,8 +59,7 @@ class PeerStoryTest {
                 "dropped ",
                 "linked to ",
                 " % better",
-                "Of its links ",
-                " of 13 peers.",
+                "Of the 13 other peers, it reached ",
                 "Most changed: to ",
                 " via ")) {
             assertTrue(story.contains(words), words + " in " + story);
