@@ -300,7 +300,8 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=egoist -XepOpt:NullAway:UnannotatedSubPackages=egoist.protocol.wire,egoist.node.wire -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:EnumOrdinal:OFF -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF -Xep:NarrowCalculation:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</arg>
+                <!-- InvalidBlockTag rejects the standard Javadoc tag @hidden on types. -->
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=egoist -XepOpt:NullAway:UnannotatedSubPackages=egoist.protocol.wire,egoist.node.wire -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec -Xep:InvalidBlockTag:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:EnumOrdinal:OFF -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF -Xep:NarrowCalculation:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
