@@ -50,7 +50,10 @@ class DependencyRulesTest {
                 .because(why));
     }
 
-    /** Java may change the output of its own generators, and of these default methods on ours, between versions. */
+    /**
+     * The simulator must use its own random generator, because a new Java version may change the output of the JDK's
+     * generators and of the default methods that our generator inherits from the JDK.
+     */
     @Test
     void seedsFeedOurOwnGenerator() {
         JavaClasses all = new ClassFileImporter()

@@ -23,9 +23,8 @@ public final class GeneratedDelays {
         for (int i = 0; i < nodes; i++) {
             for (int j = 0; j < i; j++) {
                 double distance = StrictMath.hypot(x[i] - x[j], y[i] - y[j]);
-                micros[i][j] = 2
-                        * (int) (1000
-                                + distance * random.nextDouble(0.5, 0.75)); // even, so that one-way delays are exact
+                micros[i][j] =
+                        2 * (int) (1000 + distance * random.nextDouble(0.5, 0.75)); // an even round trip halves exactly
                 micros[j][i] = micros[i][j];
             }
         }

@@ -105,7 +105,10 @@ class TidyTest {
         assertEquals(List.of(), offences(line -> line.strip().startsWith("@" + "Disabled")));
     }
 
-    /** A fresh clone has nothing beside it. Third-party data belong in tests tagged {@code public-data}. */
+    /**
+     * No file may refer to a folder outside the repository, because a fresh clone has no such folder. Third-party data
+     * belong in tests tagged {@code public-data}.
+     */
     @Test
     void nothingRefersToAFolderBesideTheClone() throws IOException {
         String folder = "../" + "shared";
@@ -200,7 +203,10 @@ class TidyTest {
                 .toList();
     }
 
-    /** The annotation marks a type for programmers, and the tag removes it from the Javadoc. Neither is complete without the other. */
+    /**
+     * Every type with the annotation {@code Internal} must also have the Javadoc tag that hides the type, and vice
+     * versa. The annotation warns programmers, and the tag removes the type from the generated documentation.
+     */
     @Test
     void internalTypesAreHiddenFromTheJavadoc() throws IOException {
         List<Path> inconsistent = new ArrayList<>();

@@ -8,9 +8,10 @@ import java.util.List;
 /** Models the available bandwidth between peers. Implementations are immutable and thread-safe. */
 public interface BandwidthModel {
     /**
-     * Creates the bandwidths of one world.
+     * Creates the bandwidths of one world, which is the network generated from one seed.
      *
-     * @throws IllegalArgumentException if the model has no data for a row of the placement
+     * @throws IllegalArgumentException if the model has no data for a row of the measured network on which a peer is
+     *     placed
      */
     Bandwidths start(Placement placement, SeedStreams seeds);
 
@@ -19,12 +20,15 @@ public interface BandwidthModel {
         return latency;
     }
 
-    /** Describes how the model's files were read; empty if it has none. */
+    /** Describes how the model's data files were read. The result is empty if the model reads no file. */
     default List<FileSummary> data() {
         return List.of();
     }
 
-    /** The available bandwidths of one world: a pure function of pair and time. */
+    /**
+     * The available bandwidths of one world (the network of one seed). A bandwidth depends only on the pair of peers
+     * and the time.
+     */
     interface Bandwidths {
         /**
          * Returns the available bandwidth from one peer to another in kbit/s, 1 to {@link PathAlgebra#MAX_WIDTH}, or

@@ -39,7 +39,8 @@ final class CityMix {
     /** Returns the index of the city that a uniform number in [0, 1) selects. */
     static int draw(double[] cumulated, double u) {
         int found = Arrays.binarySearch(cumulated, u);
-        // On an exact match, that city's interval ends at u, so u belongs to the next city.
+        // If the random number u equals a cumulative probability exactly, u is the excluded end of that city's
+        // interval and so selects the next city.
         int index = found >= 0 ? found + 1 : -found - 1;
         while (index < cumulated.length - 1 && cumulated[index] <= u) {
             index++;

@@ -3,9 +3,9 @@ package egoist.sim.network;
 import java.util.List;
 
 /**
- * A view of the first peers of a larger placement.
+ * A view of a placement of peers on a network, restricted to the peers with the lowest ids.
  *
- * @param peers how many, at most the size of {@code all}
+ * @param peers the number of peers in the view, at most the size of {@code all}
  */
 record FirstPeers(Placement all, int peers) implements Placement {
     @Override

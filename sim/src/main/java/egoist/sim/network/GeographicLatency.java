@@ -139,7 +139,7 @@ final class GeographicLatency implements LatencyModel {
         return micros;
     }
 
-    /** The placement of one world's peers in cities. */
+    /** The assignment of peers to cities in one world (the network of one seed). */
     private record CityPlacement(GeographicLatency model, int[] city, int[] access, long seed, int[] routes)
             implements Placement {
         @Override
@@ -160,7 +160,8 @@ final class GeographicLatency implements LatencyModel {
             long route = routes[city[from] * model.cities.size() + city[to]];
             long pair = PairHash.ofBoth(seed, from, to);
             route = Quantiles.times(route, model.bothWays, pair);
-            // A second draw from the pair's hash, one for each direction.
+            // Derive a separate random value for each direction from the pair's hash, so that the two directions can
+            // differ in delay.
             long direction = PairHash.then(pair, from < to ? 1 : 2);
             route = Quantiles.times(route, model.oneWay, direction);
             return (int) Math.max(1, Math.min(route + access[from] + access[to], PathAlgebra.MAX_LINK_COST));

@@ -85,7 +85,7 @@ final class HeavyTailedJitter implements JitterModel {
         return new Running(this, seeds.seed("jitter", -1));
     }
 
-    /** The jitter of one world. */
+    /** The delay variation in one world (the network of one seed). */
     private record Running(HeavyTailedJitter model, long seed) implements Jitter {
         private static final int SHIFT = 1;
         private static final int SIZE = 2;
@@ -117,8 +117,8 @@ final class HeavyTailedJitter implements JitterModel {
         }
 
         /**
-         * Returns a pair's offset within a period, so that the holds and shifts of different pairs end at different
-         * times.
+         * Returns the random time offset of a pair of peers within a period, so that the delays of different pairs do
+         * not all change at the same moment.
          */
         private static long phase(long pair, long periodMicros) {
             return Math.multiplyHigh(pair >>> 1, 2 * periodMicros);

@@ -5,7 +5,7 @@ import egoist.sim.random.SeedStreams;
 
 /** Models how delays vary around their base values. Implementations are immutable and thread-safe. */
 public interface JitterModel {
-    /** Creates the jitter of one world. */
+    /** Creates the jitter of one world, which is the network generated from one seed. */
     Jitter start(SeedStreams seeds);
 
     /** The jitter of one world: pure functions of pair and time, so that calls may come in any order from any thread. */

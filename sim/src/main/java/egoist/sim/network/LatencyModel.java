@@ -13,14 +13,17 @@ public interface LatencyModel {
     int maxPeers();
 
     /**
-     * Places peers; the same arguments give the same placement.
+     * Places peers on the network. The same arguments give the same placement.
      *
-     * @param peers 1 to {@link #maxPeers()}
-     * @throws IllegalArgumentException if there are more; the message suggests a remedy
+     * @param peers the number of peers, 1 to {@link #maxPeers()}
+     * @throws IllegalArgumentException if there are more peers than the model can place; the message suggests a remedy
      */
     Placement place(int peers, SeedStreams seeds);
 
-    /** Describes which measured nodes receive no peers, and why; empty if all can. */
+    /**
+     * Describes the measured nodes on which no peer may be placed, and why. The result is empty if every node is
+     * eligible.
+     */
     default String leftOut() {
         return "";
     }
@@ -30,7 +33,7 @@ public interface LatencyModel {
         return Long.MAX_VALUE;
     }
 
-    /** Describes how the model's files were read; empty if it has none. */
+    /** Describes how the model's data files were read. The result is empty if the model reads no file. */
     default List<FileSummary> data() {
         return List.of();
     }

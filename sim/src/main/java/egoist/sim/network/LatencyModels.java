@@ -7,7 +7,10 @@ import egoist.sim.dataset.DataSets;
 
 /** The latency models a scenario can name. */
 public final class LatencyModels {
-    /** The maximum number of peers in a generated network. Their memory does not grow with n^2. */
+    /**
+     * The maximum number of peers in a generated network. The limit can be high because generated networks store no
+     * delay for each pair of peers.
+     */
     static final int MAX_PEERS = 100_000;
 
     private LatencyModels() {}

@@ -7,9 +7,10 @@ import java.util.List;
 /** Models the processor load of peers. Implementations are immutable and thread-safe. */
 public interface LoadModel {
     /**
-     * Creates the loads of one world.
+     * Creates the loads of one world, which is the network generated from one seed.
      *
-     * @throws IllegalArgumentException if the model has no load for a row of the placement
+     * @throws IllegalArgumentException if the model has no load for a row of the measured network on which a peer is
+     *     placed
      */
     Loads start(Placement placement, SeedStreams seeds);
 
@@ -18,12 +19,12 @@ public interface LoadModel {
         return Long.MAX_VALUE;
     }
 
-    /** Describes how the model's files were read; empty if it has none. */
+    /** Describes how the model's data files were read. The result is empty if the model reads no file. */
     default List<FileSummary> data() {
         return List.of();
     }
 
-    /** The loads of one world: a pure function of peer and time. */
+    /** The processor loads of one world (the network of one seed). A load depends only on the peer and the time. */
     interface Loads {
         /**
          * Returns a peer's load in thousandths (1000 = one busy processor), 1 to 2^26-1. It is never 0, so no hop is

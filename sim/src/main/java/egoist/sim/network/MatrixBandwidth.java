@@ -22,7 +22,7 @@ final class MatrixBandwidth implements BandwidthModel {
 
     private final Matrix matrix;
 
-    /** The name of the data set; empty for a file. */
+    /** The name of the public data set that the matrix comes from; empty if the matrix comes from a user's file. */
     private final String dataSet;
 
     /** The row of each {@link Place} name; empty unless every row has a unique name. */
@@ -61,7 +61,10 @@ final class MatrixBandwidth implements BandwidthModel {
         return new Running(matrix, rows, notes(rows.length, missing));
     }
 
-    /** Returns the row of each peer: by name where both files name the same nodes, otherwise its row in the network. */
+    /**
+     * Returns each peer's row in the bandwidth matrix. Rows are matched by node name if the bandwidth file and the
+     * delay file name the same nodes; otherwise a peer has the same row number in both.
+     */
     private int[] rows(Placement placement) {
         int[] rows = new int[placement.peers()];
         long named = IntStream.range(0, rows.length)
@@ -104,7 +107,7 @@ final class MatrixBandwidth implements BandwidthModel {
                         peers * (peers - 1)));
     }
 
-    /** The bandwidths of one world. */
+    /** The bandwidths between the peers of one world (the network of one seed). */
     private record Running(Matrix matrix, int[] rows, List<String> notes) implements Bandwidths {
         @Override
         public int kbps(int from, int to, long atMicros) {

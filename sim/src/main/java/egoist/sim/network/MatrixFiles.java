@@ -21,7 +21,10 @@ final class MatrixFiles {
     private final DataSets sets;
     private final Quantity quantity;
 
-    /** The matrices read so far. A sweep creates its models once per point, and they share these. */
+    /**
+     * A cache of the matrices read so far. A sweep creates new models for each combination of swept values, and the
+     * cache lets those models share one copy of each matrix.
+     */
     private final Map<Reading, Matrix> known = new ConcurrentHashMap<>();
 
     private record Reading(DataSet.RemoteFile file, Wanted wanted) {}
@@ -31,7 +34,10 @@ final class MatrixFiles {
         this.quantity = quantity;
     }
 
-    /** Returns the parameters of a model with {@code data} added after the first, which is {@code file}. */
+    /**
+     * Returns a model's parameters with the parameter {@code data} (the name of a public data set) inserted after the
+     * first parameter, {@code file}.
+     */
     List<Parameter> withData(List<Parameter> parameters) {
         Stream<String> names =
                 sets.all().stream().filter(set -> set.quantity() == quantity).map(DataSet::name);
@@ -46,7 +52,10 @@ final class MatrixFiles {
         return all;
     }
 
-    /** Returns the selected data set; empty if there is none or a file overrides it. */
+    /**
+     * Returns the public data set that the scenario selects; empty if the scenario selects none, or gives a file that
+     * overrides the data set.
+     */
     Optional<DataSet> dataSet(Parameters parameters) {
         return parameters.file("file") == null ? sets.find(parameters.choice("data")) : Optional.empty();
     }
@@ -81,7 +90,10 @@ final class MatrixFiles {
                 reading -> Matrix.read(sets.fetch(set, file), reading.wanted()).noted(set.attribution()));
     }
 
-    /** Returns the scenario's reader settings, with {@code published} in place of those left at {@code auto}. */
+    /**
+     * Returns the scenario's settings for reading the file. A setting left at {@code auto} takes its value from
+     * {@code published}, the data set's own settings.
+     */
     private Wanted wanted(Parameters parameters, Map<String, String> published) {
         if (published.isEmpty()) {
             return quantity == Quantity.BANDWIDTH

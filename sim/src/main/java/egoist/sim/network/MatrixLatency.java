@@ -155,8 +155,9 @@ final class MatrixLatency implements LatencyModel {
     }
 
     /**
-     * Returns a model that draws peers only among the nodes with these names. If the matrix has none of them, the names are unrelated
-     * and nothing is excluded.
+     * Returns a model that places peers only on the nodes with the given names, which are those with measured
+     * bandwidths. If no node of the delay matrix has such a name, the two files name their nodes differently and no
+     * node is excluded.
      */
     MatrixLatency restrictedTo(Set<String> withBandwidth) {
         Set<Integer> others = IntStream.range(0, places.size())

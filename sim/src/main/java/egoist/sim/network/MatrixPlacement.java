@@ -84,7 +84,8 @@ final class MatrixPlacement implements Placement {
             return core;
         }
         if (rows[from] == rows[to]) {
-            core = series.matrices().get(0).diagonal(rows[from]); // virtual peers use a single matrix
+            // Peers share a row only if there is a single matrix.
+            core = series.matrices().get(0).diagonal(rows[from]);
         }
         return core == PathAlgebra.NO_LINK
                 ? PathAlgebra.NO_LINK

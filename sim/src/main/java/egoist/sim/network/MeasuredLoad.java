@@ -41,7 +41,10 @@ final class MeasuredLoad {
             PERCENT,
             Parameter.duration("period", "5m", "1s", "1d", "time between samples; the trace repeats after the last"));
 
-    /** The factor by which a matrix's loads are finer than thousandths, for precision while they are averaged. */
+    /**
+     * Loads from a matrix are read in thousandths multiplied by this factor, so that averaging them loses no
+     * precision.
+     */
     private static final int FINER = 100;
 
     private static final int MAX_SAMPLES = 100_000;

@@ -19,7 +19,7 @@ final class PairHash {
         return of(seed, Math.min(a, b), Math.max(a, b));
     }
 
-    /** Derives another random value from an earlier one and a number. */
+    /** Derives a new random value by hashing an earlier random value together with a number. */
     static long then(long hash, long number) {
         return SplitMix64.mix(hash + number * 0xD1342543DE82EF95L + 0x9E3779B97F4A7C15L);
     }

@@ -7,7 +7,7 @@ import egoist.protocol.random.SplitMix64;
  * reproducibility.
  */
 final class Quantiles {
-    /** The number of entries in a table. The last entry is the quantile 1 - 1/8192. */
+    /** The number of entries in a lookup table of a quantile function. The last entry is the quantile 1 - 1/8192. */
     private static final int TABLE = 4096;
 
     private static final int TABLE_BITS = 12;
@@ -21,7 +21,10 @@ final class Quantiles {
     /** The maximum access delay: a quarter of a second, about one satellite hop. */
     static final long MAX_ACCESS_MICROS = 250_000;
 
-    /** The spread of access delays in models that have no setting for it. */
+    /**
+     * The spread (the shape parameter of the log-logistic distribution) of access delays, for latency models that have
+     * no setting for the spread.
+     */
     static final double ACCESS_SPREAD = 0.6;
 
     /** A quantile function: non-decreasing on the open interval (0, 1). */

@@ -7,7 +7,10 @@ package egoist.sim.network;
  * routes cross another continent.
  */
 final class RegionRoutes {
-    /** The ratios, with rows and columns in the order of {@link City#REGIONS}: NA, SA, EU, AS, AF, OC. */
+    /**
+     * The ratios of route length to great-circle distance. Rows and columns are in the order of {@link City#REGIONS}:
+     * North America, South America, Europe, Asia, Africa, Oceania.
+     */
     private static final double[][] FACTORS = {
         {1.65, 1.60, 1.45, 1.45, 1.80, 1.35},
         {1.60, 1.90, 1.90, 1.60, 2.20, 1.70},

@@ -63,7 +63,8 @@ final class RouterTopologies {
             while (graph.degree(router) < before + wanted) {
                 int other = count == 0 ? 0 : ends[random.nextInt(count)];
                 if (router <= links) {
-                    // The first few are all connected, so that there is something to attach to.
+                    // The first few routers are all linked to each other, so that later routers have links to choose
+                    // from.
                     other = graph.degree(router) - before;
                 }
                 int degree = graph.degree(router);

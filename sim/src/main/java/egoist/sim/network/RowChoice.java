@@ -119,7 +119,10 @@ final class RowChoice {
         return true;
     }
 
-    /** Returns which rows remain if only the first of any rows closer than {@code apartMicros} is kept. */
+    /**
+     * Returns which rows remain if, among rows whose delay to each other is below {@code apartMicros}, only the first
+     * row is kept.
+     */
     private boolean[] apart(long apartMicros) {
         int size = matrices.get(0).size();
         boolean[] kept = new boolean[size];

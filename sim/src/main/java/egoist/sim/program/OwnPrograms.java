@@ -48,8 +48,8 @@ public final class OwnPrograms {
     private final Rule rule;
     private final AllowedFolders folders;
     /**
-     * The results folder of the run being repeated, or null. When repeating, {@code --set} comes from that folder and
-     * not from the user, so its programs are not trusted.
+     * The results folder of the run being repeated, or null. The {@code --set} overrides of a repeated run come from
+     * that folder and not from the user, so programs named in those overrides are not trusted.
      */
     private final @Nullable Path repeated;
 
@@ -249,7 +249,7 @@ public final class OwnPrograms {
         try {
             return given == null ? DECISION_SECONDS : (int) (Durations.micros(given.toString()) / 1_000_000);
         } catch (IllegalArgumentException e) {
-            return DECISION_SECONDS; // Scenario validation reports the invalid value.
+            return DECISION_SECONDS; // The scenario's validation reports the invalid timeout.
         }
     }
 
@@ -280,7 +280,8 @@ public final class OwnPrograms {
         List<Path> needed = new ArrayList<>();
         KeptProgram before = repeated == null ? null : kept(named);
         if (before != null && !before.matches(named)) {
-            // The copies are started, and the folders that the scenario names may not exist on this machine.
+            // The earlier run's copies of the program's files are started, so only their folders must be allowed. The
+            // folders that the scenario names may not exist on this machine.
             needed.addAll(before.files());
         } else {
             needed.add(named.file());

@@ -7,8 +7,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes wiring problems as JSON lines for one script process, omitting what the process has already received. Only
- * changed overlay links are sent, which at 1,000 peers is a tenth of them.
+ * Encodes wiring problems (the inputs to one peer's choice of links) as JSON lines for one script process, omitting
+ * what the process has already received. Only changed overlay links are sent, which at 1,000 peers is a tenth of all
+ * links.
  */
 final class ProblemLine {
     private final LineBuffer line = new LineBuffer();
@@ -58,7 +59,10 @@ final class ProblemLine {
         return line.put("}\n").bytes();
     }
 
-    /** Appends k, the path algebra, the members and the weights, each only if it has changed since the last line. */
+    /**
+     * Appends the number of links k, the rule for combining link costs into path costs, the member peers and the
+     * preference weights. Each is appended only if it has changed since the last line.
+     */
     private void putChangedSettings(WiringProblem problem) {
         if (degree != problem.degree()) {
             degree = problem.degree();
@@ -84,7 +88,10 @@ final class ProblemLine {
         }
     }
 
-    /** Returns the link costs, with no link to the peers that the deciding peer may not choose. */
+    /**
+     * Returns the costs of the deciding peer's possible links. A peer that may not be chosen is marked as having no
+     * link.
+     */
     private static int[] costs(WiringProblem problem) {
         int[] costs = problem.linkCosts();
         if (problem.candidates() == null && problem.members().length == costs.length) {

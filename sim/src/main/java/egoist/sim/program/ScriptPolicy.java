@@ -27,10 +27,12 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
     private final int ticks;
     private final Deque<ScriptProcess> processes = new ConcurrentLinkedDeque<>();
 
-    /** The last decision of each peer. */
+    /** The most recent choice of links by each peer, as the script answered it. */
     private final Map<Integer, Decision> lastDecisions = new ConcurrentHashMap<>();
 
-    /** State that the script wants back at the peer's next decision, as JSON. */
+    /**
+     * The script's memory: state, encoded as JSON, that is passed back to the script at the same peer's next decision.
+     */
     record ScriptMemory(String json) implements Memory {}
 
     private record Decision(long seed, Memory memory) {}
@@ -112,8 +114,8 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
     }
 
     /**
-     * Returns the memory that the script returned with its links. If the peer has made another decision since, the
-     * script is asked again.
+     * Returns the memory (state kept between decisions) that the script returned together with the chosen links. If
+     * the peer has made another decision since, the script is asked again.
      */
     @Override
     public Memory remember(WiringProblem problem, Wiring chosen) {

@@ -112,7 +112,7 @@ final class ScriptPool {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException e) {
-            // The JVM is already shutting down.
+            // The JVM is already shutting down, so the shutdown hook cannot be removed.
         }
         return false;
     }

@@ -95,7 +95,7 @@ final class ScriptProcess {
                 }
             }
         } catch (IOException | UncheckedIOException e) {
-            // The process has ended.
+            // The script's process has ended, so there is no more output to read.
         }
     }
 

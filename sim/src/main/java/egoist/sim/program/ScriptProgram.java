@@ -31,8 +31,8 @@ final class ScriptProgram {
     static final String NAMES = ".+\\.py|.*/.*";
 
     /**
-     * Key under which a Python script's facts hold the path of the interpreter. Starting that path is faster than
-     * resolving the command again.
+     * The key under which the details recorded for a Python script hold the path of the Python interpreter. Starting
+     * that path is faster than resolving the interpreter's command again.
      */
     static final String EXECUTABLE = "executable";
 
@@ -41,8 +41,9 @@ final class ScriptProgram {
 
     private static final String DRIVER = "driver.py";
     /**
-     * Runs the driver, which is the next argument in Base64. Neither contains quotes, which Windows would drop. The working
-     * directory is taken off the module path first, because it holds the user's files.
+     * Python code that runs Egoist's driver script, which is passed in Base64 as the next command line argument.
+     * Neither this code nor Base64 contains quotes, which Windows would drop. The code first removes the working
+     * directory from the module path, so that the user's files cannot replace standard modules.
      */
     private static final String BOOTSTRAP =
             "import sys;sys.path[:]=filter(None,sys.path);import binascii;exec(binascii.a2b_base64(sys.argv.pop(1)))";

@@ -25,12 +25,14 @@ public record CellRows(Map<String, List<List<String>>> rows) {
     static final String WIRINGS = "wirings.csv";
     static final String REWIRINGS = "rewirings.csv";
 
-    /** Number of the link's columns that precede n and metric in {@link #WIRINGS}. */
+    /**
+     * Number of columns that describe a link and come before the columns n and metric in the file {@link #WIRINGS}.
+     */
     static final int FIRST_OF_WIRINGS = 4;
 
     /**
-     * Number of result columns before the trace hash. Newer columns follow the hash, so that released columns keep
-     * their positions.
+     * Number of result columns in {@code runs.csv} before the column with the hash of the run's events. Newer columns
+     * follow the hash, so that released columns keep their positions.
      */
     private static final int BEFORE_HASH = 8;
 
@@ -101,8 +103,8 @@ public record CellRows(Map<String, List<List<String>>> rows) {
         for (int peer = 0; peer < all.length; peer++) {
             for (int i = 0; i < all[peer].size(); i++) {
                 int neighbour = all[peer].neighbour(i);
-                // If the neighbour did not choose the reverse link itself, any reverse link is this one used in both
-                // directions.
+                // The cost of the reverse direction is written only if the neighbour did not choose a link back to
+                // this peer, because such a link has its own row.
                 boolean chosenToo = all[neighbour].contains(peer);
                 rows.add(List.of(
                         Integer.toString(peer),

@@ -18,8 +18,9 @@ public final class Decimals {
     private Decimals() {}
 
     /**
-     * Returns enough decimals for two significant digits of the lower quartile of the interval half-widths or, without
-     * intervals, three of the median value.
+     * Returns the number of decimals for a column: enough to show two significant digits of the lower quartile of the
+     * confidence intervals' half-widths. If there are no intervals, the result shows three significant digits of the
+     * median value.
      */
     public static int of(Collection<Interval> column) {
         double[] halves = sorted(column, Interval::halfWidth);

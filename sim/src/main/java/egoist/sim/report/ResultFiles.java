@@ -266,8 +266,9 @@ public final class ResultFiles implements AutoCloseable {
     }
 
     /**
-     * Returns the summary's columns after the cost. The released quantities have all means first and then all
-     * intervals; newer ones follow as pairs, so that no released column moves.
+     * Returns the columns of {@code summary.csv} that follow the cost. For quantities of released versions, all means
+     * come first and then all confidence intervals. Each newer quantity follows as a mean and an interval, so that no
+     * released column moves.
      */
     private static Map<String, ToDoubleFunction<Summary.Row>> summaryFigures(List<ResultColumn> figures) {
         int grouped = figures.indexOf(ResultColumn.UNCONVERGED) + 1;

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
  */
 final class ResultNotes {
     /**
-     * Ratio above which two policies count as having equally many links. Counts vary slightly, because two peers that
-     * choose each other share one link.
+     * Two policies count as having equally many links if the smaller count divided by the larger exceeds this ratio.
+     * Counts vary slightly, because two peers that choose each other share one link.
      */
     private static final double EQUAL_LINKS = 0.95;
 

@@ -105,7 +105,10 @@ public record ResultColumn(
             0,
             RunSamples::efficiency);
 
-    /** Counts the last sample only; {@link #UNREACHABLE_SHARE} covers the same samples as the cost. */
+    /**
+     * The number of ordered pairs of peers without a path in the last sample of a run. In contrast,
+     * {@link #UNREACHABLE_SHARE} covers all samples over which the cost is averaged.
+     */
     public static final ResultColumn UNREACHABLE = new ResultColumn(
             "unreachable",
             "unreachable_pairs",
@@ -145,7 +148,10 @@ public record ResultColumn(
             0,
             RunSamples::atRest);
 
-    /** The cost without the penalty. It equals {@link #COST} if every pair has a path. */
+    /**
+     * The mean cost without the penalty for pairs of peers that have no path. This value equals {@link #COST} if every
+     * pair has a path.
+     */
     public static final ResultColumn PATH_COST = new ResultColumn(
             "path-cost",
             "path_cost_mean",
@@ -229,7 +235,9 @@ public record ResultColumn(
             0,
             RunSamples::restEpoch);
 
-    /** The period of a game that cycles; NaN otherwise. */
+    /**
+     * The number of epochs after which the links repeat, in a game that cycles instead of converging; NaN otherwise.
+     */
     public static final ResultColumn CYCLE_EPOCHS = new ResultColumn(
             "cycle-epochs",
             "cycle_epochs",
@@ -257,7 +265,7 @@ public record ResultColumn(
             0,
             RunSamples::costRange);
 
-    /** Every figure, in the order of the files. */
+    /** All figures (the numbers that every replication reports), in the order of their columns in the result files. */
     public static final List<ResultColumn> ALL = List.of(
             COST,
             REWIRED,

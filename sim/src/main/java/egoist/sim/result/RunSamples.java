@@ -24,7 +24,7 @@ public record RunSamples(
         double bitsPerSecond,
         boolean converged,
         int cycleEpochs) {
-    /** Creates the samples of a run without a known cycle. */
+    /** Creates the samples of a run that is not known to cycle, that is, to return to the same links periodically. */
     public RunSamples(
             List<EpochSample> all,
             List<EpochSample> priced,

@@ -205,7 +205,8 @@ public final class Manifest {
         for (String key : List.copyOf(settings.keySet())) {
             if (key.endsWith(".file")) {
                 settings.remove(key);
-                // The file overrides a data set.
+                // A data file overrides any data set named beside it, so that data set must not count as part of the
+                // network.
                 settings.replace(key.replaceFirst("file$", "data"), "none");
             }
         }

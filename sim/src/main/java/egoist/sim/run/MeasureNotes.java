@@ -29,8 +29,8 @@ final class MeasureNotes {
     }
 
     /**
-     * Returns a note for each user policy whose links were partly replaced by the connectivity ring, citing the
-     * setting with the most replacements.
+     * Returns a note for each user's policy whose links were partly replaced by the ring links that keep the overlay
+     * connected. The note cites the setting with the most replacements.
      */
     private static List<String> ring(List<MeasureSummary.Row> rows) {
         Map<String, MeasureSummary.Row> worst = new LinkedHashMap<>();

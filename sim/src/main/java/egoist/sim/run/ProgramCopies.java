@@ -71,7 +71,8 @@ public final class ProgramCopies {
                 Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
             }
         } catch (NoSuchFileException e) {
-            // In a merge, the programs of other machines may be known only from their manifests.
+            // When results from several machines are merged, a program's file may not exist on this machine. The file
+            // is then not copied.
         }
     }
 

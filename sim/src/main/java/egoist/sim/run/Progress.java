@@ -142,7 +142,10 @@ public final class Progress implements AutoCloseable {
         err.flush();
     }
 
-    /** Advances the bar. It never moves back, although a cell is briefly uncounted between its end and its result. */
+    /**
+     * Advances the progress bar. The bar never moves back, although a cell is briefly counted neither as running nor
+     * as finished between its end and the delivery of its result.
+     */
     private void step() {
         if (bar != null) {
             shown = Math.max(shown, Math.round((done + timeLeft.parts()) * PARTS));

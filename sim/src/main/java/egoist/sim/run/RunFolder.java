@@ -171,7 +171,7 @@ public final class RunFolder implements AutoCloseable {
         manifest.ranBy(other);
     }
 
-    /** Adds to {@link #notes}. */
+    /** Adds a sentence to the {@link #notes} for readers of the results. */
     void note(String sentence) {
         manifest.note(List.of(sentence));
     }

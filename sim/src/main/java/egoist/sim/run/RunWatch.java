@@ -40,9 +40,9 @@ public final class RunWatch implements CellWatch {
     private final Map<Integer, Double> dueSeconds = new ConcurrentHashMap<>();
 
     /**
-     * Creates the watch.
+     * Creates the observer of running cells.
      *
-     * @param everySeconds the real time between checkpoints of a cell; 0 for none
+     * @param everySeconds the real time between checkpoints of a cell; 0 for no checkpoints
      */
     RunWatch(Progress progress, Speed speed, CellStore store, CellKeys keys, PrintWriter err, double everySeconds) {
         this.progress = progress;
@@ -68,7 +68,7 @@ public final class RunWatch implements CellWatch {
         progress.ended(cell);
     }
 
-    /** Returns a watch that reports a game's progress at a limited rate. */
+    /** Returns an observer that reports the progress of a cell's game at a limited rate. */
     @Override
     public GameWatch game(Cell cell) {
         return new GameWatch() {

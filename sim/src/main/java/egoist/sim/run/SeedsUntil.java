@@ -21,7 +21,8 @@ import java.util.Map;
 @Internal
 public record SeedsUntil(double target, int most) {
     /**
-     * With fewer seeds an interval is too often narrow by chance: it covers the mean in 91 to 92 % of runs, not 95 %.
+     * The minimum number of seeds. With fewer seeds, a confidence interval is too often narrow by chance: it then
+     * covers the true mean in 91 to 92 % of runs instead of 95 %.
      */
     private static final int MIN_SEEDS = 5;
 

@@ -18,7 +18,10 @@ public final class Engines {
 
     private Engines() {}
 
-    /** Returns a phrase that names the parts of the scenario that run on the plain engine; empty if there are none. */
+    /**
+     * Returns a phrase that names the parts of the scenario that run on the plain engine, which simulates every event,
+     * instead of the fast path, which skips events without effect. The phrase is empty if there are no such parts.
+     */
     public static String plain(Scenario scenario) {
         if (!scenario.simulated()) {
             return "";
@@ -46,7 +49,10 @@ public final class Engines {
         return parts.isEmpty() ? "" : "plain engine for " + String.join(" and ", parts);
     }
 
-    /** Returns a note that recommends sampling if unsampled best response is simulated with thousands of peers. */
+    /**
+     * Returns a note that recommends evaluating only a sample of the candidate neighbours, if the scenario simulates
+     * best response over all candidates with thousands of peers.
+     */
     public static List<String> notes(Scenario scenario) {
         boolean many = scenario.peers().stream().anyMatch(peers -> peers > MANY_PEERS);
         boolean all =

@@ -19,7 +19,10 @@ final class MeasuredPeers {
     /** Matches the phrases that are allowed instead of a number of peers. */
     static final String WORDS = "all|at most [1-9][0-9]{0,6}";
 
-    /** The origin that {@code config show} and messages report for the resolved numbers. */
+    /**
+     * The text that {@code config show} and messages give as the origin of {@code peers} and {@code k} when these
+     * values were derived from the measured network.
+     */
     static final String ORIGIN = "the measured network";
 
     private MeasuredPeers() {}

@@ -48,7 +48,10 @@ final class NetworkChecks {
         }
     }
 
-    /** Returns the order in which a setting takes effect: the scenario, each {@code --set}, then the axes. */
+    /**
+     * Returns the precedence of a setting's source, where a higher value overrides a lower one: first the scenario
+     * file, then each {@code --set} in order, then the swept values.
+     */
     private static int rank(Setting setting) {
         Source source = setting.origin().source();
         return switch (source.kind()) {

@@ -55,7 +55,10 @@ public final class OtherWorlds {
                 .toList();
     }
 
-    /** Returns the delays from peer 0, which serve as a fingerprint of a seed's placement. */
+    /**
+     * Returns the delays from peer 0 to the other peers. Comparing these delays shows whether two seeds place the
+     * peers differently.
+     */
     private static List<Integer> delays(Scenario scenario, int seed) {
         int peers = scenario.peers().get(0);
         Placement placement = placement(scenario, seed);

@@ -262,8 +262,8 @@ final class ScenarioChecks {
     }
 
     /**
-     * Validates a block by passing it to {@code owner}. An error is reported at the first explicitly set key that its
-     * message quotes.
+     * Validates a block of settings by passing it to {@code owner}, which throws an exception if the block is invalid.
+     * The error is located at the first key that the exception's message quotes and that the user has set explicitly.
      */
     private static void block(Section scenario, String key, Consumer<Parameters> owner, List<Problem> problems) {
         if (!scenario.sound(key)) {

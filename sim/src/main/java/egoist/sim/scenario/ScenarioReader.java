@@ -138,8 +138,8 @@ public final class ScenarioReader {
     }
 
     /**
-     * Reads the scenario without applying its axes. If a required value, such as a data file, comes only from an axis,
-     * uses the first point of the sweep.
+     * Reads the scenario without applying its axes (the swept settings). If a required value, such as a data file, is
+     * given only by an axis, the first value of each axis is used.
      */
     private Checked<Scenario> base(Path file, Source source, List<GivenSetting> over) {
         Checked<Scenario> base = read(file, source, over);
@@ -246,8 +246,8 @@ public final class ScenarioReader {
     }
 
     /**
-     * Returns the data files and programs that affect every cell. Those of policies and metrics affect only their own
-     * cells.
+     * Returns the data files and programs that affect every cell of the run. The files of a policy or metric are
+     * excluded, because they affect only the cells that use that policy or metric.
      */
     private static List<Path> files(Section section) {
         List<Path> files = new ArrayList<>(section.filesWithout("policies"));

@@ -18,7 +18,10 @@ import java.util.Set;
  */
 @Internal
 public final class Unused {
-    /** Defaults that 'init' writes into every scenario, so that the user did not choose them. */
+    /**
+     * The default values that the command {@code init} writes into every new scenario. The user did not choose these
+     * values, so they are not reported as having no effect.
+     */
     private static final Map<String, String> TEMPLATE = Map.ofEntries(
             Map.entry("duration", "1h"),
             Map.entry("warmup", "10m"),
@@ -82,7 +85,10 @@ public final class Unused {
         return notes;
     }
 
-    /** Returns the first reason why the whole run ignores a setting, or else all parts of the run that ignore it. */
+    /**
+     * Returns the reasons why a setting has no effect. If the whole run ignores the setting, only the first reason is
+     * returned; otherwise there is one reason for each part of the run that ignores the setting.
+     */
     private static List<Finding> findings(Setting setting, List<UnusedRules.Rule> rules) {
         List<Finding> found = rules.stream()
                 .filter(rule -> rule.keys().matcher(setting.path()).matches())

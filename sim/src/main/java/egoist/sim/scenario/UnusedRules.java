@@ -97,7 +97,8 @@ final class UnusedRules {
     private void misbehaviour() {
         Misbehaviour how = scenario.misbehaviour();
         boolean noneMisbehaves = Math.round(how.share() * Collections.max(scenario.peers())) == 0;
-        // In mode protocol honest peers audit each other too.
+        // In mode protocol, honest peers also audit each other's announcements, so the audit settings have an effect
+        // even if no peer misbehaves.
         String keys = scenario.simulated() ? "misbehaviour.(?!audit|tolerance).*" : "misbehaviour";
         unless(
                 !noneMisbehaves,
@@ -172,7 +173,10 @@ final class UnusedRules {
         }
     }
 
-    /** Adds a rule unless the keys are used. A key covers all keys below it. */
+    /**
+     * Adds a rule that the given keys have no effect, unless {@code used} is true. The rule also covers all keys
+     * nested below the given keys.
+     */
     private void unless(boolean used, String subject, String keys, String advice) {
         if (!used) {
             rules.add(new Rule(below(keys), subject, advice, true));

@@ -35,7 +35,10 @@ final class WorldChecks {
     private final Scenario scenario;
     private final SeedStreams seeds;
 
-    /** Calls a model as a world of the given size and seed would. */
+    /**
+     * Calls a model in the same way as a run with the given number of peers and seed would, to find out whether the
+     * model fails.
+     */
     private interface Trial {
         void of(int peers, SeedStreams replication);
     }

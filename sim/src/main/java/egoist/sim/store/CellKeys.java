@@ -98,7 +98,10 @@ public final class CellKeys {
         return Hash.of(text).substring(0, 40);
     }
 
-    /** Returns the part of the key for newcomers, which try every policy of the scenario with k links each. */
+    /**
+     * Returns the part of a cell's key that describes newcomers: peers that join a finished game and try every policy
+     * of the scenario with k links. The part is empty if the scenario has no newcomers.
+     */
     private String newcomerPart(Scenario scenario, Cell cell) {
         if (scenario.game().newcomers() == 0) {
             return "";

@@ -105,8 +105,8 @@ public final class FinishedCells {
     }
 
     /**
-     * Counts the CSV files in which a cell's rows equal those of a record. Long files are truncated, so not all need
-     * to match.
+     * Counts the CSV files in which the rows written for a cell equal the rows of a stored record. A run truncates
+     * very long files, so even the right record need not match in every file.
      */
     private int agreement(CellRecord record, Cell cell) throws IOException {
         List<String> identity = new ArrayList<>(

@@ -76,9 +76,9 @@ public final class FixedWirings implements WiringPolicy {
     }
 
     /**
-     * Returns the policy with the links for one world.
+     * Returns a policy that keeps the file's links for one world (the network of one seed).
      *
-     * @throws DataException if the file has no links for it, or links that its peers cannot have
+     * @throws DataException if the file has no links for that world, or has links that the world's peers cannot have
      */
     public FixedWirings in(Wanted wanted) {
         List<List<Integer>> targets = new ArrayList<>();

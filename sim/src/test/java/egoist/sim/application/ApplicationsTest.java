@@ -82,7 +82,7 @@ class ApplicationsTest {
         }
     }
 
-    /** The sessions never carry more than the maximum flow. */
+    /** Parallel transfers over several paths never carry more than the maximum flow between the two peers. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void multipathStaysBelowItsBound(long seed) {

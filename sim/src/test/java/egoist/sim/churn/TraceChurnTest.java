@@ -106,7 +106,10 @@ class TraceChurnTest {
         assertTrue(String.valueOf(refused.getMessage()).contains(message), refused.getMessage());
     }
 
-    /** One join or leave at 50 peers counts 0.02, so one every two seconds is 0.01 per second (section 4.4 of the paper). */
+    /**
+     * By the definition in section 4.4 of the EGOIST paper, one join or departure among 50 peers changes a share of
+     * 0.02 of the membership. One such event every two seconds is therefore a churn rate of 0.01 per second.
+     */
     @Test
     void theChurnRateFollowsThePapersDefinition() {
         List<ChurnEvent> events = List.of(

@@ -244,7 +244,10 @@ class FairComparisonsTest {
         assertEquals(0, result.row("short-random-rings").value(ResultColumn.UNCONVERGED));
     }
 
-    /** The JavaScript router without topic scores has a mean path of 73.3 +-5.1 ms on this matrix. */
+    /**
+     * The expected value comes from the JavaScript implementation of GossipSub, which without topic scores has a mean
+     * path delay of 73.3 +-5.1 ms on this delay matrix.
+     */
     @Test
     void gossipSubAsDeployedDoesNotPreferShortLinks() throws IOException {
         Result unscored = run("gossipsub-is-a-tuned-variant", "policies=gossipsub-unscored");

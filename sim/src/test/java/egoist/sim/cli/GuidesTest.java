@@ -56,7 +56,10 @@ class GuidesTest {
         }
     }
 
-    /** Without the public data set, only the commands that do not print its figures have the output that is shown. */
+    /**
+     * Follows the guide with a generated matrix in place of the public data set. Output is compared with the guide
+     * only for the commands whose output does not depend on that data set.
+     */
     @Test
     void firstStudyRunsOnAGeneratedMatrix() throws IOException {
         ManualPage guide = prepare("first-study.md");
@@ -73,7 +76,10 @@ class GuidesTest {
         assertTrue(Files.size(study.folder.resolve("figures/cost-k.delay.n30.pdf")) > 1000);
     }
 
-    /** Uses processes, because only the environment can name the cache of data sets. */
+    /**
+     * Runs the guide's commands in child processes, because the cache folder of data sets can be set only by an
+     * environment variable.
+     */
     @Test
     @Tag("public-data")
     void firstStudyPrintsWhatIsShown() throws IOException, InterruptedException {
@@ -94,7 +100,7 @@ class GuidesTest {
         }
     }
 
-    /** Reads a guide and saves its files. */
+    /** Reads a guide and writes the files that the guide asks its reader to save. */
     private ManualPage prepare(String name) throws IOException {
         ManualPage guide = ManualPage.read("scenarios/docs/" + name);
         for (Map.Entry<String, String> file : guide.files().entrySet()) {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code verify} and {@code merge} on folders that have moved, written by this version and by the released ones. */
+/**
+ * Tests the commands {@code verify} and {@code merge} on results folders that have been moved, whether written by this
+ * version or by a released one.
+ */
 class MovedStudyTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final String DELAYS = "0,20,30,45\n20,0,35,40\n30,35,0,25\n45,40,25,0\n";
@@ -56,7 +59,10 @@ class MovedStudyTest {
         return results;
     }
 
-    /** Moves a file or folder to where a recipient keeps it, out of reach of a search from the old place. */
+    /**
+     * Moves a file or folder far enough that Egoist's search for input files cannot find it from the old location, as
+     * if it had been sent to another user.
+     */
     private Path send(Path from, String to) throws IOException {
         Path target = root.toRealPath().resolve("bob/mail/inbox").resolve(to);
         Files.createDirectories(target.getParent());
@@ -75,7 +81,10 @@ class MovedStudyTest {
         Files.writeString(file, change.apply(Files.readString(file)));
     }
 
-    /** Makes a folder look like that of another build, whose cell keys this one cannot compute. */
+    /**
+     * Makes a results folder look as if another build of Egoist wrote it, so that this build cannot compute the keys
+     * of the stored cells.
+     */
     private static void ofAnotherBuild(Path results) throws IOException {
         edit(
                 results.resolve("manifest.json"),

@@ -65,7 +65,8 @@ class OwnScriptsTest {
     void theBuiltInRulesInPythonGiveTheSameBytes() throws IOException {
         own.write("closest.py", CLOSEST);
         own.write("engine.py", "ring = False\ndef choose(problem):\n    return problem.best_response()\n");
-        // Caching by peer id is correct only because the script restarts for each world.
+        // This script caches its decisions by peer id, which is correct only because the script is reloaded for each
+        // new network.
         own.write("table.py", """
             known = {}
             def choose(problem):

@@ -132,7 +132,10 @@ class RecomputedResultsTest {
         }
     }
 
-    /** Without churn, all samples have the same weight. */
+    /**
+     * A simulation's cost equals the plain mean of its samples after the warm-up, because all samples have the same
+     * weight if no peer joins or leaves.
+     */
     @Test
     void simulationsCostWhatTheirSamplesAfterTheWarmUpDo() throws IOException {
         Path out = run("""

@@ -117,7 +117,10 @@ class ReferencePagesTest {
         assertEquals(Set.of(), missing);
     }
 
-    /** Returns the measures of a run, which has those with computed names, and those that the source code names literally. */
+    /**
+     * Returns the names of all measures: those in a run's {@code measures.csv}, which include names built at run time,
+     * and those that appear as literals in the source code.
+     */
     private static Set<String> measures(Path results) throws IOException {
         Set<String> measures = new TreeSet<>();
         Files.readAllLines(results.resolve("measures.csv")).stream()

@@ -143,7 +143,9 @@ class ReplayCommandTest {
         assertTrue(late.toString().contains("journal.1 is the oldest piece left"), late.toString());
     }
 
-    /** The journal records the ring order of the peers, which is reversed here. */
+    /**
+     * The journal must record the order of the peers on the ring, which in this test is the reverse of their id order.
+     */
     @Test
     void theRingIsReplayedToo() throws Exception {
         List<String> lines = journal("k-regular", id -> -id, LinkBias.Source.NOBODY);
@@ -181,7 +183,7 @@ class ReplayCommandTest {
         assertEquals(SimExitCodes.FAILED, replay(file, unbiased), "without bias it decides otherwise: " + unbiased);
     }
 
-    /** The policy is an operator's file, which must be unchanged at replay. */
+    /** A journal recorded with a policy from an operator's own file replays only if that file is unchanged. */
     @Test
     void aCustomPolicyIsReplayedToo() throws Exception {
         try (OwnFiles own = new OwnFiles(directory)) {

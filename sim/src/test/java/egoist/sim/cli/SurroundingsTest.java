@@ -63,7 +63,7 @@ class SurroundingsTest {
         Path fonts = Files.writeString(folder.resolve("fonts.conf"), "<fontconfig></fontconfig>");
         List<String> command = SimProcess.command(
                 "plot", results, "--out", folder.resolve("bare").toString());
-        command.add(1, "-Duser.home=" + folder); // Java caches the fonts that it has found there.
+        command.add(1, "-Duser.home=" + folder); // Java caches the fonts it finds in the home folder.
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("DISPLAY", "gone");
         builder.environment().put("FONTCONFIG_FILE", fonts.toString());

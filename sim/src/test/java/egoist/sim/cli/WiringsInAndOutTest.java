@@ -74,7 +74,10 @@ class WiringsInAndOutTest {
         assertEquals(List.of(true, false, false), List.of(warns(one, 2), warns(one, 1), warns(each, 2)));
     }
 
-    /** Returns whether the run warns about placement. The policies are listed without brackets, as users type them. */
+    /**
+     * Returns whether the run warns that a file gives the same links for all seeds. The policies are listed without
+     * brackets, as users type them.
+     */
     private boolean warns(String policy, int seeds) {
         return Run.egoist(
                         "run",
@@ -106,7 +109,10 @@ class WiringsInAndOutTest {
         assertNotEquals(costs(rivals, "x-bot"), costs(again, "wirings"));
     }
 
-    /** Of two link files in the same folder, only one is edited. */
+    /**
+     * If one of two link files in the same folder is edited, only the cells of the policy that reads the edited file
+     * are run again.
+     */
     @Test
     void anotherFileOfLinksRunsTheCellsOfItsPolicyAlone() throws IOException {
         Path links = run.resolve("wirings.csv");

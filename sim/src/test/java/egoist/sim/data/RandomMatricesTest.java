@@ -23,7 +23,10 @@ class RandomMatricesTest {
     @TempDir
     Path folder;
 
-    /** Whether names are written above and before the numbers and in the corner, and the text for a missing value. */
+    /**
+     * The layout of a written matrix: whether it has node names above the columns, before the rows and in the corner,
+     * and which text stands for a missing value.
+     */
     private record Frame(boolean above, boolean before, boolean corner, String missing) {
         static Frame of(Spelling spelling, SplittableRandom random) {
             boolean blanks = spelling.separator() == ' ';

@@ -37,7 +37,10 @@ class RandomPairListsTest {
             "sourceName,destName",
             "left,right");
 
-    /** Headings of the delay, each with the number of its units in a ms. */
+    /**
+     * Possible headings of the delay column, as {@code heading=factor}. The factor converts milliseconds to the unit
+     * that the heading implies.
+     */
     private static final List<String> DELAYS = List.of(
             "rtt=1",
             "rtt_ms=1",
@@ -109,7 +112,8 @@ class RandomPairListsTest {
             addExtras(fields, ends, phases, random);
             Collections.shuffle(fields, new Random(seed));
             if (ends[0].equals("left")) {
-                // Without telling headings, only the order distinguishes the sender from the receiver.
+                // If the headings do not say which column is the sender and which the receiver, only the order of the
+                // columns does.
                 fields.sort(Comparator.comparing(field -> field.heading.equals("right")));
             }
             DataFile file = write(fields, rows, random);

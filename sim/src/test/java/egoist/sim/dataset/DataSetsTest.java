@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Downloads and the cache, against servers on loopback. */
+/** Tests the downloading and caching of data sets, using web servers on the loopback address. */
 class DataSetsTest {
     private static final String PATH = "/owner/repository/commit/rtt.csv";
     private static final String CONTENT = "0,10\n10,0\n";

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 class NamedDataTest {
     private static final String DELAYS = ",a,b,c,d\na,0,2,3,4\nb,2,0,3,4\nc,3,3,0,4\nd,4,4,4,0\n";
 
-    /** Lacks node a, has another, and lists the rest in another order. */
+    /**
+     * A bandwidth matrix whose nodes differ from those of the delay matrix: node a is missing, node e is added, and
+     * the other nodes are in a different order.
+     */
     private static final String WIDTHS = ",e,d,c,b\ne,0,1,1,1\nd,1,0,7,8\nc,1,7,0,9\nb,1,8,9,0\n";
 
     @TempDir

@@ -31,7 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The catalogue against the files as published, which a server on loopback mirrors. */
+/**
+ * Checks the catalogue of public data sets against copies of the published files, which a web server on the loopback
+ * address serves.
+ */
 @Tag("public-data")
 class PublishedDataSetsTest {
     @TempDir

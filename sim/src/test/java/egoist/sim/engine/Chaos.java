@@ -102,7 +102,9 @@ record Chaos(long seed, int peers, List<Disruption> disruptions) {
     }
 
     /**
-     * @param quick whether to use the fast path
+     * Creates the simulator for this run.
+     *
+     * @param quick whether to use the fast path, which skips events that change nothing
      */
     Simulator simulator(boolean quick) {
         List<Fault> faults = new ArrayList<>();

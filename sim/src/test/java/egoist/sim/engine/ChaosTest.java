@@ -63,7 +63,10 @@ class ChaosTest {
         hold(seed, 200);
     }
 
-    /** Returns 300 seeds, or the number in the property {@code egoist.chaos.pairs}. */
+    /**
+     * Returns the seeds on which the two simulation engines are compared: 300 seeds, or as many as the property
+     * {@code egoist.chaos.pairs} specifies.
+     */
     static LongStream seedsOfPairs() {
         return LongStream.range(0, Long.getLong("egoist.chaos.pairs", 300));
     }
@@ -77,8 +80,8 @@ class ChaosTest {
     }
 
     /**
-     * A peer is paused for as long as a departure is remembered. On resuming, it must not reintroduce a peer that left
-     * in the meantime.
+     * A peer is paused for as long as peers remember that a member has left. On resuming, the paused peer must not
+     * reintroduce a member that left during the pause.
      */
     @Test
     void aPausedPeerDoesNotReintroduceDepartedPeers() {
@@ -109,7 +112,10 @@ class ChaosTest {
                 + " -Degoist.chaos.peers=" + maxPeers;
     }
 
-    /** A failure that is planted in one of many disruptions is shrunk to just that disruption. */
+    /**
+     * If one of many disruptions is made to cause a failure, shrinking the list of disruptions must leave only that
+     * one.
+     */
     @Test
     void aPlantedFailureIsShrunkToItsDisruption() {
         long seed = 0;

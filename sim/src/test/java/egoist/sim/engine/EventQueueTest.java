@@ -58,8 +58,8 @@ class EventQueueTest {
     }
 
     /**
-     * Returns a delay that exercises ties, the open bucket, neighbouring buckets, typical messages and timers, or the
-     * distant list.
+     * Returns a random delay for an event. The delays cover equal times, the queue's current and neighbouring time
+     * buckets, typical messages and timers, and events too distant for any bucket.
      */
     private static long delay(SplittableRandom random) {
         switch (random.nextInt(12)) {

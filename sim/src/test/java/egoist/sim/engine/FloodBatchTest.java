@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * cover.
  */
 class FloodBatchTest {
-    /** Links with one of four delays. */
+    /** A network in which every link has one of four equally spaced delays. */
     private record Delays(FloodWorkload workload, int leastMicros, int stepMicros) implements Underlay {
         @Override
         public int oneWayMicros(int from, int to, long atMicros) {

@@ -27,7 +27,7 @@ class FloodWorkloadTest {
         assertEquals(953, new FloodWorkload(1000, false).neighbour(0, 0));
     }
 
-    /** Derives the published counts from shortest paths, without any simulator. */
+    /** Derives the published message counts of the flood workload from shortest paths, without any simulator. */
     @ParameterizedTest
     @CsvSource({
         "100, 120, false, 296874",
@@ -40,7 +40,7 @@ class FloodWorkloadTest {
         assertEquals(delivered, delivered(new FloodWorkload(peers, fine), seconds * SECOND));
     }
 
-    /** Obtains the same counts by simulating the real peers. */
+    /** Obtains the published message counts of the flood workload by simulating the real peers. */
     @ParameterizedTest
     @CsvSource({
         "100, 120, false, 296874",

@@ -5,14 +5,14 @@ import egoist.protocol.message.Announcement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that an incarnation of a peer never accepts an announcement twice, or one older than it has held, even after
- * it forgot the origin.
+ * Checks that a peer, between two restarts, never accepts the same announcement twice and never accepts one older than
+ * an announcement it has held from the same origin. This must hold even after the peer has forgotten the origin.
  */
 final class FreshAnnouncements implements Invariant {
     private final @Nullable Peer[] incarnations;
     /** The newest announcement seen by each peer, by origin. */
     private final @Nullable Announcement[][] newest;
-    /** Whether the peer still holds that announcement. */
+    /** Whether each peer still holds the newest announcement that it has seen, by origin. */
     private final boolean[][] held;
 
     private long trace;

@@ -67,7 +67,10 @@ class InFlightTest {
         assertEquals(2, inFlight.size());
     }
 
-    /** A skipped copy keeps the slot in use just as a queued one does. */
+    /**
+     * The slot that tracks an announcement's flood stays in use until the arrival time of a copy that was skipped
+     * instead of queued, just as for a queued copy.
+     */
     @Test
     void aSlotOutlastsItsQueuedCopies() {
         Announcement announcement = announcement(7, 1);
@@ -117,7 +120,10 @@ class InFlightTest {
         }
     }
 
-    /** Slots of ended floods are reused, while active floods keep their record of receivers. */
+    /**
+     * Each flood of an announcement is tracked in a slot. Slots of ended floods are reused, while active floods keep
+     * their record of which peers have received the announcement.
+     */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void receiversAreTrackedWhileSlotsAreReused(long seed) {

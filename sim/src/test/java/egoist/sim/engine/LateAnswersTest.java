@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LateAnswersTest {
     private static final int PEERS = Effort.cases(25, 60);
 
-    /** Two pairs in five are too far apart for the timeout. */
+    /** A network in which two of every five pairs of peers are so far apart that replies arrive after the timeout. */
     private record FarAndNear(boolean steady) implements Underlay {
         @Override
         public int oneWayMicros(int from, int to, long atMicros) {

@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Compares the shared table with a separate store for each peer. */
+/** Checks that the table of announcements shared by all peers behaves like a separate store for each peer. */
 class LinkStateTableTest {
     private static final int PEERS = 37;
 
@@ -51,7 +51,10 @@ class LinkStateTableTest {
         }
     }
 
-    /** Tries to give a peer the latest announcement. Returns whether it was given. */
+    /**
+     * Tries to advance a peer from an origin's previous announcement to the latest one, in both the shared table and
+     * the peer's own store. Returns whether the table did so.
+     */
     private static boolean advance(LinkStateTable table, AnnouncementStore[] own, int peer, int origin) {
         Announcement before = table.previous(origin);
         boolean given = table.advance(peer, origin);
@@ -62,7 +65,10 @@ class LinkStateTableTest {
         return given;
     }
 
-    /** Returns the object that some peer already holds for this announcement, or else a new one. */
+    /**
+     * Returns the announcement with this origin and sequence number: the instance that some peer already holds, or
+     * else a new instance.
+     */
     private static Announcement links(int origin, int sequence, AnnouncementStore[] stores) {
         for (AnnouncementStore store : stores) {
             Announcement known = store.get(origin);

@@ -56,11 +56,17 @@ class MisbehavingPeersTest {
         return simulator;
     }
 
-    /** Counts of links by kind of owner, and how many of them honest peers believe at their true cost. */
+    /**
+     * Counts the links in the honest peers' views of the overlay, separately for links of lying and of honest peers,
+     * and how many of those links appear with about their true cost.
+     */
     private static final class Belief {
         int liars;
         int liarsRight;
-        /** The liars' links whose far end is honest and finds the difference large enough to object. */
+        /**
+         * The number of lying peers' links that lead to an honest peer and whose announced cost is so far from the
+         * true cost that the honest peer objects.
+         */
         int checked;
 
         int checkedRight;

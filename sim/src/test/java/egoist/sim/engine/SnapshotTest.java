@@ -52,7 +52,10 @@ class SnapshotTest {
             "decision-pause",
             "200ms");
 
-    /** A stand-in for the observations. Any final class of the product would do. */
+    /**
+     * An object that takes the place of a run's observations in the snapshot. An instance of any final class of Egoist
+     * would do.
+     */
     private static final TraceHash SEEN = new TraceHash();
 
     private static SimulatorOptions options(long seed, int threads) {
@@ -78,7 +81,8 @@ class SnapshotTest {
 
     private static Setting setting(String policy, long seed, int threads) {
         var entry = WiringPolicies.registry().get(policy);
-        // These settings wrap the policy in other policies, through which its memory class must be found.
+        // These settings wrap the policy in other policies. The snapshot must still find the class of the state that
+        // the wrapped policy keeps between decisions.
         Map<String, Object> wrapping =
                 new HashMap<>(Map.of("in-links", 2.5, "validation", "50ms", "links", "both-ways"));
         wrapping.keySet()
@@ -119,7 +123,7 @@ class SnapshotTest {
         }
     }
 
-    /** A policy whose memory class is declared in another policy. */
+    /** A policy that keeps state between decisions in a class that another policy declares. */
     private record Borrowing(WiringPolicy lender) implements WiringPolicy {
         @Override
         public Wiring choose(WiringProblem problem) {
@@ -132,7 +136,10 @@ class SnapshotTest {
         }
     }
 
-    /** The error must name the class, because a run continues after a failed checkpoint. */
+    /**
+     * The error must name the class that cannot be saved. A run continues after a failed checkpoint, so the message is
+     * the user's only clue.
+     */
     @Test
     void aMemoryThatCannotBeSavedIsNamed() {
         Setting setting = setting(new Borrowing(new Counting()), 1, 1);
@@ -153,7 +160,8 @@ class SnapshotTest {
     @ParameterizedTest
     @MethodSource("policies")
     void aRestoredRunContinuesIdentically(String name) throws IOException {
-        // Each seed selects other settings. By default a policy runs with one of them, and best response with all.
+        // Each seed selects different settings. By default, best response runs with all three seeds and every other
+        // policy with one.
         boolean all = Effort.THOROUGH || name.equals("best-response");
         for (long seed : all ? new long[] {1, 2, 3} : new long[] {1 + Math.floorMod(name.hashCode(), 3)}) {
             Setting setting = setting(name, seed, 2);

@@ -177,8 +177,8 @@ record TwoEngines(
     }
 
     /**
-     * Returns a run of the long series. Every second one is {@linkplain #varied varied}, and every ninth has up to 200
-     * peers.
+     * Returns the run with the given seed in the long series of comparisons. Runs with an odd seed are {@linkplain
+     * #varied varied} in policy and metric, and every ninth run has up to 200 peers.
      */
     static TwoEngines ofSeries(long seed) {
         TwoEngines run = of(seed, seed % 9 == 0 ? 200 : 60, 75);

@@ -28,7 +28,7 @@ class TwoEnginesTest {
 
     static LongStream seeds() {
         Long one = Long.getLong("egoist.engines.seed");
-        // In run 158, the neighbour with the highest id leaves.
+        // Seed 158 is always included because it covers the departure of the neighbour with the highest id.
         return one != null
                 ? LongStream.of(one)
                 : LongStream.concat(LongStream.range(0, Long.getLong("egoist.engines.few", FEW)), LongStream.of(158));
@@ -46,7 +46,10 @@ class TwoEnginesTest {
         assertNull((seed % 2 == 0 ? run : run.varied()).difference(20 * SECOND));
     }
 
-    /** The fast path looks ahead at pings whose replies would fall into a future fault. */
+    /**
+     * The fast path predicts the replies to pings ahead of time. Both engines must agree even if a predicted reply
+     * would arrive during a fault that has not started yet.
+     */
     @Test
     void aFutureFaultIsNotActiveYet() {
         assertNull(TwoEngines.of(5003, 70, 80).difference(80 * SECOND));

@@ -154,7 +154,8 @@ class CheckpointedRunTest {
     }
 
     /**
-     * With this many peers a background thread computes the paths of a sample, even while the run is being stopped.
+     * With this many peers, a background thread computes the shortest paths for each observation, and may still be
+     * doing so when the run is stopped.
      */
     @Test
     void backgroundSamplesAreTheSameAndNoneIsLost() throws IOException {

@@ -34,8 +34,8 @@ class MemoryEstimateTest {
     }
 
     /**
-     * The hour of ten-thousand.yaml needs at most 630 MiB, and with -Xmx1200m the parallel collector provides 1,068
-     * MiB.
+     * The estimate for 10,000 peers must lie between the 630 MiB that the one-hour scenario ten-thousand.yaml needs at
+     * most and the 1,068 MiB that the parallel garbage collector provides with -Xmx1200m.
      */
     @Test
     void letsTenThousandPeersRunInAHeapThatIsEnough() {

@@ -100,7 +100,10 @@ class PropagationInProtocolTest {
                 .toList();
     }
 
-    /** Computes the same measures on a static copy of the final links, which is exact if no peer rewires. */
+    /**
+     * Computes the propagation measures on a static copy of a simulation's final links. The values equal those of the
+     * simulation if no peer changes its links.
+     */
     private static List<Measured> standingStill(Replication run, World world) {
         Surroundings end = new Surroundings(
                         run.overlay(), world.delays(), world.bandwidths(), null, 4 * 60 * 1_000_000L)

@@ -18,7 +18,10 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A watch is notified of every turn of a game, between the cell's start and end. */
+/**
+ * The observer of a running cell is notified of every turn of the cell's game, after the cell's start and before its
+ * end.
+ */
 class WatchedGameTest {
     @TempDir
     private Path folder;

@@ -13,7 +13,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MeshOverheadTest {
-    /** Returns the paper's timers: T = 60 s, T_announce = 20 s. */
+    /**
+     * Returns the timers of the EGOIST paper: peers choose links every 60 s (T) and announce them every 20 s
+     * (T_announce).
+     */
     private static PeerConfig config() {
         Parameters protocol = new Parameters(
                 PeerConfig.parameters(), Map.of("ping", "60s", "announce", "periodic", "announce-period", "20s"));
@@ -36,11 +39,14 @@ class MeshOverheadTest {
         assertEquals(49 * (192 + 32 * 49) / 20.0, value(relay, "paper-bits-per-s", "routing"), 1e-9);
         assertEquals(49 * 2 * 64 * 8 / 60.0, value(relay, "message-bits-per-s", "ping"), 1e-9);
         List<Measured> quorum = MeshOverhead.quorum(50, config());
-        // A grid of 8 by 8: 7 others in the row and 7 in the column.
+        // The peers form a grid of 8 by 8, so each peer sends to 7 others in its row and 7 in its column.
         assertEquals(14 * (192 + 32 * 49 + 192 + 32 * 14) / 20.0, value(quorum, "paper-bits-per-s", "routing"), 1e-9);
     }
 
-    /** With four times the peers, RON's routing traffic grows sixteenfold and that of quorums eightfold. */
+    /**
+     * With four times as many peers, the routing traffic of RON (Resilient Overlay Network) grows sixteenfold, and
+     * that of routing by grid quorums eightfold.
+     */
     @Test
     void growsAsPublished() {
         for (String name : List.of("paper-bits-per-s", "message-bits-per-s")) {

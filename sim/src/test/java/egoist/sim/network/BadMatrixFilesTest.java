@@ -157,7 +157,7 @@ class BadMatrixFilesTest {
         if (Files.getFileStore(folder).supportsFileAttributeView("posix")) {
             Files.setPosixFilePermissions(locked, PosixFilePermissions.fromString("---------"));
         }
-        // Root can read any file, and then finds this one empty.
+        // The root user can read even a locked file, and so gets the error for an empty file instead.
         refused(locked, Files.isReadable(locked) ? ": is empty" : ": may not be read (permission denied)");
         Path memory = Path.of("/proc/self/mem");
         if (Files.exists(memory)) {
@@ -190,7 +190,7 @@ class BadMatrixFilesTest {
             Path file = folder.resolve("long.csv.gz");
             byte[] block = gzip(line.getKey().repeat(1 << 19).getBytes(StandardCharsets.US_ASCII));
             try (OutputStream out = Files.newOutputStream(file)) {
-                // Compressed blocks may follow each other in a file; this is 100 MB and more once uncompressed.
+                // A gzip file may consist of many compressed blocks. This file has at least 100 MB once uncompressed.
                 for (int blocks = 0; blocks < 200 / line.getKey().length(); blocks++) {
                     out.write(block);
                 }

@@ -18,7 +18,8 @@ class GeographicLatencyTest {
     void looksLikeMeasuredMatrices(long seed) {
         int[][] delays = Worlds.delays(Worlds.world("geographic", Map.of(), 250, seed));
         double[] millis = Worlds.roundTripsMillis(delays);
-        // Measured: PlanetLab 6, 59, 135, 202, 413 ms; WonderNetwork 9, 77, 143, 217, 442 ms.
+        // The measured 1st, 25th, 50th, 75th and 99th percentiles of the round trip are 6, 59, 135, 202 and 413 ms for
+        // PlanetLab, and 9, 77, 143, 217 and 442 ms for WonderNetwork.
         between(5, 15, Worlds.quantile(millis, 0.01), "1st percentile", seed);
         between(55, 95, Worlds.quantile(millis, 0.25), "lower quartile", seed);
         between(120, 160, Worlds.quantile(millis, 0.5), "median", seed);
@@ -31,7 +32,8 @@ class GeographicLatencyTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void smallWorldsHaveDetoursWorthTakingToo(long seed) {
-        // Small samples vary: random 50-node subsets of the PlanetLab matrix have 4 to 8 %.
+        // Small samples vary: in random 50-node subsets of the PlanetLab matrix, 4 to 8 % of the triples violate the
+        // triangle inequality.
         int[][] delays = Worlds.delays(Worlds.world("geographic", Map.of(), 50, seed));
         between(0.02, 0.08, Worlds.triangleViolations(delays), "triangle violations", seed);
     }
@@ -53,7 +55,7 @@ class GeographicLatencyTest {
         City auckland = Cities.WORLD.find("Auckland").orElseThrow();
         assertEquals(16_994, london.kilometresTo(sydney), 40);
         assertEquals(sydney.kilometresTo(london), london.kilometresTo(sydney), 1e-6);
-        // Across the date line, not around the world.
+        // The distance from Honolulu to Auckland is measured across the date line, not the long way around the world.
         assertEquals(7_065, honolulu.kilometresTo(auckland), 60);
         assertEquals(0, london.kilometresTo(london));
     }

@@ -40,7 +40,8 @@ class HeavyTailedJitterTest {
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void changesLikeThoseBetweenPlanetLabSnapshots(long seed) {
         double[] changes = changes(jitter(Map.of(), seed), 0, 10 * HOUR);
-        // Measured between consecutive snapshots: 0.1 to 0.6 %, 8 to 14 %, 40 to 130 %.
+        // Between consecutive PlanetLab snapshots, delays change by 0.1 to 0.6 % (median), 8 to 14 % (90th percentile)
+        // and 40 to 130 % (99th percentile).
         within(0.001, 0.006, Worlds.quantile(changes, 0.5), "median", seed);
         within(0.08, 0.14, Worlds.quantile(changes, 0.9), "90th percentile", seed);
         within(0.4, 1.3, Worlds.quantile(changes, 0.99), "99th percentile", seed);

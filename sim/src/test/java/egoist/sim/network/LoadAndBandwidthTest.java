@@ -51,7 +51,8 @@ class LoadAndBandwidthTest {
             close += Math.abs(next - now) <= 0.5 * now ? 1 : 0;
         }
         Arrays.sort(means);
-        // CPU of PlanetLab machines: 1.4, 6.8 and 34 %.
+        // The mean CPU use of PlanetLab machines is 1.4 % (10th percentile), 6.8 % (median) and 34 % (90th
+        // percentile).
         assertEquals(14, Worlds.quantile(means, 0.1), 5);
         assertEquals(68, Worlds.quantile(means, 0.5), 15);
         assertEquals(340, Worlds.quantile(means, 0.9), 80);

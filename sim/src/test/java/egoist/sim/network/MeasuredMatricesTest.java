@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MeasuredMatricesTest {
     @ParameterizedTest
     @CsvSource({
-        // file, rows, kind, min, median, p99 (ms), TIV (%), missing (%)
+        // Columns: file, rows, kind of delay, minimum, median and 99th percentile (ms), triangle inequality violations
+        // (%), missing pairs (%).
         "planetlab-490-t01,490,rtt,0.09,135,413,5.8,0",
         "seattle-99-median,99,rtt,0,170,2280,11,0",
         "wondernetwork-2018-242-avg,242,rtt,0.06,143,442,5.8,0.88",
@@ -154,7 +155,7 @@ class MeasuredMatricesTest {
                 sum += loads.thousandths(peer, sample * 300_000_000L);
             }
         }
-        // Each machine is used once, so this is the day's mean, published as 9 to 12 %.
+        // Each machine's trace is used once, so this is the mean load of the whole day, published as 9 to 12 %.
         assertEquals(0.105, sum / 1000 / (1052 * 288), 0.02);
         assertEquals(loads.thousandths(7, 0), loads.thousandths(7, 86_400_000_000L));
     }

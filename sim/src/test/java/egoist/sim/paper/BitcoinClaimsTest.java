@@ -131,8 +131,9 @@ class BitcoinClaimsTest {
     }
 
     /**
-     * Both gains are relative to 2015. The paper's summary does not state the baseline for compact blocks; relative to
-     * the links of 2019 they gain 81 and 75 %.
+     * The reductions of the propagation time by faster links and by compact blocks are both taken relative to the
+     * network of 2015. The paper's summary does not state the baseline for compact blocks; relative to the links of
+     * 2019, compact blocks reduce the times to reach 50 % and 90 % of the peers by 81 % and 75 %.
      */
     @Test
     void fasterLinesAndCompactBlocks() throws IOException {

@@ -31,9 +31,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * "Within 5 % of optimal" (EGOIST, CoNEXT 2008, section 2.1): the local search against the exhaustive optimum, 50 peers with 3
- * links each on measured delays, on 120 decisions taken in overlays that best response had formed. With six starts
- * all but very few are optimal.
+ * Checks the claim that local search for a best response is "within 5 % of optimal" (EGOIST, CoNEXT 2008, section
+ * 2.1). The search is compared with the exhaustive optimum on 120 decisions in overlays formed by best response, with
+ * 50 peers, 3 links each and measured delays. If the search is run from six starting points, all but very few
+ * decisions are optimal.
  */
 @Tag("public-data")
 class LocalSearchGapTest {

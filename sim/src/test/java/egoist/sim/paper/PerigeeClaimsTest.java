@@ -61,7 +61,7 @@ class PerigeeClaimsTest {
         }
         double between = (share - SHARES[above - 1]) / (SHARES[above] - SHARES[above - 1]);
         double millis = quantiles[above - 1] + between * (quantiles[above] - quantiles[above - 1]);
-        return Math.max(0.1, 10 * Math.floor(millis / 10)); // the step size of the authors' histograms
+        return Math.max(0.1, 10 * Math.floor(millis / 10)); // the authors' histograms have 10 ms bins
     }
 
     /** Writes a matrix of one-way delays, drawn independently for each pair. */
@@ -113,15 +113,18 @@ class PerigeeClaimsTest {
     }
 
     /**
-     * The paper reports a gain of a third, without values for single rounds. An independent program finds 21 and 31 %,
-     * and 36 % after 96 rounds.
+     * The paper reports that Perigee reduces the propagation time by a third, but gives no values for single rounds.
+     * An independent program finds reductions of 21 % after 8 rounds, 31 % after 32 rounds and 36 % after 96 rounds.
      */
     @Test
     void gainsAThirdOnThePapersNetwork() throws IOException {
         gains(world(), 0.21, 0.31);
     }
 
-    /** With measured delays, which are correlated between pairs, the gain is half as large. */
+    /**
+     * With measured delays, which are correlated between pairs, Perigee's gain over random links is half as large as
+     * on the paper's network.
+     */
     @Test
     @Tag("public-data")
     void gainsHalfAsMuchBetweenMeasuredCities() throws IOException {

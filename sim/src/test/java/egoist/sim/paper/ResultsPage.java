@@ -16,13 +16,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands and tables of {@code scenarios/RESULTS.md}. HTML comments of {@code key=value} pairs say where each number comes
- * from. A number has those of the line before its table, of its column's heading and of its row's first cell, where a name in
- * backticks is the policy. Columns without a comment are not ours.
+ * The commands and tables of {@code scenarios/RESULTS.md}. HTML comments of {@code key=value} pairs in that page say
+ * where each number comes from. The pairs that apply to a number are those on the line before its table, in its
+ * column's heading and in its row's first cell; a name in backticks in that cell is the policy. Columns without a
+ * comment hold numbers that Egoist did not produce.
  *
  * <ul>
  *   <li>{@code run}: the folder under {@code results/}
- *   <li>{@code measure}: a name in {@code measures-summary.csv}; without it the file is {@code summary.csv}
+ *   <li>{@code measure}: a name in {@code measures-summary.csv}; without this key the file is {@code summary.csv}
  *   <li>{@code of}: the column with the value
  *   <li>{@code times}: a factor, such as 100 for a percentage
  *   <li>any other key: a column and the value that selects the row
@@ -35,10 +36,14 @@ record ResultsPage(String text) {
     private static final Pattern POLICY = Pattern.compile("`([^`]+)`");
     private static final Pattern NUMBER = Pattern.compile(" \\d+(?:\\.(\\d+))?( ± [\\d.]+)? ");
 
-    /** @param slow whether the page marks it as taking over five minutes */
+    /**
+     * A command that the page shows.
+     *
+     * @param slow whether the page marks the command as taking over five minutes
+     */
     record Command(List<String> arguments, boolean slow) {}
 
-    /** The commands by the name of their folder. */
+    /** Returns the page's commands, keyed by the name of the results folder that each command writes. */
     Map<String, Command> commands() {
         Map<String, Command> commands = new LinkedHashMap<>();
         Matcher command = COMMAND.matcher(text.replaceAll("\\\\\n", ""));
@@ -54,9 +59,10 @@ record ResultsPage(String text) {
     }
 
     /**
-     * The page with the numbers of the result folders, at the precision that the page has.
+     * Returns the text of the page with each number replaced by the value in its results folder, rounded to the
+     * precision that the page uses.
      *
-     * @param folders the folder of a run, or null to leave its numbers as they are
+     * @param folders gives the results folder of a run, or null to leave that run's numbers unchanged
      */
     String filled(Function<String, @Nullable Path> folders) throws IOException {
         StringBuilder page = new StringBuilder();

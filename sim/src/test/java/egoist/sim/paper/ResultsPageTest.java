@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tables of {@code scenarios/RESULTS.md} hold what its commands give. */
+/**
+ * Checks that the numbers in the tables of {@code scenarios/RESULTS.md} equal the results of the commands on that
+ * page.
+ */
 class ResultsPageTest {
     private static final Path PAGE = Path.of("../scenarios/RESULTS.md");
 

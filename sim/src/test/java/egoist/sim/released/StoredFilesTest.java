@@ -109,7 +109,10 @@ class StoredFilesTest {
         System.clearProperty("egoist.config");
     }
 
-    /** Without random links, the policy is k-closest. */
+    /**
+     * A Java policy written for a released version still runs. With its random links turned off, that policy must cost
+     * the same as k-closest.
+     */
     @Test
     void aJavaPolicyRuns() throws IOException {
         Path programs = copy("3876b80/programs");

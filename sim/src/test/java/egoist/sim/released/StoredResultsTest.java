@@ -133,7 +133,10 @@ class StoredResultsTest {
         assertEquals(List.of(), runs);
     }
 
-    /** Cell keys depend on all settings, so they change when a later version adds one. */
+    /**
+     * Parts of a released version's run can be merged even if their stored cells have keys that this version would not
+     * compute. A key is a hash of all settings, so it changes when a later version adds a setting.
+     */
     @Test
     void partsAreMergedWhenTheirCellsHaveOtherKeys() throws IOException {
         for (String part : List.of("part-1", "part-2")) {

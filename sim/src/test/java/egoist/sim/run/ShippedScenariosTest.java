@@ -34,7 +34,7 @@ class ShippedScenariosTest {
 
     @Test
     void aFileOfTheUserComesFirst() {
-        // Tests run in the folder of the module, which has this file.
+        // Tests run in the module's folder, so pom.xml serves as an existing file of the user.
         assertEquals(Path.of("pom.xml"), new ShippedScenarios(home).find(Path.of("pom.xml")));
         assertEquals(home.resolve("mine.yaml"), new ShippedScenarios(home).find(home.resolve("mine.yaml")));
     }

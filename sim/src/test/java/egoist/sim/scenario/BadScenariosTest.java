@@ -104,7 +104,7 @@ class BadScenariosTest {
     void aHugeFileIsRefusedWithoutBeingRead(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("huge.yaml");
         try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
-            sparse.setLength(3L << 30); // larger than any array, so reading all of it would fail
+            sparse.setLength(3L << 30); // too large to read into a Java array
         }
         assertEquals(
                 "E002", reader.read(file, List.of()).problems().get(0).code().id());

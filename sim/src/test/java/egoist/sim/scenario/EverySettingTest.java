@@ -58,7 +58,7 @@ class EverySettingTest {
         private final String text;
 
         Mode(String text) {
-            this.text = text + "\nseeds: 1\nnetwork: {latency: euclidean, load: constant}\n"; // the cheapest models
+            this.text = text + "\nseeds: 1\nnetwork: {latency: euclidean, load: constant}\n"; // fastest to simulate
         }
     }
 
@@ -170,7 +170,10 @@ class EverySettingTest {
         return HINTS.stream().filter(hint -> leaf.id.matches(hint.keys)).toList();
     }
 
-    /** Returns other values than the default: those of the first hint that has any, or else some near the default. */
+    /**
+     * Returns the values to try for a key instead of its default: those of the first matching line of
+     * {@code every-setting.txt} that lists values, or else values near the default.
+     */
     private static List<String> values(Leaf leaf) {
         Parameter parameter = leaf.parameter;
         String usual = String.valueOf(parameter.defaultValue());
@@ -221,7 +224,10 @@ class EverySettingTest {
                 .toList();
     }
 
-    /** Returns all results but the traffic that a game computes by formula from the protocol's timers. */
+    /**
+     * Returns all results of a run except the control traffic, which a game only calculates by formula from the
+     * protocol's timers.
+     */
     private static String fingerprint(Sweep sweep) {
         return run(sweep).stream()
                 .map(run -> run.traceHash() + " " + run.figures().values() + run.traffic()
@@ -268,7 +274,10 @@ class EverySettingTest {
         return Optional.of(fault);
     }
 
-    /** All modes get the same policies and network models. The profile 'thorough' tries the models in each mode all the same. */
+    /**
+     * Returns whether a key needs testing in only one mode, because all modes use the same policies and network
+     * models. The Maven profile {@code thorough} still tests the network models in every mode.
+     */
     private static boolean isSameInEveryMode(Leaf leaf) {
         return leaf.id.startsWith("policies/")
                 || (!Effort.THOROUGH && leaf.id.matches("network.(latency|load|bandwidth)/.*"));
@@ -297,7 +306,10 @@ class EverySettingTest {
         assertEquals("", String.join("\n", faults), "see UnusedRules and every-setting.txt");
     }
 
-    /** The links of k-regular depend on no setting, so that a change of the measures is the application's own. */
+    /**
+     * Uses the policy k-regular, whose links depend on no setting, so that any change in the measures comes from the
+     * application itself.
+     */
     @ParameterizedTest
     @EnumSource(names = {"GAME", "PROTOCOL"})
     void everyApplicationUsesTheWorldOrReportsThatItDoesNot(Mode mode) {

@@ -25,8 +25,8 @@ final class CellTask implements FlatMapFunction<CellTask.Order, CellTask.Outcome
     private static final long serialVersionUID = 1L;
 
     /**
-     * Working time after which a task starts no further cell. The overhead of a new task, some tens of milliseconds,
-     * is then negligible.
+     * The working time after which a Spark task starts no further cell. Compared with this time, the overhead of a new
+     * task (some tens of milliseconds) is negligible.
      */
     private static final long TIME_SLICE_NANOS = 2_000_000_000L;
 

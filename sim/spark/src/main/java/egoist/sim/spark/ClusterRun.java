@@ -27,8 +27,8 @@ import org.apache.spark.broadcast.Broadcast;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Submits one round of cells to a Spark cluster and collects their results. Closing it, from any thread, cancels the
- * unfinished cells.
+ * Submits one round of cells to a Spark cluster and collects their results. A cell is one policy run in one setting
+ * with one seed. Closing this object, from any thread, cancels the unfinished cells.
  */
 final class ClusterRun implements CellRun, AutoCloseable {
     /** Maximum number of concurrent Spark jobs. One driver thread waits for each. */
@@ -138,7 +138,7 @@ final class ClusterRun implements CellRun, AutoCloseable {
         }
     }
 
-    /** Submits a cell whose stored record turned out to be damaged. */
+    /** Submits a cell to the cluster because the cell's stored result turned out to be damaged. */
     private CompletableFuture<CellTask.Outcome> resubmit(Cell cell) {
         CompletableFuture<CellTask.Outcome> awaited = new CompletableFuture<>();
         outcomes.put(cell.index(), awaited);

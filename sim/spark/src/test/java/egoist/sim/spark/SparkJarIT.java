@@ -34,8 +34,8 @@ class SparkJarIT {
     }
 
     /**
-     * Changed classes would make a Spark run count as another build, so that it could not reuse the cells of a local
-     * run.
+     * The simulator's classes must be identical in both jars. Otherwise a run on Spark would count as another build of
+     * Egoist, and could not reuse the stored results of a local run.
      */
     @Test
     void relocationLeavesTheSimulatorsClassesUnchanged() throws IOException {

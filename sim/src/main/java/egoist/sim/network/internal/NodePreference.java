@@ -15,12 +15,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table of preferences for a measured network. Each seed places the peers on other nodes, so the weights must follow the nodes:
- * by name if table and network have names in common, else by position if the table has an entry for every node. Any other table
- * is indexed by peer id.
+ * A table of preference weights for a measured network. Each seed places the peers on different nodes, so a weight
+ * must belong to a node and not to a peer id. Entries are matched to nodes by name if the table and the network have
+ * names in common, or else by position if the table has an entry for every node. Any other table is indexed by peer
+ * id.
  *
  * @param file name of the table in messages
- * @param names of the table's entries; empty if it has none
+ * @param names names of the table's entries; empty if the table has no names
  * @param entries number of columns of the table
  * @param nodes number of nodes of the measured network
  */
@@ -61,7 +62,7 @@ public record NodePreference(String file, TablePreference table, List<String> na
         return table.assigned(named);
     }
 
-    /** Returns the form in which names are compared. */
+    /** Returns a node name in lower case and in normalized Unicode, the form in which names are compared. */
     public static String key(String name) {
         return Normalizer.normalize(name, Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
     }

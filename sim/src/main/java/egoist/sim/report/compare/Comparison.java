@@ -55,7 +55,7 @@ public record Comparison(
     }
 
     /**
-     * The comparison of one treatment.
+     * The comparison of one treatment (a policy in a setting) between the sides A and B.
      *
      * @param difference mean of B - A; its count is the number of pairs, or 0 if the samples are unpaired
      * @param relative the difference divided by the magnitude of A's mean; NaN if that mean is 0
@@ -169,8 +169,8 @@ public record Comparison(
     }
 
     /**
-     * Returns whether B is better in any row, ignoring mesh policies. Within one run, this means that some policy
-     * beats the reference.
+     * Returns whether side B is better than side A in any row, ignoring policies that link to all peers. In a
+     * comparison within one run, true means that some policy beats the reference policy.
      */
     public boolean outdone() {
         return rows.stream()
@@ -178,7 +178,7 @@ public record Comparison(
                         && !Treatment.isMesh(row.treatment().policy()));
     }
 
-    /** Returns whether B is significantly worse for any treatment. */
+    /** Returns whether side B is significantly worse than side A for any policy in any setting. */
     public boolean regressed() {
         return rows.stream().anyMatch(row -> row.verdict == Verdict.WORSE);
     }

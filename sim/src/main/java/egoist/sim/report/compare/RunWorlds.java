@@ -18,7 +18,10 @@ final class RunWorlds {
     private record Key(String point, int peers, int seed) {}
 
     private final String seed;
-    /** The network settings by key. Empty for folders written by commit 915b121. */
+    /**
+     * The network settings by key. Empty for results folders written by the release of commit 915b121, which did not
+     * record these settings.
+     */
     private final Map<String, String> network = new HashMap<>();
 
     private final List<String> data = new ArrayList<>();

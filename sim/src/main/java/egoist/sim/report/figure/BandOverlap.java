@@ -7,10 +7,16 @@ import java.util.Map;
 
 /** Decides whether the confidence bands of a figure would mix into colours that belong to no policy. */
 final class BandOverlap {
-    /** An overlap thinner than this share of the y axis is hidden by the curves themselves. */
+    /**
+     * An overlap of two confidence bands is ignored if it is thinner than this share of the y axis, because the curves
+     * themselves hide it.
+     */
     private static final double VISIBLE = 0.02;
 
-    /** Curves that merely cross overlap at fewer than this share of the x values. */
+    /**
+     * The share of the x values at which confidence bands must overlap for the overlap to count as heavy. The bands of
+     * curves that merely cross stay below this share.
+     */
     private static final double HEAVY = 0.2;
 
     private record Band(double low, double high) {}

@@ -55,7 +55,10 @@ final class CostFigures {
         return figures;
     }
 
-    /** Returns a row's setting without the dimension on the x axis. Rows with equal results share a chart. */
+    /**
+     * Returns a row's setting without the variable that is on the x axis. Rows for which this method returns equal
+     * settings are drawn in the same chart.
+     */
     private static Treatment.Setting others(Summary.Row row, String dimension, boolean peersFollow) {
         Map<String, String> point = new LinkedHashMap<>(row.point().values());
         boolean axis = point.remove(dimension) != null;

@@ -61,7 +61,10 @@ public record Figure(
         this(id, kind, words, setting, categories, series, Double.NaN);
     }
 
-    /** Returns whether y is a share from 0 to 1 and x the value at which it is reached. */
+    /**
+     * Returns whether the chart shows a cumulative distribution: y is a share from 0 to 1, and x is the value at which
+     * that share is reached.
+     */
     public boolean isDistribution() {
         return id.equals(PathFigures.ID) || id.equals(PropagationFigures.CURVE_ID);
     }

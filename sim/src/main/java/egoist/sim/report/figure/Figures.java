@@ -61,7 +61,7 @@ public final class Figures {
                 figures.addAll(details);
             }
         }
-        // A scenario that measures propagation is mainly about it, so these charts come first.
+        // If a scenario measures message propagation, that is its main subject, so the propagation charts come first.
         figures.sort(Comparator.comparing((Figure figure) -> !figure.id().equals(PropagationFigures.CURVE_ID)));
         return figures;
     }
@@ -156,7 +156,8 @@ public final class Figures {
 
     /** Returns whether the penalty for pairs without a path contributes to the cost of any of these rows. */
     public static boolean hasPenalty(List<Summary.Row> rows) {
-        // Results of earlier versions have only the count of pairs at the end.
+        // Results of earlier versions lack the penalty's share of the cost; they record only how many pairs have no
+        // path at the end of the run.
         return rows.stream()
                 .filter(row -> !Treatment.widerIsBetter(row.metric()))
                 .anyMatch(row -> Double.isNaN(row.value(ResultColumn.PENALTY_SHARE))

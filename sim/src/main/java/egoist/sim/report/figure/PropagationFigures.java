@@ -32,7 +32,10 @@ final class PropagationFigures {
                 MeasureMean::treatment);
     }
 
-    /** Returns the quantities to draw against each dimension of the run. */
+    /**
+     * Returns the propagation quantities, such as the time to reach a share of the peers, to plot against each
+     * variable of the run.
+     */
     List<Subject> subjects(List<Summary.Row> rows) {
         List<Subject> subjects = new ArrayList<>();
         for (int percent : QUANTILES) {

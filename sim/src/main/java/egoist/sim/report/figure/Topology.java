@@ -34,7 +34,7 @@ public record Topology(Treatment treatment, World world, List<RewiringRow> log, 
 
     private record WorldKey(Point point, int peers, int seed) {}
 
-    /** Identifies a replication by treatment and seed. */
+    /** Identifies a replication (one policy run in one setting with one seed). */
     private record Drawn(Treatment treatment, int seed) {}
 
     /**

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Writes notes on a scenario's policies where they do not compete on equal terms or differ from what their names
- * suggest.
+ * Writes notes for the user about a scenario's policies: where the policies do not compete on equal terms, and where a
+ * policy differs from what its name suggests.
  */
 public final class PolicyNotes {
     private static final Set<String> RIVALS =

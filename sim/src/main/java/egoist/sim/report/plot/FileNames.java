@@ -14,14 +14,20 @@ final class FileNames {
 
     private final Set<String> taken = new HashSet<>();
 
-    /** Returns a label as part of a file name. A hash stands for characters outside ASCII, so the name does not depend on other labels. */
+    /**
+     * Converts a label to a part of a file name. Characters outside ASCII are represented by a hash, so that the name
+     * stays distinct without depending on the other labels.
+     */
     static String ascii(String label) {
         String plain = label.replaceAll("[^A-Za-z0-9._-]+", "-");
         boolean ascii = label.chars().allMatch(character -> character < 128);
         return ascii ? plain : plain.replaceAll("^-|-$", "") + "_" + Integer.toHexString(label.hashCode());
     }
 
-    /** Returns the name, with a number if it was used before. Case is ignored, as on macOS and Windows. */
+    /**
+     * Returns the file name, with a number appended if the name was used before. Names are compared ignoring case, as
+     * on macOS and Windows.
+     */
     String unique(String name) {
         String base = name.substring(0, Math.min(name.length(), MAX_LENGTH));
         String unique = base;

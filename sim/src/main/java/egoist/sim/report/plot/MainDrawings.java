@@ -12,11 +12,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Selects one drawing of each main type and metric, in the setting that the HTML report shows first. Among drawings of
- * a single policy, it selects that of best response or, failing that, of the best policy.
+ * Selects the main drawings of a run: one for each main type of chart and each metric, in the setting that the HTML
+ * report shows first. If a type has one drawing per policy, the drawing of the policy best response is selected or,
+ * failing that, the drawing of the best policy.
  */
 final class MainDrawings {
-    /** The value of k to select if the run has it, as the HTML report does. */
+    /**
+     * The number of links k whose drawings are selected if the run includes that k. The HTML report uses the same
+     * default.
+     */
     private static final String DEFAULT_DEGREE = "3";
 
     private static final Set<String> DETAILS =

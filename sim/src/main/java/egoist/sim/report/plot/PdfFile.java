@@ -29,7 +29,10 @@ final class PdfFile {
             document.addPage(page);
             PdfBoxGraphics2D graphics = new PdfBoxGraphics2D(document, picture.width(), picture.height());
             graphics.setFontTextDrawer(new PdfBoxGraphics2DFontTextDrawer() {
-                /** Returns null for system fonts, so that their text is drawn as outlines. */
+                /**
+                 * Returns the embedded PDF font for the bundled font. Returns null for system fonts, so that their
+                 * text is drawn as outlines.
+                 */
                 @Override
                 protected @Nullable PDFont mapFont(Font asked, IFontTextDrawerEnv environment) {
                     return Fonts.isOurs(asked) ? font : null;

@@ -39,8 +39,8 @@ public final class ResultRows {
             double pathCost,
             double unreachableShare) {
         /**
-         * Creates a row without separate path statistics. They are derived if every pair has a path, and NaN
-         * otherwise.
+         * Creates a row without separate statistics of the existing paths. Those statistics are derived from the cost
+         * if every pair of peers has a path, and are NaN otherwise.
          */
         public Sample(
                 Treatment treatment,

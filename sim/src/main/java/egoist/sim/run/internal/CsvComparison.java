@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Compares the CSV files of a stored run with those of its repetition. The same build must write the same bytes. A later one may add
- * columns, but must reproduce the text of every stored field.
+ * Compares the CSV files of a stored run with those of a repetition of that run. The same build of Egoist must write
+ * the same bytes. A later build may add columns, but must reproduce the text of every stored field.
  *
  * @param differences a line for each file that is not reproduced
  * @param extended the names of the files that have new columns

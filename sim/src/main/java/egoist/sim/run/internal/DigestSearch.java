@@ -23,7 +23,10 @@ final class DigestSearch {
     private static final int LEVELS_UP = 2;
     private static final int LEVELS_DOWN = 2;
 
-    /** Limits for a folder that lies among many unrelated files. */
+    /**
+     * Limits on the folder entries listed and the bytes read, which keep the search short if the results folder lies
+     * among many unrelated files.
+     */
     private static final int MAX_ENTRIES = 20_000;
 
     private static final long MAX_BYTES_OF_OTHER_NAMES = 1L << 30;

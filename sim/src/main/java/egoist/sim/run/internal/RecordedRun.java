@@ -40,8 +40,8 @@ public final class RecordedRun {
     /**
      * An input file of the run.
      *
-     * @param path where it is if it has moved together with the results
-     * @param tail the end of its path, then and now
+     * @param path the file's location, assuming that the file has moved together with the results folder
+     * @param tail the last elements of the file's path, which a move of the folder does not change
      */
     private record Input(Path path, Path tail, String digest) {}
 
@@ -78,7 +78,10 @@ public final class RecordedRun {
         return sweep;
     }
 
-    /** Returns where the file or folder is that the scenario names; the same path if it is no input, or is found nowhere else. */
+    /**
+     * Returns the current location of a file or folder that the scenario names. Returns the given path if that path is
+     * not an input of the run, or if the input is not found elsewhere.
+     */
     private Path locate(Path named) {
         Optional<Input> file = input(named, path -> path);
         if (file.isPresent()) {
@@ -89,7 +92,11 @@ public final class RecordedRun {
                 .orElse(named);
     }
 
-    /** A scenario with an absolute path still names the place that the input had before the move; only the tail agrees then. */
+    /**
+     * Returns the recorded input that a path in the scenario refers to. An absolute path in the scenario still gives
+     * the input's location before the folder moved, so if no whole path matches, only the last elements of the paths
+     * are compared.
+     */
     private Optional<Input> input(Path named, UnaryOperator<@Nullable Path> part) {
         return inputs.stream()
                 .filter(input -> named.equals(part.apply(input.path())))
@@ -120,7 +127,7 @@ public final class RecordedRun {
         return Files.exists(input.path()) ? input.path() : named;
     }
 
-    /** Returns a line for each input that was found in another place than the scenario names. */
+    /** Returns a message line for each input file that was found at another path than the one in the scenario. */
     public List<String> notes() {
         return List.copyOf(notes);
     }
@@ -139,8 +146,9 @@ public final class RecordedRun {
     }
 
     /**
-     * Returns a line for each other input that is gone or different. That need not matter, because every file that might belong to a
-     * series is recorded.
+     * Returns a message line for each recorded input file that is missing or has changed, apart from the changed files
+     * that the scenario names. Such a file may be irrelevant, because a run records every file that might belong to a
+     * numbered series of data files.
      */
     public List<String> otherLostInputs(CellKeys now) {
         List<String> changed = changed(now).map(DigestSearch::name).toList();
@@ -155,7 +163,10 @@ public final class RecordedRun {
         return manifest.path("build").asString("").equals(Build.fingerprint());
     }
 
-    /** Returns the sentence that names the version of a run that is not {@linkplain #isOfThisBuild of this build}. */
+    /**
+     * Returns a sentence that names the version of Egoist that made the run, for a run that is not {@linkplain
+     * #isOfThisBuild of this build}.
+     */
     public String otherBuild() {
         return "the results were made with another build of Egoist (commit "
                 + manifest.path("commit").asString("unknown") + ", version "

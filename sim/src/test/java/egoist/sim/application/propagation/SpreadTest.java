@@ -87,8 +87,8 @@ class SpreadTest {
     }
 
     /**
-     * Both simulations agree for every source and forwarding rule, on one-way and two-way links, with and without
-     * frequent ties in the delays.
+     * Computing only the first arrivals and simulating every copy of a message give the same times. This holds for
+     * every source and forwarding rule, on one-way and two-way links, and with or without frequent ties in the delays.
      */
     @ParameterizedTest
     @CsvSource({"true, 1", "false, 1", "true, 10000", "false, 10000"})

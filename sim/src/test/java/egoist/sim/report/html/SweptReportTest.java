@@ -138,7 +138,10 @@ class SweptReportTest {
         }
     }
 
-    /** A stub launcher records what the shell passes to it, and the test then runs Egoist with that input. */
+    /**
+     * The report's command for repeating the run must work in a shell. A stub launcher records the arguments and
+     * scenario that the shell passes, and the test then runs Egoist with that input.
+     */
     @Test
     void theCommandWorksAsPrinted() throws IOException, InterruptedException {
         assumeTrue(Files.isExecutable(Path.of("/bin/sh")), "no shell");

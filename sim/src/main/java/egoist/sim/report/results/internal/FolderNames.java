@@ -17,9 +17,10 @@ public final class FolderNames {
     private FolderNames() {}
 
     /**
-     * Returns the default results folder of a scenario. This is the folder with its short name, which released versions
-     * use, unless that folder holds the results of another scenario with the same short name. A scenario that has a
-     * folder with a hash keeps it.
+     * Returns the default results folder of a scenario. The folder is normally named by the scenario's short name (its
+     * name reduced to ASCII), as in released versions. If that folder holds the results of another scenario with the
+     * same short name, a hash is added to the name. A scenario that already has a folder with a hash keeps that
+     * folder.
      */
     public static Path defaultFolder(Path parent, String scenario) {
         Path usual = parent.resolve(shortName(scenario));
@@ -37,7 +38,9 @@ public final class FolderNames {
         try {
             owner = new ResultFolder(folder).manifest().path("name").asString("");
         } catch (InvalidResultsException e) {
-            return false; // A damaged manifest names no owner, and the run replaces it.
+            // A damaged manifest does not say which scenario the folder belongs to, so the folder counts as free and
+            // the run replaces the manifest.
+            return false;
         }
         return !owner.isEmpty() && !owner.equals(scenario) && shortName(owner).equals(shortName(scenario));
     }

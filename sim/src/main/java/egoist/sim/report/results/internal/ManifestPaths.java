@@ -69,7 +69,10 @@ public final class ManifestPaths {
                 .normalize();
     }
 
-    /** Returns the part of a recorded path that is the same wherever the folder is: all but a leading {@code ..} or {@code ~}. */
+    /**
+     * Returns a path from the manifest without its leading {@code ..} or {@code ~} elements. This remainder does not
+     * depend on where the results folder is.
+     */
     public static Path tail(String recorded) {
         return parse(recorded.replaceFirst("^((\\.\\.|~)/)+", ""));
     }
