@@ -18,8 +18,8 @@ import org.jgrapht.alg.flow.PushRelabelMFImpl;
  */
 final class Broadcast implements Application {
     /**
-     * Largest overlay that is measured. Beyond it, simulating the chunks and computing all maximum flows takes
-     * minutes.
+     * Largest number of peers for which the broadcast is measured. With more peers, simulating the chunks and
+     * computing all maximum flows takes minutes.
      */
     private static final int MAX_PEERS = 200;
 

@@ -48,8 +48,8 @@ final class DisjointPaths implements Application {
     }
 
     /**
-     * Splits each peer into an entry vertex (its id) and an exit vertex (its id + n), joined by an edge of capacity 1.
-     * A maximum flow in the result counts node-disjoint paths.
+     * Splits each of the n peers into an entry vertex (its id) and an exit vertex (its id + n), joined by an edge of
+     * capacity 1. A maximum flow in the resulting graph counts node-disjoint paths.
      */
     private static Overlay withSplitPeers(Overlay overlay) {
         int peers = overlay.peers();

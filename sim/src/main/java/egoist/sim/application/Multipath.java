@@ -72,13 +72,13 @@ final class Multipath implements Application {
     }
 
     /**
-     * Returns the maximum flow over the source's overlay links, in kbit/s. The direct path counts only if it is one of
-     * them.
+     * Returns the maximum flow from the source to the target, in kbit/s. The source's direct path to the target counts
+     * only if the overlay has a link between the two.
      */
     private static double flow(OverlayGraphView graph, Overlay links, int source, int target, int direct) {
         double all = new PushRelabelMFImpl<>(graph).getMaximumFlowValue(source, target);
-        // The graph gives every peer a direct edge to the target. Subtract the source's unless the overlay has that
-        // link.
+        // The graph gives every peer a direct edge to the target. Subtract the bandwidth of the source's direct edge
+        // unless the overlay really has that link.
         return links.cost(source, target) == PathAlgebra.NO_LINK ? all - direct : all;
     }
 

@@ -89,8 +89,8 @@ public record Surroundings(
     }
 
     /**
-     * Returns the links that can carry a source's data: all except the outgoing links of other peers that do not
-     * relay.
+     * Returns the links that can carry a source's data: all links except those that leave a peer, other than the
+     * source, that refuses to relay.
      */
     Overlay carrying(Overlay links, int source) {
         if (silent.isEmpty()) {

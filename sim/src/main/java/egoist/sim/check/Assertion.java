@@ -53,8 +53,8 @@ public final class Assertion {
     }
 
     /**
-     * The conditions under which policies are compared: metric, number of peers n, links per peer k, and point of the
-     * sweep.
+     * The conditions under which policies are compared: the metric, the number of peers n, the links per peer k, and
+     * the values of any other parameters that the scenario sweeps over.
      */
     public record Setting(String metric, int peers, int degree, Point point) {
         /** Creates a setting of an experiment without a sweep. */

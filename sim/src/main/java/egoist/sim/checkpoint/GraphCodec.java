@@ -65,7 +65,8 @@ public final class GraphCodec {
     }
 
     /**
-     * Returns the I/O error that Kryo wrapped. Any other failure means an unregistered class, and is thrown unchecked.
+     * Returns the I/O error that the serialization library Kryo wrapped in its own exception. Any other failure of
+     * Kryo means that a class was not registered, and is thrown as an unchecked exception.
      */
     private static IOException unwrapped(KryoException e) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
@@ -77,7 +78,9 @@ public final class GraphCodec {
         throw new IllegalStateException(cause.replaceFirst(".*not registered: (.*)", "$1 cannot be saved"), e);
     }
 
-    /** Serializes an external object as its index. */
+    /**
+     * Serializes an external object (one that the reader rebuilds itself) as its index in the list of such objects.
+     */
     private static final class ExternalSerializer extends Serializer<Object> {
         private final List<?> external;
         private final IdentityHashMap<Object, Integer> numbers = new IdentityHashMap<>();

@@ -7,7 +7,7 @@ package egoist.sim.churn;
 public record ChurnEvent(long atMicros, int peer, Kind kind) {
     /** The type of event. */
     public enum Kind {
-        /** An absent peer starts a new incarnation with its previous id. */
+        /** An absent peer joins: it starts with fresh state under its previous id. */
         JOIN,
         /** A present peer announces its departure and leaves. */
         LEAVE,

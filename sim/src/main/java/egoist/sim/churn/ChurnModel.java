@@ -4,7 +4,7 @@ import egoist.sim.data.FileSummary;
 import egoist.sim.random.SeedStreams;
 import java.util.List;
 
-/** Generates the joins and departures of peers. All policies in a replication get the same events. */
+/** Generates the joins and departures of peers. All policies that run with the same seed get the same events. */
 public interface ChurnModel {
     /**
      * Returns all events before {@code untilMicros} for peers 0 to {@code peers - 1}, sorted by time. All peers are

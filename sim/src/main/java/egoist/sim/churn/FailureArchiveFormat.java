@@ -62,7 +62,10 @@ final class FailureArchiveFormat {
         return new SessionTrace(file, "Failure Trace Archive", read, begin, true);
     }
 
-    /** Adds a node, rotating its sessions so that they keep their time in the trace when its period repeats. */
+    /**
+     * Adds a node whose observation period repeats throughout the trace. The sessions are shifted cyclically within
+     * the period, so that each still occurs at the time at which it was recorded.
+     */
     private static void node(List<Event> events, long begin, List<SessionTrace.Node> into) {
         long first = events.get(0).start;
         long span = events.stream().mapToLong(Event::stop).max().orElse(first) - first;

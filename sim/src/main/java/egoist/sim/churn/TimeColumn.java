@@ -19,16 +19,22 @@ import java.util.regex.Pattern;
 final class TimeColumn {
     private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d.*");
 
-    /** The offset may be written +01, +0100 or +01:00. */
+    /** The format of a date and time. Its offset from UTC may be written +01, +0100 or +01:00. */
     private static final Pattern DATE_AND_OFFSET =
             Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ]([\\d:.,]+) ?(?:Z|([+-]\\d\\d(?::?\\d\\d)?))?(?: ?UTC)?)?");
 
     private static final double MAX_MICROS = 1e18;
 
-    /** Larger times (after 1985) are read as Unix time. */
+    /**
+     * Times above this number of microseconds (a date in 1985) are read as Unix time rather than as time since the
+     * start of the trace.
+     */
     private static final long UNIX_MICROS = 500_000_000_000_000L;
 
-    /** Unix time has ten digits in seconds and thirteen in milliseconds. */
+    /**
+     * A time above this number is read as milliseconds if no unit is given. Current Unix times have ten digits in
+     * seconds and thirteen in milliseconds.
+     */
     private static final double MILLIS_FROM = 1e11;
 
     private final int column;

@@ -21,7 +21,7 @@ import java.util.List;
 record TraceChurn(
         SessionTrace trace, boolean changingOnly, long fromMicros, double compression, double crashes, long beginMicros)
         implements ChurnModel {
-    /** Shorter sessions and absences are skipped. */
+    /** The shortest session or absence that is replayed, in microseconds. Shorter ones are skipped. */
     private static final long MIN_PERIOD_MICROS = 1_000;
 
     @Override

@@ -16,7 +16,7 @@ import java.util.List;
  * </ul>
  */
 final class TraceFile {
-    /** The most rows above the header. */
+    /** The maximum number of rows that may precede the table's header. */
     private static final int MAX_TITLE_ROWS = 20;
 
     /** Estimates of the heap that a trace needs while it is read and summarized. */

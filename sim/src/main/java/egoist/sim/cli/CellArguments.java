@@ -12,7 +12,10 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Options that select which cells of a scenario run, and with how many seeds. */
+/**
+ * Options that select which cells of a scenario run, and with how many seeds. A cell is a single run: one policy with
+ * one set of parameters and one seed.
+ */
 final class CellArguments {
     private static final int MAX_SEEDS = 10_000;
 

@@ -139,7 +139,10 @@ final class CompareCommand implements Callable<Integer> {
         }
     }
 
-    /** Prints a note if the compared figure includes something that its name does not show, such as the penalty. */
+    /**
+     * Prints a note if the compared quantity includes something that its name does not show, such as the penalty that
+     * a cost includes for pairs of peers without a path.
+     */
     private void printNotes() {
         PrintWriter err = spec.commandLine().getErr();
         if (quantity.equals(ResultColumn.COST) && (hasPenalty(before) || (after != null && hasPenalty(after)))) {

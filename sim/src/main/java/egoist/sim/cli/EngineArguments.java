@@ -6,7 +6,7 @@ import egoist.sim.run.ThreadPoolEngine;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The option that sets how many threads run the cells. */
+/** The option that sets how many threads execute the cells (the single runs) of a scenario. */
 final class EngineArguments {
     @Option(names = "-j", paramLabel = "N", description = "number of threads; default one per processor")
     private @Nullable Integer threads;

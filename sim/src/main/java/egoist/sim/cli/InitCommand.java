@@ -79,7 +79,10 @@ final class InitCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    /** Writes a policy template and allows its folder, since the user is the policy's author. */
+    /**
+     * Writes a policy template, and adds its folder to the folders from which scenarios may start programs, since the
+     * user is the policy's author.
+     */
     private int policy(Path folder) throws IOException {
         if (from != null) {
             throw new UserError("--from is for scenarios; " + file + " is a policy");

@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:listed", "1:a bug in Egoist", "2:there is no such list"})
 final class ListCommand implements Callable<Integer> {
-    /** What can be listed. */
+    /** The kinds of item that the command can list. */
     enum Kind {
         policies,
         metrics,

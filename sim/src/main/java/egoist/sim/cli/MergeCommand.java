@@ -49,7 +49,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** {@code egoist sim merge}: combines the result folders of {@code run --shard} into that of the whole sweep. */
+/**
+ * {@code egoist sim merge}: combines the result folders that {@code run --shard} wrote for parts of a sweep into one
+ * result folder for the whole sweep.
+ */
 @Command(
         name = "merge",
         description = "Combines the parts of a sharded sweep. The result is byte for byte that of an unsharded run."
@@ -159,7 +162,10 @@ final class MergeCommand implements Callable<Integer> {
         return whole(first);
     }
 
-    /** Returns the values that all parts of one run must share. File locations are not among them. */
+    /**
+     * Returns the values that must be equal in all parts (shards) of one run. The locations of files may differ and
+     * are not included.
+     */
     private static List<Object> identity(Path part, RunSpec spec) {
         JsonNode manifest = new ResultFolder(part).manifest();
         List<String> data = new ArrayList<>();

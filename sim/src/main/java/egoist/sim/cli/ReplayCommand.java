@@ -82,7 +82,9 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     /**
-     * Loads the policy given by {@code --policy}, or else the node's recorded files if they are unchanged and allowed.
+     * Loads the user's policy from the file given by {@code --policy}. Without that option, loads the policy files
+     * that the node's journal names, provided that they are unchanged and lie in a folder from which programs may be
+     * started.
      */
     private Program open(OwnPolicy own, Path file) {
         List<Path> files = new ArrayList<>(own.files());

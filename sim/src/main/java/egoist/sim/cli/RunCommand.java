@@ -186,7 +186,7 @@ final class RunCommand implements Callable<Integer> {
         return new Job(sweep, asked, grid, cells, CellKeys.of(sweep, grid), directory, own);
     }
 
-    /** Runs the cells, or with {@code --dry-run} lists them. */
+    /** Runs the cells (the single runs) of the scenario, or only lists them if {@code --dry-run} is given. */
     private int prepare(Job job, Engine engine) throws IOException {
         DryRun before = DryRun.of(
                 job.grid,

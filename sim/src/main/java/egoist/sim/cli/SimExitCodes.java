@@ -5,7 +5,7 @@ final class SimExitCodes {
     /** An assertion, comparison, verification or replay failed. */
     static final int FAILED = 3;
 
-    /** Some cells failed; the results of the others are written. */
+    /** Some cells (single runs) of the scenario failed; the results of the other cells were written. */
     static final int PARTIAL = 4;
 
     private SimExitCodes() {}

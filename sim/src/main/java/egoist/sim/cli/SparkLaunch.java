@@ -27,7 +27,10 @@ record SparkLaunch(String master, List<String> settings) {
     /** System properties that are passed on to the child process. */
     private static final List<String> PROPERTIES = List.of("egoist.home", "egoist.commit", "egoist.terminal");
 
-    /** What Spark's launcher prints before the arguments, each of which ends with a NUL. */
+    /**
+     * The marker that Spark's launcher prints before the Java command. Each argument of that command then ends with a
+     * NUL character.
+     */
     private static final String COMMAND_FOLLOWS = "\0\n";
 
     SparkLaunch {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record Amount(double number, @Nullable Unit unit) {
     private static final Amount NONE = new Amount(Double.NaN, null);
 
-    /** Longer texts are not parsed. */
+    /** The maximum length of a text that is parsed as a number, in characters. */
     private static final int MAX_LENGTH = 64;
 
     /** Parses a text. Never throws. */

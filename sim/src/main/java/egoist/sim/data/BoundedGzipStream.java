@@ -6,7 +6,10 @@ import java.util.zip.GZIPInputStream;
 
 /** Decompresses a gzip stream and fails once it has expanded far more than any measured data does. */
 final class BoundedGzipStream extends GZIPInputStream {
-    /** Up to this size, any ratio is accepted; a matrix of 5,000 nodes with equal delays must pass. */
+    /**
+     * Up to this decompressed size, any compression ratio is accepted. A matrix of 5,000 nodes with equal delays
+     * compresses extremely well and must still be readable.
+     */
     private static final long FREE_BYTES = 128L << 20;
 
     private static final long MAX_RATIO = 100;

@@ -9,7 +9,7 @@ import java.io.Reader;
  * quoted cell may contain any character. Lines end in LF, CR LF or CR.
  */
 final class CellReader implements Closeable {
-    /** The limit is far above the length of any number or name. */
+    /** The maximum length of a cell in characters, far above the length of any number or name. */
     static final int MAX_CELL_LENGTH = 512;
 
     private static final int BUFFER_SIZE = 1 << 16;
@@ -321,7 +321,10 @@ final class CellReader implements Closeable {
         }
     }
 
-    /** Returns the character at this distance after the current position, refilling the buffer if necessary. */
+    /**
+     * Returns the character that lies the given distance after the current position, refilling the buffer if
+     * necessary.
+     */
     private char character(int ahead) {
         if (at + ahead >= end && !ended) {
             fill();

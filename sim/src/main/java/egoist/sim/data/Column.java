@@ -18,7 +18,7 @@ final class Column {
     private static final Pattern WHOLE_NUMBER = Pattern.compile("\\d{1,18}");
     private static final Set<String> TIME_WORDS = Set.of("time", "ts", "t", "at");
 
-    /** Unix time in seconds from 1998 to 2103. */
+    /** The range of numbers that are recognized as Unix times in seconds: from 1998 to 2103. */
     private static final double FIRST_UNIX_TIME = 9e8;
 
     private static final double LAST_UNIX_TIME = 4.2e9;
@@ -71,7 +71,10 @@ final class Column {
         this.dateCells = dates;
     }
 
-    /** Returns what a setting calls this column: its title, or its number if the title is empty or not unique. */
+    /**
+     * Returns the name by which a user's setting refers to this column: the title, or the column's number if the title
+     * is empty or not unique.
+     */
     String label() {
         return label;
     }
@@ -172,7 +175,10 @@ final class Column {
         return distinct;
     }
 
-    /** Returns whether at least half of the names in the column with fewer names also occur in the other. */
+    /**
+     * Returns whether this column and the other one largely hold the same names: at least half of the distinct cells
+     * of the column that has fewer must occur in both.
+     */
     boolean overlaps(Column other) {
         Set<String> shared = distinct();
         Set<String> theirs = other.distinct();

@@ -42,14 +42,17 @@ public final class DataFile {
         FOLDER,
         FILE,
         WORKBOOK,
-        /** A table that {@link TableBuilder} made from another format. */
+        /** The content is a table that {@link TableBuilder} made from another format. */
         CONVERTED
     }
 
     private final Path path;
     private final Source source;
 
-    /** The contents of a pipe, which can be read only once, of a workbook, or of a converted table. */
+    /**
+     * The contents in memory, for input that cannot simply be reopened: a pipe, a workbook, or a table converted from
+     * another format.
+     */
     private final byte @Nullable [] content;
 
     private final @Nullable String sheetName;
@@ -121,7 +124,10 @@ public final class DataFile {
         return new DataFile(path, source, content, name);
     }
 
-    /** Returns which sheet of several is read, or an empty string. */
+    /**
+     * Returns a description of the sheet that is read if the file is a workbook with several sheets; otherwise an
+     * empty string.
+     */
     String part() {
         return sheet == null ? "" : sheet.description();
     }
@@ -242,7 +248,7 @@ public final class DataFile {
         return known;
     }
 
-    /** Returns how the text is written if it is a table. */
+    /** Returns the separators and title lines that are detected when the text is read as a table. */
     TableDialect dialect() {
         TableDialect known = dialect;
         if (known == null) {
@@ -278,7 +284,8 @@ public final class DataFile {
             for (int count = reader.read(buffer);
                     count >= 0;
                     count = result.length() < max ? reader.read(buffer) : -1) {
-                // Two bytes for each character, in a builder that doubles, and again in the string.
+                // Each character needs up to six bytes of heap: two in the builder, two more when the builder doubles
+                // its capacity, and two in the final string.
                 HeapLimit.require(path, 6L * result.length());
                 for (int i = 0; i < count; i++) {
                     char character = buffer[i];

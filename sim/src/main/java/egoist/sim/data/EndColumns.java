@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param to the columns that together name the receiver
  */
 record EndColumns(List<Column> from, List<Column> to) {
-    /** Headings of the measuring host in tables that label only the other end, as Prometheus and Telegraf do. */
+    /**
+     * Headings of the column that names the measuring host, in tables that mark only the receiver as an end of the
+     * pair, as Prometheus and Telegraf do.
+     */
     private static final Set<String> HOSTS = Set.of("host", "hostname", "instance", "node", "peer", "agent");
 
     /** Headings that pandas, R and spreadsheets give to a column of row numbers. */
@@ -31,7 +34,11 @@ record EndColumns(List<Column> from, List<Column> to) {
         return Stream.concat(from.stream(), to.stream()).toList();
     }
 
-    /** @throws DataException if the ends cannot be found, or if there is more than one sensible choice */
+    /**
+     * Chooses the columns that name the sender and the receiver.
+     *
+     * @throws DataException if there are no such columns, or if there is more than one sensible choice
+     */
     static EndColumns choose(DataFile file, List<Column> columns, Selection selection) {
         List<Column> from = selected(file, columns, "from", selection.from());
         List<Column> to = selected(file, columns, "to", selection.to());
@@ -77,7 +84,7 @@ record EndColumns(List<Column> from, List<Column> to) {
                         .toList();
     }
 
-    /** Returns the columns whose headings name this end most strongly. */
+    /** Returns the columns whose headings most clearly mark them as the given end of a pair, sender or receiver. */
     private static List<Candidate> candidates(List<Column> columns, boolean sender) {
         List<Candidate> found = new ArrayList<>();
         for (Column column : columns) {
@@ -101,8 +108,8 @@ record EndColumns(List<Column> from, List<Column> to) {
         Candidate from = froms.get(0);
         Candidate to = tos.get(0);
         int best = -1;
-        // The columns of one end are interchangeable here, but both ends must spell a node alike: name with name,
-        // address with address.
+        // The remaining candidates for the sender all identify the same nodes, and so do those for the receiver.
+        // Choose two columns that write a node in the same way: both by name, or both by address.
         for (Candidate sender : froms) {
             for (Candidate receiver : tos) {
                 int score = (sender.column.overlaps(receiver.column) ? 2 : 0)
@@ -126,7 +133,10 @@ record EndColumns(List<Column> from, List<Column> to) {
                 : new EndColumns(List.of(from.column), List.of(to.column));
     }
 
-    /** Region names are unique only within a cloud, so a provider column becomes part of the name. */
+    /**
+     * Returns the column that names a node, preceded by the column that names its cloud provider if there is one.
+     * Region names are unique only within one provider's cloud.
+     */
     private static List<Column> withProvider(Candidate name, List<Candidate> all) {
         boolean qualified = !name.role.qualifier().isEmpty() && name.role.level() != EndRole.Level.PROVIDER;
         return all.stream()
@@ -137,9 +147,10 @@ record EndColumns(List<Column> from, List<Column> to) {
     }
 
     /**
-     * Returns the columns of the finest level, which must all distinguish the same nodes.
+     * Returns those candidate columns for the sender or the receiver that name the smallest unit, such as hosts rather
+     * than regions. These columns must all distinguish the same nodes.
      *
-     * @throws DataException if another column of this end distinguishes nodes that the finest ones would merge
+     * @throws DataException if another candidate distinguishes nodes that the returned columns would treat as one
      */
     private static List<Candidate> finest(DataFile file, String key, List<Candidate> all) {
         EndRole.Level level = all.stream()
@@ -148,7 +159,8 @@ record EndColumns(List<Column> from, List<Column> to) {
                 .orElseThrow();
         List<Candidate> finest = new ArrayList<>(all);
         finest.removeIf(candidate -> candidate.role.level() != level);
-        // A bare "source" beside "source_host" or "from" may be a region or the origin of the data.
+        // If a table has a column "source" as well as "source_host" or "from", then "source" may hold a region or the
+        // origin of the data instead of the sender.
         List<Candidate> hosts = List.copyOf(finest);
         finest.removeIf(bare -> bare.role.qualifier().isEmpty()
                 && hosts.stream()
@@ -187,7 +199,10 @@ record EndColumns(List<Column> from, List<Column> to) {
         return true;
     }
 
-    /** Finds the second end when a setting or a heading identifies only the first. */
+    /**
+     * Finds the column for the other end of the pairs when a setting or a heading identifies only the sender or only
+     * the receiver.
+     */
     private static Column counterpart(DataFile file, String key, Column known, List<Column> free) {
         List<Column> possible = possibleEnds(free).stream()
                 .filter(column -> column.isText() == known.isText())
@@ -228,7 +243,10 @@ record EndColumns(List<Column> from, List<Column> to) {
                         && column.distinct().size() == column.cells.size());
     }
 
-    /** Without descriptive headings, the ends are the only two columns that share their names, or else the first two. */
+    /**
+     * Chooses the sender and receiver columns when no heading identifies them. They are the only two columns that hold
+     * largely the same node names, or else the first two columns.
+     */
     private static EndColumns byContents(DataFile file, List<Column> columns) {
         List<Column> possible = possibleEnds(columns);
         List<Column> texts = possible.stream().filter(Column::isText).toList();
@@ -257,7 +275,10 @@ record EndColumns(List<Column> from, List<Column> to) {
         return found.get(0);
     }
 
-    /** Unrelated columns of small numbers overlap by chance, so numbers count only under headings or in the first two columns. */
+    /**
+     * Returns whether two columns hold largely the same node names or ids. Unrelated columns of small numbers overlap
+     * by chance, so columns of numbers count only if they have headings or are the first two columns.
+     */
     private static boolean shareNames(Column first, Column second, boolean leading) {
         if (first.isText() || second.isText()) {
             return first.isText() && second.isText() && first.overlaps(second);

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 record EndRole(boolean sender, int strength, String qualifier, Level level) {
     /** What the names in a column stand for, from fine to coarse. */
     enum Level {
-        /** A host, which is also assumed if the heading has no qualifier. */
+        /**
+         * The column names hosts. This level is also assumed for a heading without further words, such as a plain
+         * "source".
+         */
         HOST(
                 "name",
                 "hostname",
@@ -59,7 +62,7 @@ record EndRole(boolean sender, int strength, String qualifier, Level level) {
     private static final Pattern FIRST = Pattern.compile("[aiu]|level 0|" + NUMBERED_NAME + "[1a]");
     private static final Pattern SECOND = Pattern.compile("[bjv]|level 1|" + NUMBERED_NAME + "[2b]");
 
-    /** Properties of an end that do not identify it. */
+    /** Words for properties of a sender or receiver that do not identify the node. */
     private static final Set<String> PROPERTIES = Set.of(
             "port",
             "lat",
@@ -86,7 +89,10 @@ record EndRole(boolean sender, int strength, String qualifier, Level level) {
             "seq",
             "duration");
 
-    /** Returns the role that a heading specifies, or null. */
+    /**
+     * Returns what a heading says about the end of a pair that its column names; null if the heading names neither a
+     * sender nor a receiver.
+     */
     static @Nullable EndRole of(Heading heading) {
         if (heading.unit() != null || heading.hasAny(PROPERTIES) || heading.hasAny(Heading.BANDWIDTH_WORDS)) {
             return null;
@@ -111,7 +117,10 @@ record EndRole(boolean sender, int strength, String qualifier, Level level) {
         return new EndRole(first, NUMBERED, heading.words().get(0), level == Level.UNKNOWN ? Level.HOST : level);
     }
 
-    /** The coarsest word decides, so that "region name" is a region. */
+    /**
+     * Returns the level that the words of a heading indicate. If they indicate several levels, the coarsest applies,
+     * so that "region name" is a region rather than a host.
+     */
     private static Level level(List<String> qualifier) {
         Level found = qualifier.isEmpty() ? Level.HOST : Level.UNKNOWN;
         for (Level level : Level.values()) {
@@ -120,7 +129,10 @@ record EndRole(boolean sender, int strength, String qualifier, Level level) {
         return found;
     }
 
-    /** Returns whether a row names both a sender and a receiver with at most this strength. */
+    /**
+     * Returns whether the titles include one for a sender and one for a receiver. Only titles with a {@link #strength}
+     * of at most {@code maxStrength} count; a lower strength means a clearer title.
+     */
     static boolean namesBothEnds(Collection<String> titles, int maxStrength) {
         return titles.stream()
                         .map(title -> of(Heading.of(title)))

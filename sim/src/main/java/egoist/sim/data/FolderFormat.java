@@ -113,7 +113,7 @@ final class FolderFormat implements Form {
         return role != null && !role.sender() && role.strength() == 0;
     }
 
-    /** Reduces a name to its letters and digits, by which it is recognized however it is spelled. */
+    /** Reduces a name to its letters and digits, so that spellings that differ only in spaces or punctuation match. */
     private static String key(String name) {
         return Normalizer.normalize(name, Normalizer.Form.NFC)
                 .replaceAll("[^\\p{L}\\p{N}]+", "")

@@ -15,7 +15,10 @@ public final class Forms {
     private static final Form PAIRS = new PairListFormat();
     private static final Form MATRIX = new MatrixFormat();
 
-    /** In the order of recognition: formats with a distinctive start come first, plain tables last. */
+    /**
+     * All formats, in the order in which they are tried on a file: formats with a distinctive start come first, plain
+     * tables last.
+     */
     private static final List<Form> ALL = List.of(
             new PrometheusFormat(),
             new AtlasFormat(),
@@ -35,7 +38,7 @@ public final class Forms {
             PAIRS,
             MATRIX);
 
-    /** A key with a nested block below it. */
+    /** Recognizes YAML by a key with a nested block below it. */
     private static final Pattern YAML = Pattern.compile("(?m)^[\\w.-]++:[ \\t]*+\\n[ ]*+(- )?[\\w.\"'-]++:( |$)");
 
     private static final Pattern WRAPPED_JSON = Pattern.compile("\\s*+(//|```)[^\\n]*+\\s*+[\\[{]");
@@ -85,7 +88,10 @@ public final class Forms {
         return form.equals(MATRIX) && selection.namesColumns() ? PAIRS : form;
     }
 
-    /** Names the cause for text that would otherwise fail as a malformed table. */
+    /**
+     * Rejects text such as YAML or HTML with an error that names the real format. Such a file would otherwise be
+     * reported as a malformed table.
+     */
     private static void rejectMarkup(DataFile file) {
         String beginning = file.beginning();
         if (YAML.matcher(beginning).find()) {

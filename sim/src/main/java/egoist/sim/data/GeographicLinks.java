@@ -35,7 +35,10 @@ final class GeographicLinks {
         }
     }
 
-    /** Returns the nodes that can be reached without passing through a located node. */
+    /**
+     * Returns the nodes that can be reached from {@code start} over links without a delay, passing only through nodes
+     * whose location is unknown.
+     */
     private BitSet reachedFrom(int start) {
         BitSet reached = new BitSet();
         BitSet pending = (BitSet) links.get(start).clone();
@@ -50,7 +53,7 @@ final class GeographicLinks {
         return reached;
     }
 
-    /** Returns the nodes that have such a link but no location. */
+    /** Returns the nodes whose location is unknown and that are an end of a link without a delay. */
     IntStream unlocated() {
         BitSet targets = new BitSet();
         links.forEach(targets::or);

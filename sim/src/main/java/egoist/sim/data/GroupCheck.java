@@ -86,10 +86,16 @@ final class GroupCheck {
 
     private static final double VERY_DIFFERENT = Math.log(1.25);
 
-    /** With fewer pairs, one group may be the largest in all of them by chance. */
+    /**
+     * The minimum number of pairs needed to conclude that one group of rows consistently has the highest or the lowest
+     * values. With fewer pairs, that may happen by chance.
+     */
     private static final int MIN_CONSISTENT_PAIRS = 6;
 
-    /** The values of one pair that have the same label. Logarithms limit the influence of outliers. */
+    /**
+     * The measurements of one pair whose rows have the same label (cell text) in the checked column. They are averaged
+     * as logarithms, which limits the influence of outliers.
+     */
     private static final class Group {
         private double sumOfLogs;
         private int count;
@@ -99,7 +105,10 @@ final class GroupCheck {
         }
     }
 
-    /** A column under observation: for each pair, its groups by label. */
+    /**
+     * A column that is being checked. For each pair of nodes, it holds the measurements grouped by their label in this
+     * column.
+     */
     private record Watched(
             Column column, boolean namesKinds, Set<String> labels, Map<Integer, Map<String, Group>> pairs) {}
 
@@ -107,7 +116,12 @@ final class GroupCheck {
     private final Set<Integer> pairs = new HashSet<>();
     private int groups;
 
-    /** @param columns the columns that have no other role */
+    /**
+     * Creates the check.
+     *
+     * @param columns the columns that may split a pair's rows into groups, which excludes the sender, the receiver and
+     *     the value
+     */
     GroupCheck(List<Column> columns, ValueColumn values) {
         for (Column column : columns) {
             Heading heading = column.heading;
@@ -185,10 +199,13 @@ final class GroupCheck {
         return warnings;
     }
 
-    /** Groups differ systematically if most pairs show a large difference, or if one label is nearly always the highest or the lowest. */
+    /**
+     * Returns whether a column's groups of rows differ systematically: either the groups differ widely in most pairs,
+     * or the group with one label is nearly always the highest or the lowest.
+     */
     private static boolean isSystematic(Watched column, List<Map<String, Group>> split) {
         long labelUses = column.pairs.values().stream().mapToLong(Map::size).sum();
-        // Labels that hardly recur are ids or comments.
+        // A column whose labels hardly ever repeat holds ids or comments, not kinds of measurement.
         if (split.isEmpty() || column.labels.size() > MAX_LABELS || labelUses < 2L * column.labels.size()) {
             return false;
         }

@@ -155,7 +155,10 @@ record Heading(List<String> words, @Nullable Unit unit) {
         return -1;
     }
 
-    /** A plain "bytes" or "Mbit" is a rate only beside a word such as "bandwidth". */
+    /**
+     * Returns whether a token such as "bytes" means an amount of data rather than a rate. Such a token is a rate only
+     * if the heading also has a word such as "bandwidth".
+     */
     private static boolean isAmountOfData(Unit unit, String token, List<String> tokens) {
         return unit.quantity() == Quantity.BANDWIDTH
                 && !token.contains("/")

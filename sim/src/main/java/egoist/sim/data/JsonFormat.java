@@ -132,7 +132,10 @@ final class JsonFormat implements Form {
                 .toList();
     }
 
-    /** In pandas' default orientation, each member is a column; two of them hold names, or their keys name the ends. */
+    /**
+     * Returns whether a JSON object is a table with one member for each column, as pandas writes by default. Two of
+     * the columns must hold node names, or their keys must identify a sender and a receiver.
+     */
     private static boolean isColumns(Map<String, Object> members) {
         List<List<Object>> columns =
                 members.values().stream().map(JsonInput::elements).toList();
@@ -155,7 +158,10 @@ final class JsonFormat implements Form {
                 || namesEnds(members.keySet(), outerKeys);
     }
 
-    /** Keys that occur at both levels are nodes, even if they are called "source" and "target". */
+    /**
+     * Returns whether the keys of one nesting level are headings for a sender and a receiver. Keys that also occur at
+     * the other nesting level are node names instead, even if they are "source" and "target".
+     */
     private static boolean namesEnds(Set<String> keys, Set<String> otherLevel) {
         return EndRole.namesBothEnds(keys, 0) && Collections.disjoint(keys, otherLevel);
     }

@@ -26,7 +26,10 @@ record JsonInput(DataFile file, List<String> path) {
     /** The most tokens in a value that is held in memory as a whole. */
     private static final int MAX_TOKENS = 1_000_000;
 
-    /** How many members the outline keeps at each depth. */
+    /**
+     * For each nesting depth, the number of members that are kept in the outline, which is the shortened copy of a
+     * value from which its layout is recognized.
+     */
     private static final int[] OUTLINE_WIDTHS = {64, 32, 16, 2};
 
     /** Holds the mapper, so that Jackson is loaded only when a file is JSON. */
@@ -176,7 +179,8 @@ record JsonInput(DataFile file, List<String> path) {
     }
 
     /** Returns the members of a parsed object; empty for any other value. */
-    @SuppressWarnings("unchecked") // Only this class creates the maps.
+    // The cast is safe, because only this class creates the maps, always with strings as keys.
+    @SuppressWarnings("unchecked")
     static Map<String, Object> members(@Nullable Object value) {
         return value instanceof Map<?, ?> map ? (Map<String, Object>) map : Map.of();
     }

@@ -58,7 +58,10 @@ final class JsonTables {
                 addRecord(row, element instanceof Map<?, ?> ? element : Map.of(key, element), table)));
     }
 
-    /** Nested objects become columns with dotted names. */
+    /**
+     * Adds the members of a record to a row. Members of nested objects become columns with dotted names, such as
+     * {@code rtt.avg}.
+     */
     private static void flatten(
             String prefix, Object record, Map<String, String> row, Map<String, List<Object>> arrays) {
         JsonInput.members(record).forEach((key, value) -> {

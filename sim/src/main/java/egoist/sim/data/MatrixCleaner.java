@@ -10,7 +10,10 @@ import java.util.List;
  * is made and noted. An uncertain one causes a warning that names the setting, or an error if both readings are equally sensible.
  */
 final class MatrixCleaner {
-    /** A smaller median round trip, in ms, occurs only within one building. */
+    /**
+     * The smallest plausible median round trip in ms. A smaller median occurs only within one building, so it suggests
+     * that the unit is wrong.
+     */
     private static final double MIN_MEDIAN_MILLIS = 1;
 
     private final DataFile file;

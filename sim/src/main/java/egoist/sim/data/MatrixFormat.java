@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 
 /** A square table with a row for each sender and a column for each receiver. */
 final class MatrixFormat implements Form {
-    /** The corner of an Excel pivot table that summarizes its values with something other than a typical value. */
+    /**
+     * Matches the corner cell of an Excel pivot table whose cells are counts, standard deviations or variances, and
+     * therefore not delays or bandwidths.
+     */
     private static final Pattern OTHER_SUMMARY = Pattern.compile("\\(((Count|StdDevp?|Varp?) of [^\\n]*?)\\)");
 
     @Override
@@ -77,7 +80,10 @@ final class MatrixFormat implements Form {
         return all;
     }
 
-    /** In a corner such as {@code to\from}, the first part labels the rows. */
+    /**
+     * Returns whether the corner cell says that the rows are receivers. In a corner such as {@code to\from}, the first
+     * part labels the rows.
+     */
     private static boolean namesReceivers(String corner) {
         EndRole role = EndRole.of(Heading.of(corner.split("[\\\\/]", 2)[0]));
         return role != null && !role.sender() && role.strength() == 0 && role.level() != EndRole.Level.UNKNOWN;

@@ -161,8 +161,8 @@ record MatrixLayout(
     }
 
     /**
-     * Returns whether most rows have their smallest value on the diagonal after this cut. This distinguishes a matrix
-     * with numeric names from one that has lost a row.
+     * Returns whether most rows have their smallest value on the diagonal once the given margins (rows and columns of
+     * names) are removed. This distinguishes a matrix with numeric names from one that has lost a row.
      */
     private static boolean isDiagonal(MatrixRows table, Margins margins) {
         int size = table.rows.get(0).length - margins.before - margins.after;

@@ -19,7 +19,7 @@ final class MatrixRows {
 
     private static final int MAX_SKIPPED_ROWS = 10_000;
 
-    /** Names may occupy a row or column on each side of the values. */
+    /** The maximum number of columns, which allows for a column of names on each side of the values. */
     private static final int MAX_WIDTH = Measurements.MAX_NODES + 2;
 
     /** A cell that is not a number or is too large. It is an error unless it lies on the diagonal or outside the values. */
@@ -178,7 +178,8 @@ final class MatrixRows {
         }
         if (!isData(values, words)) {
             if (!seenValue && texts.size() > 1) {
-                // Earlier rows were titles or blank rows, which spreadsheets pad to the width of the table.
+                // This row is the heading, so the rows collected before it were titles or blank rows, which
+                // spreadsheets pad to the width of the table.
                 heading = texts;
                 rows.clear();
                 firstCells.clear();
@@ -285,7 +286,7 @@ final class MatrixRows {
         }
         List<String> names = heading == null ? firstRow : heading;
         boolean hasCorner = !names.isEmpty() && names.size() == firstRow.size() && !firstCells.isEmpty();
-        // Without a column of names, the first heading is a node.
+        // If the table has no column of row names, its first heading is the name of a node rather than a corner cell.
         boolean namedRows = hasCorner
                 && !Amount.of(firstCells.get(0)).isNumber()
                 && firstCells.lastIndexOf(names.get(0)) < (heading == null ? 1 : 0);

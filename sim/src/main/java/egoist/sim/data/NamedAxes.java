@@ -59,7 +59,11 @@ final class NamedAxes {
         return shared > 0 && shared * 2 >= Math.min(rowNames.size(), columnNames.size());
     }
 
-    /** Returns whether column i of a square matrix is node i. A name that is merely spelled differently leaves the diagonal empty. */
+    /**
+     * Returns whether the columns of a square matrix list the nodes in the same order as the rows. A column whose name
+     * matches no row may be just another spelling of the row at the same position; that is assumed if their common
+     * cell is empty or the smallest of the row.
+     */
     boolean isAligned(int[][] square) {
         boolean related = shareMostNames();
         for (int column = 0; column < rowOfColumn.length; column++) {

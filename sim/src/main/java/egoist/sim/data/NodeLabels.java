@@ -19,7 +19,7 @@ final class NodeLabels {
     private static final Node NONE = Node.named("");
     private static final String INDEX = "index";
 
-    /** The most rows above the header. */
+    /** The maximum number of rows that may precede the table's header. */
     private static final int MAX_TITLE_ROWS = 10;
 
     private NodeLabels() {}

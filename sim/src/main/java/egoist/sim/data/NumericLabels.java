@@ -8,7 +8,7 @@ import java.util.List;
  * numbers that would violate the triangle inequality if they were delays.
  */
 final class NumericLabels {
-    /** Smaller tables have too few triangles for that test. */
+    /** The minimum number of nodes for testing the triangle inequality. Smaller tables have too few triangles. */
     private static final int MIN_NODES = 4;
 
     private NumericLabels() {}

@@ -13,7 +13,10 @@ import java.util.Locale;
  */
 @Internal
 public final class OddRows {
-    /** By default, scenarios leave out nodes with a larger share of missing pairs. */
+    /**
+     * A row is suspicious if a larger share of its pairs is missing. By default, scenarios leave out the nodes of such
+     * rows.
+     */
     private static final double MAX_MISSING_SHARE = 0.1;
 
     private static final double MAX_MEDIAN_RATIO = 3;
@@ -73,7 +76,8 @@ public final class OddRows {
         if (missing > MAX_MISSING_SHARE * others) {
             odd.add(percent(missing, others) + " of its pairs are not measured in both directions");
         }
-        // Counting shows on which side of a bound the median lies, so only suspicious rows are sorted.
+        // The counts of unusually high and low values already show whether the row's median is unusual, so a row is
+        // sorted only if its median must be reported.
         if (high >= count - count / 2 || low > count / 2) {
             Arrays.sort(measured, 0, count);
             double median = measured[count / 2];

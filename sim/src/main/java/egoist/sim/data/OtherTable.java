@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public enum OtherTable {
-    /** The sessions during which nodes were present. */
+    /** A table of the sessions during which nodes were online. */
     SESSIONS(
             "records when nodes were present, so it is not a network; use it in a scenario as 'churn: {model: trace, file: ...}'"),
 
-    /** The names and locations of nodes. */
+    /** A table of the names and locations of nodes. */
     PLACES("lists names and places of nodes, but no measurements between them");
 
     private static final String BEGINNING = "up|up_m?s|start|start_m?s|begin|join|login|event_start(_time)?";

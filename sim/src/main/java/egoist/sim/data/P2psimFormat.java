@@ -14,7 +14,10 @@ final class P2psimFormat implements Form {
             Pattern.compile("(?m)^\\d{1,9},\\d{1,9}[ \\t]++(-?\\d{1,9}(?:\\.\\d++)?)[ \\t]*+$");
     private static final int RECOGNITION_LINES = 20;
 
-    /** A median one-way delay is below this number in ms and above it in microseconds. */
+    /**
+     * The threshold for detecting the unit: the delays are in ms if their median is below this number, and in
+     * microseconds if it is above.
+     */
     private static final int UNIT_THRESHOLD = 2_000;
 
     @Override

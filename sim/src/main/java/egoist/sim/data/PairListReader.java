@@ -70,7 +70,11 @@ final class PairListReader {
         this.fillDown = ends.from().size() == 1 && written == last.distinct().size() && written < last.cells.size();
     }
 
-    /** If a setting selects regions as the ends, the hosts within a region are meant to be combined. */
+    /**
+     * Returns whether a column must be checked for dividing a pair's rows into different kinds of measurement. Some
+     * columns are exempt: for example, if the user chose regions as senders and receivers, the hosts within a region
+     * are meant to be combined.
+     */
     private boolean maySplitPairs(Column column) {
         EndRole role = EndRole.of(column.heading);
         boolean combined = role != null && (role.sender() ? selection.from() : selection.to()) != null;
@@ -145,7 +149,10 @@ final class PairListReader {
         pairs.add(from, to, measured);
     }
 
-    /** A surplus field means that a name or a number contains the separator, which shifts the columns. */
+    /**
+     * Rejects a row that has more fields than the table has columns. A surplus field means that a name or a number
+     * contains the separator, which shifts the columns.
+     */
     private void requireWidth(Table.Row row) {
         int width = table.header.titles().size();
         for (int column = width; column < row.size(); column++) {
@@ -156,14 +163,19 @@ final class PairListReader {
         }
     }
 
-    /** Pivot tables add rows such as "Grand Total" and "north Total"; pandas calls them "All". */
+    /**
+     * Recognizes the summary rows that pivot tables add, such as "Grand Total" and "north Total", or "All" in pandas.
+     */
     private static boolean isTotal(String from, String to) {
         return Table.isTotal(from)
                 || Table.isTotal(to)
                 || (to.isEmpty() && (from.endsWith(" Total") || from.equals("All")));
     }
 
-    /** Returns the cells of an end joined by colons, or an empty string if one of them is empty. */
+    /**
+     * Returns the name of a row's sender or receiver: the cells of the columns that name it, joined by colons. The
+     * name is empty if one of those cells is empty.
+     */
     private static String name(Table.Row row, List<Column> columns) {
         if (columns.size() == 1) {
             return row.text(columns.get(0).index);
@@ -192,7 +204,11 @@ final class PairListReader {
         return reasons;
     }
 
-    /** If the rows are grouped by sender, the nodes keep that order. Otherwise they are sorted, so that the order of rows has no effect. */
+    /**
+     * Returns the node ids in the order of the resulting matrix. If the file's rows are grouped by sender, the nodes
+     * keep the order of the senders. Otherwise the nodes are sorted by name, so that the order of the rows has no
+     * effect.
+     */
     private List<Integer> order(List<String> names) {
         if (senderChanges == senders.size()) {
             Set<Integer> order = new LinkedHashSet<>(senders);

@@ -11,13 +11,16 @@ import java.util.stream.IntStream;
  * as 99999, are removed first, so that they do not distort the statistic.
  */
 final class PairSamples {
-    /** 320 MB. */
+    /** The maximum number of measurements in a file. They take 320 MB of memory. */
     private static final int MAX_SAMPLES = 40_000_000;
 
     private static final int NODE_BITS = 13;
     private static final int VALUE_BITS = 31;
 
-    /** A delay of up to this many steps of the file's resolution may be rounded to zero in another measurement. */
+    /**
+     * A zero counts as a rounded delay, rather than a lost probe, if the pair's smallest positive delay is at most
+     * this many times the resolution of the file's values.
+     */
     private static final int ROUNDING_STEPS = 3;
 
     private final DataFile file;

@@ -16,12 +16,15 @@ final class PairTable {
 
     private static final int MAX_SAMPLE_CELLS = 40_000;
 
-    /** A wider table is a list of pairs only if its header or a setting names the ends. */
+    /**
+     * A table with more columns than this is read as a list of pairs only if its header or a setting identifies the
+     * sender and receiver columns.
+     */
     static final int MAX_UNNAMED_WIDTH = 100;
 
     private static final int MAX_WIDTH = 1_000;
 
-    /** Fewer rows of plain numbers are not recognized as a list. */
+    /** The minimum number of rows for a table that holds only numbers to be recognized as a list of pairs. */
     private static final int MIN_NUMERIC_ROWS = 3;
 
     final DataFile file;
@@ -123,7 +126,8 @@ final class PairTable {
             return false;
         }
         boolean square = Math.abs(preview.size() - width) <= 1 && preview.size() <= width;
-        // Nodes may be called "source" and "target" too.
+        // A square table of numbers with no positive value on its diagonal is a matrix, even if its headings, which
+        // are then node names, include "source" and "target".
         if (texts.isEmpty()
                 && preview.size() == width
                 && IntStream.range(0, width)
@@ -145,7 +149,10 @@ final class PairTable {
         return hasNumberedEnds(columns, square, Wanted.LATENCY) || hasNumberedEnds(columns, square, Wanted.BANDWIDTH);
     }
 
-    /** In a matrix, the names in the first text column are also the headings of columns of values. */
+    /**
+     * Returns whether the names in the first text column are also the headings of columns of values, as they are in a
+     * matrix.
+     */
     private boolean headsColumnsOfValues(Column names, List<Column> columns) {
         Set<String> rowNames = names.distinct();
         return columns.stream()
@@ -154,7 +161,10 @@ final class PairTable {
                 > 1;
     }
 
-    /** Node ids look like delays, so such a table is a list only if a heading or its shape leaves no doubt. */
+    /**
+     * Returns whether the table is a list of pairs whose nodes are given by number. Such numbers look like delays, so
+     * the table counts as a list only if a heading or its shape leaves no doubt.
+     */
     private boolean hasNumberedEnds(List<Column> columns, boolean square, Wanted wanted) {
         ValueColumn values = new ValueColumn(file, wanted);
         try {

@@ -71,7 +71,8 @@ public final class PairValues {
                             + Messages.excerpt(nodes.get(to).name())
                             + "' is too large; set 'unit', or 'missing' if it marks a lost probe");
         }
-        // Zero stays zero until the whole file is read, because it may mark a lost probe.
+        // A zero is stored unchanged and interpreted only after the whole file has been read, because it may mark a
+        // lost probe.
         samples.add(from, to, value == 0 ? 0 : (int) Math.max(1, Math.round(value)));
     }
 
@@ -97,7 +98,10 @@ public final class PairValues {
         samples.renumber(newIds);
     }
 
-    /** Names that differ only in case, character width or final punctuation usually belong to one node. */
+    /**
+     * Warns of node names that differ only in case, character width or final punctuation, because such names usually
+     * belong to one node.
+     */
     private void warnOfSimilarNames() {
         Map<String, String> seen = new HashMap<>();
         for (Node node : nodes) {

@@ -40,7 +40,8 @@ final class RocketfuelFormat implements Form {
         if (wanted.quantity() == Quantity.BANDWIDTH) {
             throw DataException.in(file.path(), "is a Rocketfuel map, which has delays but no bandwidths");
         }
-        // The two files of a map have the same layout and differ only in their names.
+        // Rocketfuel's files of routing weights have the same layout as its files of latencies, so only the file name
+        // distinguishes them.
         if (file.name().endsWith("weights.intra") && wanted.unit() == null) {
             throw DataException.in(
                     file.path(),

@@ -13,7 +13,7 @@ final class RowFilter {
     /** The value of {@code where} that keeps all rows. */
     static final String ANY = "*";
 
-    /** The network tier that cloud providers use by default. */
+    /** The name of the network tier (class of service) that cloud providers use by default. */
     private static final String DEFAULT_TIER = "premium";
 
     private static final Pattern SUCCESS = Pattern.compile("(.* )?(success|successful|ok|reachable|alive)");

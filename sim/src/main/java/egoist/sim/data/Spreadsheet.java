@@ -32,7 +32,10 @@ record Spreadsheet(byte[] csv, String description) {
     /** A longer run of empty columns separates the table from notes beside it, and is dropped. */
     private static final int MAX_GAP = 100;
 
-    /** The library pads each row up to its last cell, so a sheet with many far-away cells would take minutes. */
+    /**
+     * The maximum number of cells in a sheet, counting empty ones. The library that reads workbooks pads each row up
+     * to its last cell, so a sheet with many cells far to the right would take minutes.
+     */
     private static final long MAX_PADDED_CELLS = 100_000_000;
 
     /** The used columns of a sheet and the number of its non-empty rows. */
@@ -60,7 +63,7 @@ record Spreadsheet(byte[] csv, String description) {
         } catch (DataException e) {
             throw e;
         } catch (RuntimeException e) {
-            // The library has no exception of its own for most kinds of damage.
+            // The library that reads workbooks reports most kinds of damage with general runtime exceptions.
             throw new DataException(file.path() + ": is a damaged spreadsheet: " + e.getMessage(), e);
         }
         throw DataException.in(

@@ -20,7 +20,10 @@ final class SpreadsheetCells {
         DURATION
     }
 
-    /** Quoted text, escaped characters, padding, and colours or locales in brackets. */
+    /**
+     * Matches the parts of a number format that do not show what kind of number it is: quoted text, escaped
+     * characters, padding, and colours or locales in brackets.
+     */
     private static final Pattern LITERALS = Pattern.compile("\"[^\"]*+\"|[\\\\_*].|\\[(?![hms]++])[^]]*+]");
 
     private static final BigDecimal SECONDS_PER_DAY = BigDecimal.valueOf(86_400);

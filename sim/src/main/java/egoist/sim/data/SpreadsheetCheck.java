@@ -19,10 +19,10 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
  * column 300,000,000 or a reference to a missing shared string would exhaust the heap.
  */
 final class SpreadsheetCheck {
-    /** The limit after decompression, which is about 6 million cells. */
+    /** The maximum size of a workbook after decompression, which is enough for about 6 million cells. */
     private static final long MAX_BYTES = 256L << 20;
 
-    /** Real sheets compress by a factor of about 10. */
+    /** The maximum compression ratio. Real sheets compress by a factor of about 10. */
     private static final long MAX_RATIO = 200;
 
     private static final int SMALL = 1 << 20;
@@ -51,7 +51,8 @@ final class SpreadsheetCheck {
             long all = 0;
             for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
                 all += Math.max(0, entry.getSize());
-                // The library keeps all shared strings in memory.
+                // The library that reads workbooks keeps the whole table of shared strings (the texts of all cells) in
+                // memory.
                 HeapLimit.require(file, entry.getName().contains("sharedStrings") ? 4 * entry.getSize() : 0);
                 if (all > MAX_BYTES
                         || (entry.getSize() > SMALL && entry.getSize() / MAX_RATIO > entry.getCompressedSize())) {
@@ -79,13 +80,17 @@ final class SpreadsheetCheck {
         }
     }
 
-    /** Returns whether the checked workbook declares styles. The library fails if it is asked for number formats otherwise. */
+    /**
+     * Returns whether the checked workbook declares styles. Without styles, the library that reads workbooks fails
+     * when asked for number formats.
+     */
     boolean hasStyles() {
         return hasStyles;
     }
 
     private void part(InputStream part) throws XMLStreamException, IOException {
-        // The parser gets characters, because with bytes it prints encoding errors to standard error.
+        // The XML parser is given decoded characters, because when given bytes it prints encoding errors to standard
+        // error.
         XMLStreamReader reader = factory.createXMLStreamReader(new TextDecoder(part));
         boolean shared = false;
         while (reader.hasNext()) {

@@ -32,7 +32,10 @@ public final class SpreadsheetText {
         return cell.startsWith("'") && isFormula(cell) ? cell.substring(1) : cell;
     }
 
-    /** Leading apostrophes are skipped, so that text which already starts with one is restored exactly. */
+    /**
+     * Returns whether a text must be escaped because it looks like a formula. Leading apostrophes are ignored in this
+     * test, so that a text such as {@code '=A1} also gets an extra apostrophe and is restored exactly when read.
+     */
     private static boolean isFormula(String text) {
         int start = 0;
         while (start < text.length() && text.charAt(start) == '\'') {

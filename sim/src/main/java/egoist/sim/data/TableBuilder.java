@@ -10,7 +10,7 @@ import java.util.Map;
 
 /** Converts the contents of a file to a CSV table in memory, so that the readers of tables can process it. */
 final class TableBuilder {
-    /** About two million measurements. */
+    /** The maximum size of the table in bytes, which is enough for about two million measurements. */
     private static final int MAX_BYTES = 64 << 20;
 
     private static final int MAX_COLUMNS = Measurements.MAX_NODES + 2;
@@ -72,7 +72,8 @@ final class TableBuilder {
                     && cell.length() < CellReader.MAX_CELL_LENGTH / 2) {
                 line.append(cell);
             } else {
-                // Long comments are cut, so that an unused column cannot make the table unreadable.
+                // Long cells, such as comments, are truncated, so that an unused column cannot exceed the reader's
+                // limit on the length of a cell.
                 String text = cell.substring(0, Math.min(cell.length(), CellReader.MAX_CELL_LENGTH / 2 - 1));
                 line.append('"')
                         .append(text.replace("\"", "\"\"").replace('\n', ' ').replace('\r', ' '))

@@ -46,7 +46,8 @@ record TableDialect(
 
     static TableDialect of(DataFile file) {
         List<String> lines = lines(file.beginning());
-        // Excel's convention for declaring the separator, which Grafana follows on request.
+        // A first line such as "sep=;" declares the separator. This is Excel's convention, which Grafana follows on
+        // request.
         boolean declared = !lines.isEmpty() && lines.get(0).matches("sep=.");
         char separator = declared ? lines.get(0).charAt(4) : file.isConverted() ? ',' : separator(lines);
         int titles = file.isConverted() ? 0 : Math.max(declared ? 1 : 0, titles(lines, separator));
@@ -125,7 +126,10 @@ record TableDialect(
         return text.toString();
     }
 
-    /** pandas' reset_index and R's write.csv put row numbers before the column of names. */
+    /**
+     * Returns whether each row starts with a row number, followed by a name. pandas' reset_index and R's write.csv
+     * write tables like that.
+     */
     private static boolean hasNumberedRows(List<List<String>> rows) {
         List<List<String>> body = rows.stream()
                 .dropWhile(row -> row.isEmpty() || !row.get(0).matches("[01]"))

@@ -70,7 +70,10 @@ record TableHeader(List<String> titles, int lastLine, List<String> firstRow) {
         return fullest;
     }
 
-    /** Nodes may be called "a" and "b" or "client" and "server" too, but then their names recur below. */
+    /**
+     * Returns whether a row is a header that names a sender column and a receiver column. Cells such as "a" and "b" or
+     * "client" and "server" may also be node names; in that case they recur in the rows below.
+     */
     private static boolean namesBothEnds(Table.Row row, List<Table.Row> below) {
         if (!EndRole.namesBothEnds(row.cells(), EndRole.NUMBERED)) {
             return false;
@@ -104,7 +107,9 @@ record TableHeader(List<String> titles, int lastLine, List<String> firstRow) {
         return row.cells().stream().filter(cell -> !cell.isEmpty()).count();
     }
 
-    /** A further header row is empty in its first two cells and holds no measurements. */
+    /**
+     * Returns whether a row continues the header above it: its first two cells are empty and it holds no measurements.
+     */
     private static boolean continuesHeader(Table.Row row, List<String> main) {
         return row.size() == main.size()
                 && row.text(0).isEmpty()
@@ -132,7 +137,10 @@ record TableHeader(List<String> titles, int lastLine, List<String> firstRow) {
         return titles;
     }
 
-    /** R's write.table starts every row with a unique name, for which the header has no cell. */
+    /**
+     * Returns whether every row starts with a unique row number for which the header has no cell, as R's write.table
+     * writes it.
+     */
     private static boolean hasRowNames(List<Table.Row> rows, int width) {
         return rows.size() > 1
                 && rows.stream()

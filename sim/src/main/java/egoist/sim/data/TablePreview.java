@@ -31,7 +31,7 @@ final class TablePreview {
                 rows.add("[" + cells + (row.size() > MAX_CELLS ? " | ... " + row.size() + " fields" : "") + "]");
             }
         } catch (DataException e) {
-            // The damage that caused the error also ends the preview.
+            // The file is damaged at this point, so the preview shows only the rows read so far.
             return error;
         }
         if (rows.isEmpty()) {

@@ -271,7 +271,8 @@ final class Topology {
 
     private int[][] applyPaths(int[][] values) {
         Boolean setting = wanted.selection().shortestPaths();
-        // One-way links that connect all nodes, such as a directed ring, are meant as they are.
+        // If the file gives each link in only one direction, the links count for both directions, unless they already
+        // let every node reach every other, as a directed ring does.
         if (!Symmetry.isStronglyConnected(values) && Symmetry.mirror(values, 1)) {
             notes.add("each link is given in one direction, which counts for both");
         }
@@ -306,7 +307,7 @@ final class Topology {
         return values;
     }
 
-    /** Appends the key to names that several nodes share. */
+    /** Appends a node's id in the file to its name if several nodes have that name. */
     private List<Node> uniquelyNamed(int[] kept) {
         Map<String, Integer> uses = new HashMap<>();
         Arrays.stream(kept).forEach(row -> uses.merge(nodes.get(row).name(), 1, Integer::sum));

@@ -126,7 +126,10 @@ final class ValueColumn {
             "lng",
             "asn");
 
-    /** Words for packet counts in a table of delays; in a table of bandwidths they give the direction. */
+    /**
+     * Words such as "sent" and "received". In a table of delays they mark packet counts; in a table of bandwidths they
+     * give the direction of the measurement.
+     */
     private static final Set<String> DIRECTIONS =
             Set.of("sent", "transmitted", "xmt", "snt", "received", "rcvd", "rcv", "recv", "raw");
 
@@ -154,7 +157,10 @@ final class ValueColumn {
             "age",
             "offset");
 
-    /** Words of {@link #NEVER} that only qualify a named quantity, as in {@code last_hop_rtt}. */
+    /**
+     * Words of {@link #NEVER} that do not exclude a column if its heading also names the wanted quantity, as in
+     * {@code last_hop_rtt}.
+     */
     private static final Set<String> PATH_WORDS = Set.of("hop", "end", "round");
 
     private static final Set<String> LOAD_WORDS = Set.of("load", "cpu", "utilization", "utilisation");
@@ -165,7 +171,10 @@ final class ValueColumn {
     private static final Set<String> FILLERS = Set.of("of", "percentile", "value");
     private static final Pattern PERCENTILE = Pattern.compile("p\\d+");
 
-    /** With fewer rows, values that count up may be a coincidence. */
+    /**
+     * The minimum number of rows for a column other than the first to be recognized as row numbers. With fewer rows,
+     * measurements may count up by coincidence.
+     */
     private static final int MIN_ROW_NUMBERS = 8;
 
     private final DataFile file;
@@ -194,7 +203,8 @@ final class ValueColumn {
             List<Column> candidates =
                     free.stream().filter(column -> evidence(column) == evidence).toList();
             if (evidence == Evidence.NUMBERS && !candidates.isEmpty()) {
-                // An unexplained column must not win merely because a word excluded the column that names the quantity.
+                // A numeric column whose heading says nothing must not be chosen merely because the column that names
+                // the quantity was excluded by another word in its heading. Report the choice as ambiguous instead.
                 List<Column> rivals = free.stream()
                         .filter(column -> candidates.contains(column)
                                 || (column.isNumeric() && column.heading.hasAny(quantityWords())))
@@ -282,8 +292,8 @@ final class ValueColumn {
         Set<String> subject = subject(heading);
         boolean otherTime = heading.hasAny(OTHER_TIMES);
         if (heading.hasAny(quantityWords()) && !otherTime) {
-            // A plain "rtt" counts even without numbers, so that bad cells cause an error instead of another column
-            // being read.
+            // A column headed just "rtt" is a candidate even if its cells are not numbers, so that bad cells cause an
+            // error instead of another column being read.
             return column.hasNumbers() || quantityWords().containsAll(subject) ? Evidence.NAMED : Evidence.NONE;
         }
         boolean unit = heading.unit() != null || cellUnit != null;
@@ -316,7 +326,8 @@ final class ValueColumn {
     private Column best(List<Column> all) {
         List<Column> filled = all.stream().filter(Column::hasNumbers).toList();
         List<Column> candidates = filled.isEmpty() ? all : filled;
-        // A bare statistic such as "max" belongs to whatever the other columns measure.
+        // A heading that is only a statistic, such as "max", is taken to describe the same quantity as the other
+        // columns.
         long subjects = candidates.stream()
                 .filter(column -> !subject(column.heading).isEmpty()
                         || column.heading.words().stream().noneMatch(ValueColumn::isStatistic))
@@ -358,7 +369,10 @@ final class ValueColumn {
                                 Math.abs(numbers[row] * unit.factor() / (others[row] * otherUnit.factor()) - 1) < 0.01);
     }
 
-    /** Returns the preference among statistics of one subject; lower is better. */
+    /**
+     * Returns the rank of a column among columns that hold different statistics of the same measurement. The column
+     * with the lowest rank is chosen.
+     */
     private int rank(Column column) {
         Heading heading = column.heading;
         Set<String> requested = switch (wanted.statistic()) {
@@ -376,7 +390,8 @@ final class ValueColumn {
         } else {
             statistic = heading.hasAny(MEAN) ? 3 : heading.hasAny(MINIMUM) ? 4 : 5;
         }
-        // What arrived measures a path better than what was sent. The Topology Zoo's "raw" speed is the one in bit/s.
+        // For bandwidths, prefer the received rate, which measures a path better than the sent rate. Also prefer the
+        // Topology Zoo's "raw" link speed, which is the attribute in bit/s.
         boolean arrived = heading.hasAny(Set.of("received", "rcvd", "rcv", "recv", "raw"))
                 && wanted.quantity() == Quantity.BANDWIDTH;
         return 3 * statistic + (arrived ? 0 : heading.hasAny(DIRECTIONS) ? 2 : 1);

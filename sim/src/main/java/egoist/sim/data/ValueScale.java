@@ -24,13 +24,13 @@ record ValueScale(Wanted wanted, Unit unit, Kind kind, String origin, char decim
     /** The code for a cell that is not a number. */
     static final int TEXT = -3;
 
-    /** The origin of a unit that nothing specifies. */
+    /** The text that summaries show as the source of the unit when neither the file nor a setting specifies one. */
     static final String DEFAULT = "the default";
 
-    /** No network has a larger median round trip, in ms. */
+    /** The largest plausible median round trip of a network, in ms. */
     static final double MAX_MEDIAN_MILLIS = 3_000;
 
-    /** Fewer numbers do not reveal their unit. */
+    /** The minimum number of values from whose size the unit is inferred. */
     private static final int MIN_SAMPLE = 6;
 
     private static final Pattern POINT_GROUPING = Pattern.compile("(?<=[0-9])[.'\u00a0\u202f](?=[0-9]{3})");
@@ -54,7 +54,8 @@ record ValueScale(Wanted wanted, Unit unit, Kind kind, String origin, char decim
     }
 
     /**
-     * Returns the scale for numbers whose unit the file does not specify: the default unit, unless no network has such a median.
+     * Returns the scale for numbers whose unit the file does not specify. The quantity's default unit is assumed,
+     * unless the median of the numbers would be implausible in that unit.
      *
      * @param toolOutput whether bandwidths may be in bit/s, as measuring tools write them
      */

@@ -16,7 +16,10 @@ final class XmlInput implements AutoCloseable {
     /** The most characters in one tag, comment or text. The parser would buffer any amount. */
     private static final int MAX_TOKEN_LENGTH = 1 << 22;
 
-    /** Longer texts are cut; they are neither names nor numbers. */
+    /**
+     * The maximum length of an element's text that is kept. Longer texts are truncated, since they are neither names
+     * nor numbers.
+     */
     private static final int MAX_TEXT_LENGTH = 4_096;
 
     private static final int MAX_DEPTH = 100;
@@ -106,7 +109,8 @@ final class XmlInput implements AutoCloseable {
         } catch (XMLStreamException e) {
             throw invalid(e);
         } catch (MissingResourceException e) {
-            // The JDK's parser lacks the message for some errors in a document type.
+            // For some errors in a document type declaration, the JDK's parser fails to find its own error message and
+            // throws a runtime exception.
             throw new DataException(file.path() + ": is not valid XML: its document type is malformed", e);
         }
     }

@@ -13,7 +13,10 @@ enum ZeroMeaning {
     /** The number of pairs that are sampled. */
     private static final int SAMPLE_SIZE = 400;
 
-    /** Two nodes with no delay between them differ by at most this share in their delays to other nodes. */
+    /**
+     * Two nodes count as being in the same place, with a true delay of zero, only if their delays to other nodes
+     * differ by at most this share.
+     */
     private static final double MAX_SIMILAR = 0.1;
 
     private static final double MIN_DIFFERENT = 0.2;

@@ -29,7 +29,10 @@ public final class DataSets {
     private final Path folder;
     private final Downloader downloader;
 
-    /** A sweep reads its scenario once for each point, and must not wait for a failing download each time. */
+    /**
+     * The downloads that have failed, which are not tried again. A sweep reads its scenario once for each combination
+     * of parameters, and must not wait for a failing download each time.
+     */
     private final Map<RemoteFile, IllegalArgumentException> failures = new HashMap<>();
 
     /**
@@ -56,7 +59,10 @@ public final class DataSets {
         return new DataSets(Catalogue.ALL, System.getenv(), Duration.ofSeconds(1), progress);
     }
 
-    /** The XDG specification requires that a relative path is ignored. */
+    /**
+     * Returns the cache folder: below {@code XDG_CACHE_HOME}, or else below the user's home. A relative path in that
+     * variable is ignored, as the XDG specification requires.
+     */
     private static Path folder(Map<String, String> environment) {
         Path cache = Path.of(environment.getOrDefault("XDG_CACHE_HOME", ""));
         if (cache.isAbsolute()) {
@@ -129,7 +135,8 @@ public final class DataSets {
             } catch (IOException e) {
                 throw new IllegalArgumentException(unavailable(set, file, damaged, e), e);
             }
-            // Unlike Files.createTempFile this respects the umask, so that a group can share a cache.
+            // Unlike Files.createTempFile, creating the file this way respects the umask, so that a group of users can
+            // share a cache.
             Path partial =
                     File.createTempFile("download", ".part", directory.toFile()).toPath();
             try {

@@ -97,7 +97,11 @@ final class Downloader {
                 && String.valueOf(address.getScheme()).matches("(?i)https?");
     }
 
-    /** Follows redirects here, because each target may have another scheme or proxy. The digest makes any source safe. */
+    /**
+     * Makes one attempt to download a file. Redirects are followed by this method rather than by the connection,
+     * because each new address may need another scheme or proxy. Any address is acceptable, since the content is
+     * checked against its digest.
+     */
     private byte[] attempt(URI first, RemoteFile file) throws IOException {
         URI address = first;
         for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {

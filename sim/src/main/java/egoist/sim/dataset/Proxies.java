@@ -27,14 +27,17 @@ import org.jspecify.annotations.Nullable;
 final class Proxies {
     static final int MAX_PORT = 65_535;
 
-    /** The port that curl assumes. */
+    /** The port of a proxy whose address specifies none; the same default as in curl. */
     private static final int DEFAULT_PORT = 1080;
 
     private static final Pattern ADDRESS =
             Pattern.compile("(?i)(?:(?<scheme>http|socks5h?)://)?(?:(?<user>[^:@/]*):(?<password>(?!//).*)@)?"
                     + "(?<host>[\\w.-]+|\\[[0-9a-f:.]+])(?::(?<port>[0-9]{1,5}))?/?");
 
-    /** By default Java does not send a password to a proxy when it opens a tunnel for HTTPS. */
+    /**
+     * The system property that must be cleared for a proxy with a password. By default Java does not send a password
+     * to a proxy when it opens a tunnel for HTTPS.
+     */
     private static final String DISABLED_SCHEMES = "jdk.http.auth.tunneling.disabledSchemes";
 
     private final Map<String, String> environment;
@@ -55,7 +58,7 @@ final class Proxies {
                 ? -1
                 : proxy.group("port") == null ? DEFAULT_PORT : Integer.parseInt(proxy.group("port"));
         if (port < 0 || port > MAX_PORT) {
-            // The value is not quoted, as it may contain a password.
+            // The error message omits the variable's value, which may contain a password.
             throw new PermanentException(
                     variable.get() + " must have the form http://[USER:PASSWORD@]HOST:PORT or socks5://HOST:PORT");
         }
@@ -112,7 +115,10 @@ final class Proxies {
                 text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
-    /** Answers the proxy only, and only once, so that a wrong password does not lock an account. */
+    /**
+     * Returns an authenticator that gives the credentials only to the proxy, and only once, so that repeating a wrong
+     * password does not lock the account.
+     */
     private static Authenticator authenticator(String user, String password) {
         return new Authenticator() {
             private boolean answered;

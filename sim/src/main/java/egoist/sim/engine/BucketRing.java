@@ -22,7 +22,7 @@ final class BucketRing {
     /** Minimum capacity of the pool, in chunks. */
     private static final int MIN_CHUNKS = 16;
 
-    /** Chunk c holds values c * CHUNK to (c + 1) * CHUNK - 1. */
+    /** The pool of chunks. Chunk c occupies the indexes from c * CHUNK to (c + 1) * CHUNK - 1. */
     private long[] pool = new long[MIN_CHUNKS * CHUNK];
     /** For each chunk, the next chunk of its bucket's list or of the free list. */
     private int[] following = new int[MIN_CHUNKS];

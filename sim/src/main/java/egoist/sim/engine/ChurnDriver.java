@@ -11,7 +11,10 @@ final class ChurnDriver {
     private final EventQueue queue;
     private final Population population;
     private final MessageDelivery delivery;
-    /** The fast path's schedule, which this class keeps current; null in the plain engine. */
+    /**
+     * The schedule of upcoming joins and departures, which this class keeps current for the fast path (the engine's
+     * shortcuts for predictable messages); null if the fast path is off.
+     */
     private final @Nullable ChurnSchedule schedule;
 
     ChurnDriver(List<ChurnEvent> churn, EventQueue queue, Population population, MessageDelivery delivery) {
@@ -48,7 +51,10 @@ final class ChurnDriver {
         schedule(index + 1);
     }
 
-    /** Starts a new incarnation unless the peer is online. An incarnation that is still draining is stopped first. */
+    /**
+     * Starts a peer with fresh state, unless it is already online. If the peer is still draining (forwarding its
+     * remaining traffic before it leaves), it is stopped first and then started again.
+     */
     void join(int id) {
         if (population.leaves(id)) {
             depart(id, false);
@@ -61,7 +67,10 @@ final class ChurnDriver {
         settled(id);
     }
 
-    /** Stops a peer: after it has drained if {@code gracefully}, otherwise at once. */
+    /**
+     * Stops a peer. If {@code gracefully} is true, the peer first drains, that is, finishes forwarding its traffic;
+     * otherwise it stops at once.
+     */
     void depart(int id, boolean gracefully) {
         if (population.depart(id, gracefully)) {
             delivery.forget(id);

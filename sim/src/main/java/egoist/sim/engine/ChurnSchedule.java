@@ -16,13 +16,13 @@ final class ChurnSchedule {
 
     private final int[] following;
     /**
-     * For each peer, its next churn event and the time until which it stays online or offline. The time is 0 while
-     * that is unknown: before the peer's first join, and while it drains.
+     * For each peer, its next churn event and the time until which it stays online or offline. The time is 0 while it
+     * is unknown: before the peer's first join, and while a leaving peer finishes forwarding its traffic.
      */
     private final int[] next;
 
     private final long[] untilMicros;
-    /** For each block of 64 ids, a cached lower bound on their {@code untilMicros}. */
+    /** For each block of 64 peer ids, a cached time before which none of these peers joins or leaves. */
     private final long[] untilOfWord;
 
     ChurnSchedule(int peers, List<ChurnEvent> churn) {

@@ -21,7 +21,10 @@ final class DecisionExecutor implements AutoCloseable {
     private final WiringPolicy policy;
     private final @Nullable ExecutorService workers;
     private final DecisionTickets tickets;
-    /** The task of each pending decision, indexed by ticket; null for a free ticket. */
+    /**
+     * The task of each pending decision, indexed by the decision's ticket (its reusable number); null for a ticket
+     * that is not in use.
+     */
     private final List<@Nullable FutureTask<Wiring>> tasks = new ArrayList<>();
 
     /**
@@ -70,7 +73,10 @@ final class DecisionExecutor implements AutoCloseable {
         return tickets.peer(ticket);
     }
 
-    /** Returns the incarnation of the peer that requested the decision. */
+    /**
+     * Returns the incarnation number of the peer that requested the decision. The number grows each time the peer
+     * joins.
+     */
     int life(int ticket) {
         return tickets.life(ticket);
     }

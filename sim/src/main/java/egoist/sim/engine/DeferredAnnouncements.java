@@ -20,8 +20,8 @@ final class DeferredAnnouncements {
     private final LinkStateTable table;
 
     /**
-     * The origins of the deferred announcements, {@code CAPACITY} entries per peer. An entry is {@code ~origin} if the
-     * peer had no earlier announcement from that origin.
+     * For each deferred announcement, its origin (the peer that created it), with {@code CAPACITY} entries per
+     * receiving peer. An entry is {@code ~origin} if the receiver had no earlier announcement from that origin.
      */
     private final int[] waiting;
 

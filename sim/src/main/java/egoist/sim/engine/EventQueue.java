@@ -43,8 +43,8 @@ public final class EventQueue {
     /** Largest bucket for which insertion sort is faster than radix sort. */
     private static final int INSERTION_SORT = 8;
     /**
-     * Bits per radix digit. Two small digits beat one large one, because a bucket usually has far fewer events than
-     * steps.
+     * Bits per digit of the radix sort that orders a bucket's events. Two passes with small digits are faster than one
+     * with a large digit, because a bucket usually has far fewer events than possible times.
      */
     private static final int DIGIT_BITS = BUCKET_BITS / 2;
 
@@ -55,12 +55,15 @@ public final class EventQueue {
     private long[] distant = new long[64];
     private int distantEnd;
 
-    /** The current group. The near ring covers this group and the next. */
+    /**
+     * The number of the current group, which is the span of time that one far bucket covers. The ring of near buckets
+     * covers this group and the next.
+     */
     private long group;
 
     /**
-     * Number of the open bucket. Its remaining events are in {@code open}, sorted, from {@code position} to
-     * {@code openEnd}.
+     * Number of the open bucket, from which events are currently popped. Its remaining events are in {@code open},
+     * sorted, from {@code position} to {@code openEnd}.
      */
     private long openBucket;
 
@@ -86,8 +89,8 @@ public final class EventQueue {
     }
 
     /**
-     * Adds an event that precedes all normal events of its microsecond. If one of those has been popped already, the
-     * event is ordered like a normal one.
+     * Adds an urgent event, which precedes all normal events of the same microsecond. If a normal event of that
+     * microsecond has already been popped, the new event is ordered like a normal one.
      *
      * @throws IllegalArgumentException if {@code micros} is before {@link #nowMicros()} or the payload does not fit
      */
@@ -182,7 +185,10 @@ public final class EventQueue {
         distant[distantEnd++] = payload;
     }
 
-    /** Inserts an event into the open bucket after all events that are not later, shifting the shorter side. */
+    /**
+     * Inserts an event into the open (current) bucket, after all events with the same or an earlier time. To make
+     * room, it shifts the events before or after that position, whichever are fewer.
+     */
     private void insert(long event) {
         long step = event >>> PAYLOAD_BITS;
         int low = position;
@@ -237,8 +243,8 @@ public final class EventQueue {
     }
 
     /**
-     * Returns the first group with events in the far ring or the distant list. The near ring must be empty, and the
-     * queue not.
+     * Returns the first group (the time span of one far bucket) that has events in the far ring or the distant list.
+     * Call it only if the near ring is empty and the queue still has events.
      */
     private long nextGroup() {
         long found = far.next(group + 2, ((group >> GROUP_BITS) + 2) << GROUP_BITS);
@@ -252,7 +258,10 @@ public final class EventQueue {
         return first >> GROUP_SHIFT;
     }
 
-    /** Makes {@code next} the current group, and moves the events that now fit a finer level to that level. */
+    /**
+     * Makes {@code next} the current group (the time span of one far bucket). Events that are now close enough move
+     * from the distant list to the far ring, and from the far ring to the near ring.
+     */
     private void enterGroup(long next) {
         near.trim();
         long firstToCascade = Math.max(group + 2, next);

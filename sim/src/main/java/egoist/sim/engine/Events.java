@@ -9,12 +9,16 @@ import egoist.protocol.Timer;
  */
 final class Events {
     /**
-     * A rewiring decision is due; the value is its ticket. Lower slots are timer events, one for each {@link Timer}.
+     * The slot of the event that a rewiring decision is due; the event's value is the decision's ticket number. Lower
+     * slots are timer events, one for each {@link Timer}.
      */
     static final int DECIDED = 32;
-    /** A peer joins for the first time; the value is its id. */
+    /** The slot of the event that a peer joins for the first time; the event's value is the peer's id. */
     static final int FIRST_JOIN = 33;
-    /** A churn event is due; the value is its index in the churn list. */
+    /**
+     * The slot of the event that a join or departure is due; the event's value is its index in the list of churn
+     * events.
+     */
     static final int CHURN = 34;
 
     private Events() {}
@@ -46,7 +50,10 @@ final class Events {
         return (int) event >>> 16;
     }
 
-    /** Returns the lower half of the value: the receiver of a message, or the incarnation that set the timer. */
+    /**
+     * Returns the lower 16 bits of an event's value: the receiver of a message or, for a timer, the incarnation number
+     * that the peer had when it set the timer.
+     */
     static int lower(long event) {
         return (int) event & 0xFFFF;
     }

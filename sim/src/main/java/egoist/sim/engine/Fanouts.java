@@ -80,8 +80,8 @@ final class Fanouts {
     }
 
     /**
-     * Returns the target to skip when forwarding an announcement received from {@code from}; a non-peer id if none is
-     * skipped.
+     * Returns the neighbour to leave out when a peer forwards an announcement that it received from {@code from}. If
+     * announcements are also sent back to their sender, returns an id that no peer has.
      */
     int except(int from) {
         return forwardsToSender ? MessageDelivery.ROSTER : from;

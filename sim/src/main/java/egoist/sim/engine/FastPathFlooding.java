@@ -30,7 +30,10 @@ final class FastPathFlooding {
     private final SkippedMessages repeats = new SkippedMessages();
     private final SkippedMessages strays = new SkippedMessages();
 
-    /** Floods that withdraw a link. */
+    /**
+     * The floods in progress whose announcement withdraws a link, that is, omits a link that the same peer announced
+     * before.
+     */
     private final List<Flood> withdrawing = new ArrayList<>();
 
     FastPathFlooding(
@@ -82,9 +85,10 @@ final class FastPathFlooding {
     }
 
     /**
-     * Alerts the peers that may react to a withdrawn link. The link's target may have lost its last in-link, and then
-     * one of the target's own neighbours must link to it. Peers with neither of the target's last two announcements
-     * are alerted too, because they may consider themselves such a neighbour.
+     * Marks the peers that may react to a withdrawn link as alerted, so that they receive the announcement without
+     * deferral. The link's target may have lost its last incoming link, and then one of the target's own neighbours
+     * must link to it. Peers with neither of the target's last two announcements are alerted too, because they may
+     * consider themselves such a neighbour.
      */
     private void alertForWithdrawnLinks(Flood flood, Announcement previous) {
         int count = 0;
@@ -105,8 +109,9 @@ final class FastPathFlooding {
     }
 
     /**
-     * Adds an announcement to the table. If an active flood withdraws a link to the announcement's origin, that flood
-     * must now also alert the neighbours listed in this announcement.
+     * Adds an announcement to the shared link-state table. If a flood in progress withdraws a link to the announcing
+     * peer, the neighbours that this announcement lists may react to that flood, so they must now receive it without
+     * deferral.
      */
     private void register(Announcement announcement) {
         int origin = announcement.origin();
@@ -114,7 +119,8 @@ final class FastPathFlooding {
         for (Flood flood : withdrawing) {
             if (Arrays.binarySearch(flood.withdrawnTargets, origin) >= 0) {
                 alertNeighbours(flood, announcement);
-                // Holders of the previous announcement fall two versions behind.
+                // Peers that hold the origin's previous announcement will now hold neither of its last two, so they
+                // must also receive the withdrawal without deferral.
                 table.addHoldersOfPrevious(origin, flood.alerted);
             }
         }
@@ -134,7 +140,8 @@ final class FastPathFlooding {
     }
 
     /**
-     * Counts a copy and returns true if it need not be queued: another copy arrives first, or the target is offline.
+     * Returns true, and counts the copy as skipped, if a copy of an announcement need not be queued: either another
+     * copy reaches the target first, or the target will be offline.
      */
     boolean trySkip(Flood flood, int to, long nowMicros, long atMicros) {
         if (!predictable(to, nowMicros, atMicros)) {
@@ -151,7 +158,10 @@ final class FastPathFlooding {
         return false;
     }
 
-    /** Counts a message and returns true if it need not be queued because its target will be offline. */
+    /**
+     * Returns true, and counts the message as skipped, if a message need not be queued because its target will be
+     * offline.
+     */
     boolean strays(int to, long nowMicros, long atMicros) {
         boolean offline = !population.present(to) && predictable(to, nowMicros, atMicros);
         if (offline) {
@@ -194,7 +204,8 @@ final class FastPathFlooding {
     /** Discards the deferred announcements of a peer that left or rejoined. */
     void forget(int id) {
         deferred.drop(id);
-        // The next incarnation may receive older announcements than the last one held, so alert it.
+        // After rejoining, the peer may receive older announcements than it held before it left. It must therefore
+        // receive all link withdrawals that are still being flooded without deferral.
         removeEndedFloods();
         withdrawing.forEach(flood -> flood.alert(id));
     }

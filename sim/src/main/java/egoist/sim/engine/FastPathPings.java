@@ -45,14 +45,17 @@ final class FastPathPings {
         this.schedule = schedule;
     }
 
-    /** Records that {@code member} is regular to peer {@code id}. */
+    /**
+     * Records that {@code member} is regular to peer {@code id}: the peer considers the member alive and awaits
+     * nothing from it.
+     */
     void regular(int id, int member) {
         regularPairs.set(member, id, true);
     }
 
     /**
-     * Records that {@code member} is no longer regular to peer {@code id}, and queues the predicted pings between
-     * them.
+     * Records that peer {@code id} no longer considers {@code member} regular (alive, with no reply outstanding), and
+     * queues the pings and pongs between the two that were only predicted so far.
      */
     void irregular(int id, int member) {
         regularPairs.markIrregular(member);
@@ -116,10 +119,10 @@ final class FastPathPings {
     }
 
     /**
-     * Turns a predicted ping that is still in flight, or its pong, into a queued message.
+     * Turns a ping that was only predicted and would still be in flight, or its pong, into a queued message.
      *
-     * @param byReceiver whether the change is at the pinged peer; then nothing is needed once the ping has arrived
-     *     there
+     * @param byReceiver whether the pinged peer, rather than the sender, stopped considering the other regular; in
+     *     that case nothing is queued if the ping has already arrived
      */
     private void materialize(int from, int to, boolean byReceiver) {
         ForeseenPings pings = last[from];

@@ -22,10 +22,13 @@ final class Flood {
     final long startMicros;
     /** Arrival time of the last copy, whether queued or skipped. */
     long lastMicros;
-    /** Whether the flood's slot has been freed. Another flood may then be reusing its arrays. */
+    /**
+     * Whether the flood has ended and its slot in {@link InFlight} has been freed. Another flood may then be reusing
+     * this flood's arrays.
+     */
     boolean ended;
 
-    /** One bit per peer, set once its current incarnation has received the announcement. */
+    /** One bit per peer, set if the peer has received the announcement since it last joined. */
     private final long[] seen;
 
     // Only the fast path uses the remaining fields.
@@ -37,11 +40,11 @@ final class Flood {
     /** Whether delivery may be deferred for peers that are not in {@link #alerted}. */
     boolean deferrable;
     /**
-     * Whether deferral also applies to peers that hold the origin's previous announcement. Otherwise it applies only
-     * to peers that hold none from this origin.
+     * Whether delivery may also be deferred for peers that hold the previous announcement of the same origin. If
+     * false, delivery is deferred only for peers that hold no announcement of that origin.
      */
     boolean deferrableUpdate;
-    /** The peers to which this announcement withdraws a link, in ascending order. */
+    /** The targets of the links that the announcing peer had before and no longer announces, in ascending order. */
     int[] withdrawnTargets = NO_PEERS;
 
     Flood(Announcement announcement, long startMicros, int peers, boolean quick) {

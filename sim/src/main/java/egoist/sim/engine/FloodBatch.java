@@ -114,7 +114,10 @@ final class FloodBatch {
         return true;
     }
 
-    /** Returns whether the arrival of every copy sent to this fanout can be predicted now. */
+    /**
+     * Returns whether the arrival time can be predicted now for every copy that a peer sends to the neighbours in the
+     * given fanout (see {@link Fanouts}).
+     */
     private boolean predictable(Flood flood, long[] fanout, long safeUntilMicros) {
         long last = queue.nowMicros() + fanout[Fanouts.LONGEST];
         return last < Math.min(safeUntilMicros, flood.startMicros + Flood.MAX_MICROS)
@@ -131,8 +134,8 @@ final class FloodBatch {
     }
 
     /**
-     * Forwards one arrival. Appends the copies that may be first at their targets to the {@code collected} ones, and
-     * returns the new total.
+     * Forwards the announcement of one arrival in the batch. Each forwarded copy that may be the first to reach its
+     * target is appended to the {@code collected} copies found so far. Returns the new number of collected copies.
      */
     private int forward(int arrival, int collected) {
         long event = arrivals[arrival];

@@ -224,7 +224,10 @@ public final class FloodWorkload implements Underlay, LinkCosts {
         return PeerConfig.from(protocol, degree, new KRandom(), new DelayMetric(), Preference.UNIFORM);
     }
 
-    /** Postpones the announce timer to the peer's next phase, and suppresses all other timers. */
+    /**
+     * Postpones a peer's announce timer to the peer's fixed offset (its phase) within the announce period, and
+     * suppresses all other timers.
+     */
     @Override
     public long wakeMicros(int peer, Timer timer, long dueMicros) {
         if (timer != Timer.ANNOUNCE) {
@@ -252,7 +255,10 @@ public final class FloodWorkload implements Underlay, LinkCosts {
         return true;
     }
 
-    /** Returns the latency of the link, or 1 ms between peers without a link. Floods never use the latter. */
+    /**
+     * Returns the latency of the link between two peers, or 1 ms if they have no link. Announcements travel only over
+     * links, so that default does not affect the benchmark.
+     */
     @Override
     public int oneWayMicros(int from, int to, long atMicros) {
         int first = from * degree;

@@ -26,9 +26,15 @@ final class InFlight {
 
     private static final int STRIDE = 4;
     private static final int KIND_AND_SIZE = 1;
-    /** Offset of the flag that is set while the slot is in the {@link #idle} queue. */
+    /**
+     * Among the four ints of a slot, the position of the flag that is set while the slot is in the {@link #idle}
+     * queue.
+     */
     private static final int IDLE = 2;
-    /** Offset of the next older slot with an announcement of the same origin, or {@code NONE}. */
+    /**
+     * Among the four ints of a slot, the position of the number of the next older slot that holds an announcement from
+     * the same peer. That number is {@code NONE} if there is no such slot.
+     */
     private static final int OLDER_SLOT = 3;
     /** A message's wire size in bytes takes this many low bits; the ordinal of its kind takes the bits above. */
     private static final int BYTE_BITS = 26;
@@ -65,7 +71,10 @@ final class InFlight {
     private int lastSlot;
     private boolean lastIsNew;
     private long lastSentMicros;
-    /** The newest slot of each origin, or {@code NONE}. {@link #OLDER_SLOT} chains it to the older ones. */
+    /**
+     * For each peer, the slot of its newest announcement in flight, or {@code NONE}. {@link #OLDER_SLOT} links that
+     * slot to those of the peer's older announcements.
+     */
     private final int[] slotOfOrigin;
     /**
      * Circular queue of announcement slots that have no queued copies and wait to be freed, oldest at
@@ -91,8 +100,9 @@ final class InFlight {
     }
 
     /**
-     * Returns the slot for a message that is being sent now. Reuses the slot of the same object if it was just sent or
-     * is an announcement still in flight; otherwise allocates a slot with no copies.
+     * Returns the slot for a message that is being sent now. The message keeps its slot if the same object was just
+     * sent, or if it is an announcement that is still in flight. Otherwise a new slot with no queued copies is
+     * allocated.
      */
     int slot(Message message, long nowMicros) {
         if (message == last && nowMicros == lastSentMicros && messages[lastSlot] == message) {
@@ -176,7 +186,10 @@ final class InFlight {
         }
     }
 
-    /** Frees a slot that has no queued copies. An announcement's slot first waits for its skipped copies to arrive. */
+    /**
+     * Frees a slot that has no queued copies. An announcement's slot is freed only after the arrival time of every
+     * copy that the fast path counted without queueing it.
+     */
     void freeIfIdle(int slot) {
         int at = slot * STRIDE;
         if (slots[at] > 0 || slots[at + IDLE] != 0) {
@@ -251,7 +264,7 @@ final class InFlight {
         }
     }
 
-    /** Removes a peer from all floods, because its next incarnation has received nothing. */
+    /** Forgets which announcements in flight a peer has received, because a peer that rejoins starts with none. */
     void forgetSeen(int peer) {
         for (int newest : slotOfOrigin) {
             for (int slot = newest; slot != NONE; slot = slots[slot * STRIDE + OLDER_SLOT]) {

@@ -44,18 +44,28 @@ final class LinkStateTable {
      */
     private final boolean[] behind;
     /**
-     * One bit set per origin: the peers for which the fast path stored an announcement in their current aging
-     * generation.
+     * One bit set per origin (announcing peer): the peers for which the fast path has stored an announcement of that
+     * origin in the peer's current generation. Generations are the periods by which a peer's database ages and expires
+     * announcements.
      */
     private final long[] renewed;
-    /** For each origin, the digest of its latest announcement minus that of the previous one. */
+    /**
+     * For each origin (announcing peer), the hash of its latest announcement minus that of the previous one. This is
+     * the change in the digest (summary hash) of a database that replaces the previous announcement by the latest.
+     */
     private final long[] digestDelta;
-    /** For each peer, the total digest change and the number of announcements that the fast path stored for it. */
+    /**
+     * For each peer, the total change of its database's digest (summary hash) caused by the announcements that the
+     * fast path stored for it, and the number of those announcements.
+     */
     private final long[] renewedDigest;
 
     private final long[] renewals;
     private final int longs;
-    /** One row per peer, with the code for each origin. */
+    /**
+     * One row per peer, with a four-bit code for each origin that says where the peer's announcement from that origin
+     * is stored.
+     */
     private final long[] rows;
     /** The slots for older announcements, {@code OLDER_SLOTS} per origin. */
     private final @Nullable Announcement[] older;
@@ -102,7 +112,8 @@ final class LinkStateTable {
     }
 
     /**
-     * Registers an announcement at the start of its flood. If it is the newest so far, it becomes its origin's latest.
+     * Registers an announcement when it starts to be flooded. If no newer announcement of the same origin is known,
+     * this one is stored as the origin's latest.
      */
     void appear(Announcement announcement) {
         int origin = announcement.origin();
@@ -256,7 +267,10 @@ final class LinkStateTable {
         return origin % PER_LONG * BITS;
     }
 
-    /** Adds a holder to the slot of an older announcement, allocating the slot if necessary, and returns its code. */
+    /**
+     * Records that one more peer holds an announcement that is older than its origin's last two. Allocates a slot for
+     * the announcement if necessary, and returns the four-bit code that refers to it.
+     */
     private int acquireSlot(int origin, Announcement announcement) {
         int free = OVERFLOW;
         int first = origin * OLDER_SLOTS;
@@ -276,7 +290,10 @@ final class LinkStateTable {
         return free;
     }
 
-    /** Compares tombstones by value, because each peer that expires an origin creates its own tombstone object. */
+    /**
+     * Returns whether two announcements are equal tombstones, which are the records kept for departed or expired
+     * peers. They are compared by value, because each peer that expires an origin creates its own tombstone object.
+     */
     private static boolean isSameTombstone(Announcement other, Announcement put) {
         return put.departed() && other.departed() && put.epoch() == other.epoch() && put.sequence() == other.sequence();
     }

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * to the incarnation that is online at that time. All fast-path shortcuts for messages start here.
  */
 final class MessageDelivery {
-    /** The roster's id in events, where ids are unsigned 16-bit numbers. */
+    /**
+     * The id that stands for the roster (the service from which joining peers learn the members) in events, where ids
+     * are unsigned 16-bit numbers.
+     */
     static final int ROSTER = Simulator.MAX_PEERS;
 
     private static final int PING = Message.Kind.PING.ordinal();
@@ -30,15 +33,18 @@ final class MessageDelivery {
     private final InFlight inFlight;
     private final Traffic traffic = new Traffic();
     private final Bootstrap bootstrap;
-    /** The fast path for announcements; null in the plain engine. */
+    /** The shortcuts that avoid events for announcements; null if the fast path is off. */
     private final @Nullable FastPathFlooding floods;
-    /** The fast path for pings; null in the plain engine. */
+    /** The shortcuts that avoid events for pings; null if the fast path is off. */
     private final @Nullable FastPathPings pings;
 
     private final @Nullable ChurnSchedule schedule;
 
     private final Fanouts fanouts;
-    /** Batch processing of announcements; null in the plain engine and if the underlay has loss or varying delays. */
+    /**
+     * Processes arrivals of announcements in batches; null if the fast path is off, or if the network has loss or
+     * varying delays.
+     */
     private final @Nullable FloodBatch batch;
     /** The message counts are not read before this time, so earlier arrivals may be counted in advance. */
     private long nextReadMicros;
@@ -96,7 +102,7 @@ final class MessageDelivery {
         return traffic;
     }
 
-    /** Returns the fast path's schedule of joins and departures; null in the plain engine. */
+    /** Returns the schedule of upcoming joins and departures that the fast path uses; null if the fast path is off. */
     @Nullable
     ChurnSchedule stays() {
         return schedule;
@@ -146,7 +152,10 @@ final class MessageDelivery {
         return strays + (floods == null ? 0 : floods.strays(queue.nowMicros())) + (batch == null ? 0 : batch.strays());
     }
 
-    /** Sends a message. The roster is {@link #ROSTER} as a sender and {@link Bootstrap#ID} as a receiver. */
+    /**
+     * Sends a message. The roster (the service from which joining peers learn the members) has the id {@link #ROSTER}
+     * as a sender and {@link Bootstrap#ID} as a receiver.
+     */
     void send(int from, int to, Message message) {
         int slot = inFlight.slot(message, queue.nowMicros());
         Flood flood = inFlight.flood(slot);
@@ -197,7 +206,10 @@ final class MessageDelivery {
         queue(slot, Events.arrival(slot, from, to), atMicros);
     }
 
-    /** Predicts those of a peer's pings that need not be sent, and returns their number. */
+    /**
+     * Computes the outcome of a peer's pings in advance where that is possible, so that those pings need not be sent,
+     * and returns their number.
+     */
     int foresee(int id, ForeseenPings wanted) {
         return pings == null ? 0 : pings.foresee(id, wanted, traffic, nextReadMicros);
     }
@@ -226,8 +238,8 @@ final class MessageDelivery {
     }
 
     /**
-     * Queues an arrival. Pings and pongs precede other events of the same microsecond, so that their order is the same
-     * if the fast path queues them late.
+     * Queues the arrival of a message. Pings and pongs precede other events of the same microsecond, so that the order
+     * of events stays the same when the fast path first skips such a message and queues it later.
      */
     private void queue(int slot, long event, long atMicros) {
         inFlight.addCopy(slot, atMicros);
@@ -297,8 +309,8 @@ final class MessageDelivery {
     }
 
     /**
-     * Adds an arrival to the trace hash. Not called for pings and pongs between peers, or for announcements that are
-     * not new to the peer.
+     * Adds an arrival to the trace hash, the fingerprint of the run. Not called for pings and pongs between peers, or
+     * for announcements that are not new to the peer.
      */
     private void addToTrace(int slot, int from, int to) {
         trace.add(queue.nowMicros(), Events.arrival(inFlight.kind(slot), from, to));

@@ -30,7 +30,10 @@ final class MisbehaviourFilter {
     private @Nullable Announcement falsified;
 
     /**
-     * @param reportsInLinks whether peers report on their in-links; if so, this peer falsifies those reports too
+     * Creates the filter for one peer.
+     *
+     * @param reportsInLinks whether peers report the costs that they measure on links that others opened to them; if
+     *     so, this peer falsifies those reports too
      */
     MisbehaviourFilter(Claims claims, int id, boolean reportsInLinks) {
         this.claims = claims;
@@ -104,8 +107,9 @@ final class MisbehaviourFilter {
     }
 
     /**
-     * Returns the objections to announce, by link owner: the true ones, plus false ones that deny an in-link or
-     * distort its cost.
+     * Returns the objections that the peer announces, keyed by the peer that opened the link. An objection disputes
+     * the announced cost or the existence of an incoming link. The result has the peer's true objections, plus false
+     * ones that deny such a link or distort its cost.
      */
     private Map<Integer, Integer> objections(Announcement truth, Peer peer) {
         Map<Integer, Integer> objections = new TreeMap<>();

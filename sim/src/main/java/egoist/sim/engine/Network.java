@@ -41,7 +41,7 @@ final class Network {
     Network(Underlay underlay, SimulatorOptions options, long seed) {
         this.underlay = underlay;
         this.bootstrapMicros = options.bootstrapMicros();
-        // Drop faults with an empty time window, such as the default fault "none".
+        // Ignore faults whose time window is empty, such as the default fault "none".
         this.faults = options.faults().stream()
                 .filter(fault -> fault.fromMicros() < fault.untilMicros())
                 .toList();

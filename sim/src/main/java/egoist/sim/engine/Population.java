@@ -77,8 +77,8 @@ final class Population {
     }
 
     /**
-     * Returns an online peer without delivering its deferred announcements. Use it only for state that they cannot
-     * affect.
+     * Returns an online peer without first delivering the announcements that the fast path has deferred for it. Use
+     * this method only to access state that announcements cannot affect.
      */
     Peer withoutFlush(int id) {
         return Objects.requireNonNull(environments[id].peer());
@@ -93,13 +93,19 @@ final class Population {
         return honest[id];
     }
 
-    /** Like {@link #peer(int)}, but returns null unless the low 16 bits of the incarnation number match. */
+    /**
+     * Like {@link #peer(int)}, but returns null if the peer has rejoined since it had the given incarnation number.
+     * Only the low 16 bits of the number are compared.
+     */
     @Nullable
     Peer peer(int id, int incarnation) {
         return flushed(id, environments[id].peerOf(incarnation));
     }
 
-    /** Creates the next incarnation of a peer without starting it. Returns null if the peer is already online. */
+    /**
+     * Creates a fresh instance (incarnation) of a peer that is about to join, without starting it. Returns null if the
+     * peer is already online.
+     */
     @Nullable
     Peer begin(int id) {
         SimEnvironment environment = environments[id];
@@ -118,7 +124,9 @@ final class Population {
         return peer;
     }
 
-    /** Returns whether the peer is online and draining before it leaves. */
+    /**
+     * Returns whether the peer is draining: it is about to leave, but stays online to finish forwarding its traffic.
+     */
     boolean leaves(int id) {
         Peer peer = peer(id);
         return peer != null && peer.leaving();

@@ -11,11 +11,19 @@ import java.util.Arrays;
  */
 final class RegularPairs {
     private final int words;
-    /** One bit set per peer: the members that are regular to it. */
+    /**
+     * One bit set per peer: the members that the peer considers regular, that is, alive and with no reply outstanding.
+     */
     private final long[] members;
-    /** One bit set per member: the peers to which it is regular. */
+    /**
+     * One bit set per member: the peers that consider the member regular, that is, alive and with no reply
+     * outstanding.
+     */
     private final long[] peers;
-    /** Whether any peer has ever reported the member as irregular. All false if pings are turned off. */
+    /**
+     * For each member, whether any peer has ever reported it as irregular: possibly dead, or with a reply outstanding.
+     * All entries are false if pings are turned off.
+     */
     private final boolean[] everIrregular;
 
     RegularPairs(int peers) {
@@ -56,7 +64,7 @@ final class RegularPairs {
         return members[peer * words + word] & peers[peer * words + word];
     }
 
-    /** Clears the view of a peer that left or rejoined. */
+    /** Forgets which members a peer considered regular, after the peer left or rejoined. */
     void forget(int peer) {
         Arrays.fill(members, peer * words, (peer + 1) * words, 0);
         long rest = ~(1L << peer);

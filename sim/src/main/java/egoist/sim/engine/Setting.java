@@ -23,7 +23,7 @@ public record Setting(
         SeedStreams seeds,
         SimulatorOptions options,
         PeerConfig oddConfig) {
-    /** All peers have the same configuration. */
+    /** Creates a setting in which all peers have the same configuration. */
     public Setting(
             PeerConfig config,
             int peers,
@@ -34,14 +34,17 @@ public record Setting(
         this(config, peers, underlay, truth, seeds, options, config);
     }
 
-    /** The same where peers with an odd id open that many links. */
+    /** Returns a copy of this setting in which each peer with an odd id opens {@code degree} links. */
     public Setting withOddDegree(int degree) {
         return degree == config.degree()
                 ? this
                 : new Setting(config, peers, underlay, truth, seeds, options, config.withDegree(degree));
     }
 
-    /** Creates the setting for one replication's world, with true link costs in the peers' metric. */
+    /**
+     * Creates the setting for a simulation in {@code world}, the network generated from one seed. The true link costs
+     * are those of the metric that the peers use.
+     */
     public static Setting of(PeerConfig config, World world, SeedStreams seeds, SimulatorOptions options) {
         return new Setting(
                 config, world.peers(), Underlay.of(world), TrueCosts.of(config.metric(), world), seeds, options);

@@ -21,9 +21,9 @@ final class SimEnvironment implements Environment {
     private final @Nullable Network clock;
     /** Falsifies the peer's announcements; null if the peer is honest. */
     private final @Nullable MisbehaviourFilter filter;
-    /** The current incarnation, or null while the peer is offline. */
+    /** The running instance of the peer, which is created anew at each join; null while the peer is offline. */
     private @Nullable Peer peer;
-    /** Number of incarnations so far, which is also the number of the current one. */
+    /** The number of times that the peer has joined, which is also its current incarnation number. */
     private int incarnations;
 
     SimEnvironment(Simulator simulator, int id, @Nullable Network clock, @Nullable MisbehaviourFilter filter) {
@@ -87,7 +87,10 @@ final class SimEnvironment implements Environment {
         simulator.solve(id, incarnations & 0xFFFF, problem);
     }
 
-    /** Predicts no pings for a peer with a drifting clock, because its measurements differ from the true delays. */
+    /**
+     * Lets the simulator predict the outcome of pings instead of sending them. No pings are predicted for a peer with
+     * a drifting clock, because its measurements differ from the true delays.
+     */
     @Override
     public int foresee(ForeseenPings pings) {
         return clock == null ? simulator.foresee(id, pings) : 0;

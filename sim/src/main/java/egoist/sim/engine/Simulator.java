@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Simulator implements AutoCloseable {
-    /** Maximum number of peers. Events store ids in 16 bits, and one id is reserved for the roster. */
+    /**
+     * Maximum number of peers. Events store ids in 16 bits, and one id is reserved for the roster, the service from
+     * which joining peers learn the members.
+     */
     public static final int MAX_PEERS = 65_535;
 
     private static final Timer[] TIMERS = Timer.values();
@@ -53,7 +56,10 @@ public final class Simulator implements AutoCloseable {
 
     private long events;
 
-    /** Creates a simulation in one replication's world, with true link costs in the peers' metric. */
+    /**
+     * Creates a simulation in {@code world}, the network generated from one seed. The true link costs are those of the
+     * metric that the peers use.
+     */
     public Simulator(PeerConfig config, World world, SeedStreams seeds, SimulatorOptions options) {
         this(Setting.of(config, world, seeds, options));
     }
@@ -163,8 +169,9 @@ public final class Simulator implements AutoCloseable {
     }
 
     /**
-     * Allows {@link #messages} and {@link #traffic} to include future messages until the given time, when they are
-     * exact again. This speeds up a series of short calls of {@link #run(long)} that ends at that time.
+     * Declares that {@link #messages} and {@link #traffic} will not be read before the given time, so that they may
+     * count messages in advance. Both are exact again at that time. This speeds up a series of short calls of
+     * {@link #run(long)} that ends there.
      */
     public void countAheadUntil(long micros) {
         delivery.countAheadUntil(micros);
@@ -199,7 +206,10 @@ public final class Simulator implements AutoCloseable {
         return true;
     }
 
-    /** Returns the peer that an event is for, or {@link #MAX_PEERS} for the roster. */
+    /**
+     * Returns the peer that an event is for, or {@link #MAX_PEERS} if the event is for the roster (the membership
+     * service).
+     */
     private int targetOf(long event) {
         int slot = Events.slot(event);
         int value = Events.value(event);
@@ -324,7 +334,7 @@ public final class Simulator implements AutoCloseable {
     }
 
     /**
-     * Returns the current incarnation ("life") of an online peer. The caller must not modify it.
+     * Returns the running instance of an online peer. The caller must not modify it.
      *
      * @throws IllegalStateException if the peer is offline
      */

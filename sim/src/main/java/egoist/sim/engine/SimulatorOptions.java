@@ -31,8 +31,8 @@ public record SimulatorOptions(
         Claims claims,
         boolean quick) {
     /**
-     * Joins within one second, decisions in 100 ms, a roster 20 ms away, one thread, the fast path, and no churn or
-     * faults.
+     * The default options: all peers join within one second, a rewiring decision takes 100 ms, and the roster (the
+     * membership service) is 20 ms away. The simulation uses one thread and the fast path, and has no churn or faults.
      */
     public static final SimulatorOptions DEFAULT =
             new SimulatorOptions(1_000_000, 100_000, 20_000, 1, List.of(), List.of(), Claims.HONEST, true);

@@ -4,7 +4,7 @@ package egoist.sim.engine;
  * Counts messages that the fast path did not queue. Each is counted once the millisecond of its arrival has passed.
  */
 final class SkippedMessages {
-    /** Maximum time between now and an arrival. */
+    /** The furthest that an arrival may lie in the future when it is added, in microseconds. */
     static final long MAX_MICROS = 4_000_000;
 
     static final int MICROS_PER_BUCKET = 1000;
@@ -22,7 +22,10 @@ final class SkippedMessages {
         coming[(int) (atMicros / MICROS_PER_BUCKET) & (BUCKETS - 1)]++;
     }
 
-    /** Counts messages as arrived immediately. They must arrive before the count is next read. */
+    /**
+     * Counts messages as having arrived, without waiting for their arrival times. The caller must ensure that those
+     * times pass before the count is next read.
+     */
     void addAtOnce(int copies) {
         arrived += copies;
     }

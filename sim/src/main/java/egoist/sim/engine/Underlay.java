@@ -40,13 +40,14 @@ public interface Underlay {
     }
 
     /**
-     * Returns when a timer due at {@code dueMicros} actually fires: then, later, or never ({@link Long#MAX_VALUE}).
+     * Returns when a timer that is due at {@code dueMicros} actually fires: at that time, later, or never
+     * ({@link Long#MAX_VALUE}).
      */
     default long wakeMicros(int peer, Timer timer, long dueMicros) {
         return dueMicros;
     }
 
-    /** Returns the underlay of one replication's world. */
+    /** Returns the underlay for a world, which is the network generated from one seed. */
     static Underlay of(World world) {
         return new Underlay() {
             @Override

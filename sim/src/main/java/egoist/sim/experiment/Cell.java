@@ -22,7 +22,7 @@ import java.util.Map;
 @Internal
 public record Cell(int index, Point point, int peers, String metric, int degree, int policy, String label, int seed)
         implements Serializable {
-    /** Creates a cell of an experiment without axes. */
+    /** Creates a cell of an experiment that has no sweep over further parameters. */
     public Cell(int index, int peers, String metric, int degree, int policy, String label, int seed) {
         this(index, Point.NONE, peers, metric, degree, policy, label, seed);
     }

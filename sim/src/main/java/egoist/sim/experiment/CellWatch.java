@@ -35,7 +35,10 @@ public interface CellWatch {
     /** Called when a simulation has advanced. {@code durationMicros} is its total virtual length. */
     default void advanced(Cell cell, Simulator simulator, long durationMicros) {}
 
-    /** Called after an observation. The time since the last {@link #advanced} was not spent on simulating. */
+    /**
+     * Called after the simulation's overlay has been measured for a sample. The time since the last call of
+     * {@link #advanced} was spent on that measurement, not on simulating.
+     */
     default void observed(Cell cell) {}
 
     /** Returns the checkpoint file of a cell, or null to keep no checkpoints. */

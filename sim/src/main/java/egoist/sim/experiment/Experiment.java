@@ -40,7 +40,10 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Experiment implements CellRun {
-    /** A full mesh logs its rewirings only if its degree is below this. */
+    /**
+     * A run on a full mesh, in which every peer links to all others, logs its rewirings only if each peer has fewer
+     * links than this.
+     */
     private static final int SMALL_MESH = 10;
 
     private final Grid grid;
@@ -51,7 +54,7 @@ public final class Experiment implements CellRun {
     private final AtomicInteger left;
 
     /**
-     * Prepares an experiment without axes.
+     * Prepares an experiment that has no sweep over further parameters.
      *
      * @param cells the cells that will be run, once each
      */
@@ -119,8 +122,8 @@ public final class Experiment implements CellRun {
     }
 
     /**
-     * Returns, for each peer j, the mean preference weight p_ij that the other peers give it; empty if all weights are
-     * equal.
+     * Returns, for each peer, the mean weight that the other peers give it as a destination in their preferences;
+     * empty if all weights are equal.
      */
     public double[] popularity(Cell cell) {
         int[][] weights =
@@ -272,7 +275,10 @@ public final class Experiment implements CellRun {
                 policy.mostRelays());
     }
 
-    /** Returns the paper's churn measures: the churn rate and the efficiency of the overlay. */
+    /**
+     * Returns the churn measures of the EGOIST paper (CoNEXT 2008, section 4.4): the churn rate and the efficiency of
+     * the overlay.
+     */
     private static List<Measured> underChurn(
             Scenario scenario, Cell cell, List<ChurnEvent> churn, Observations observations) {
         if (churn.isEmpty()) {
@@ -295,7 +301,9 @@ public final class Experiment implements CellRun {
                 new Measured("undelivered-share", views.undelivered()));
     }
 
-    /** Returns the measured traffic by message type, in the same units as the papers' formulas. */
+    /**
+     * Returns the measured traffic by message type, in the same units as the traffic formulas of the EGOIST papers.
+     */
     private static List<Measured> overhead(Replication run) {
         List<Measured> measured = new ArrayList<>();
         for (KindTraffic share : run.traffic()) {
@@ -334,7 +342,9 @@ public final class Experiment implements CellRun {
                 WiringPolicy.ANY_RELAYS);
     }
 
-    /** Returns whether a cell logs its rewirings. Only seed 0 does, and not in a large full mesh. */
+    /**
+     * Returns whether a cell logs its rewirings. Only cells with seed 0 do, unless their overlay is a large full mesh.
+     */
     private boolean keepsRewirings(Cell cell) {
         return cell.seed() == 0 && grid.links(cell) < Math.max(cell.peers() - 1, SMALL_MESH);
     }
@@ -347,7 +357,9 @@ public final class Experiment implements CellRun {
         return scenario.penalty() > 0 ? scenario.penalty() : shared.penalty(metric);
     }
 
-    /** Returns the number of samples without a cost as a measure; empty if every sample has a cost. */
+    /**
+     * Returns a measure that counts the samples for which no cost could be computed; empty if every sample has a cost.
+     */
     private static List<Measured> leftOut(List<EpochSample> measured) {
         long without = measured.stream()
                 .filter(sample -> Double.isNaN(sample.costs().mean()))

@@ -33,7 +33,10 @@ final class FloodRun {
                 .withQuick(scenario.quick());
     }
 
-    /** Returns the world with the workload's own fixed delays. */
+    /**
+     * Returns the cell's world (its simulated network), with the delays replaced by the fixed delays of the flood
+     * workload.
+     */
     World world() {
         SeedStreams seeds = new SeedStreams(scenario.seed()).replication(cell.seed());
         return scenario.network().world(workload.placement(), seeds);

@@ -82,7 +82,7 @@ final class GameRun {
                 .routed(relays);
     }
 
-    /** Returns the control traffic by formula, since a game has no messages. */
+    /** Returns the control traffic as computed from formulas, since a game sends no messages that could be counted. */
     private List<Measured> predictedTraffic() {
         Scenario.Chosen<WiringPolicy> choice = scenario.policies().get(cell.policy());
         int degree = choice.made().degree(cell.degree(), cell.peers());
@@ -96,7 +96,10 @@ final class GameRun {
         };
     }
 
-    /** Measures what newcomers to the final wiring would pay with each of the scenario's policies. */
+    /**
+     * Measures the cost that a new peer would have if it joined the game's final overlay, for each of the scenario's
+     * policies.
+     */
     private List<Measured> newcomers(GameResult result, long atMicros) {
         if (scenario.game().newcomers() == 0) {
             return List.of();
@@ -111,7 +114,8 @@ final class GameRun {
                 shared.seeds);
         Map<String, WiringPolicy> policies = new LinkedHashMap<>();
         scenario.policies().stream()
-                .filter(choice -> !(choice.made() instanceof FixedWirings)) // has no links for newcomers
+                // A fixed wiring lists no links for newcomers.
+                .filter(choice -> !(choice.made() instanceof FixedWirings))
                 .forEach(choice -> policies.put(choice.label(), choice.made()));
         return study.measure(policies, atMicros);
     }

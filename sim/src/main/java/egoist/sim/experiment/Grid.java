@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Enumerates the cells of a sweep from the scenario at each point and the condition that selects among them.
+ * Enumerates the cells (single runs) of a sweep. A <em>point</em> is one combination of values of the swept
+ * parameters. The grid holds the scenario for each point, and a condition that selects which cells to run.
  *
  * @param scenarios the scenario at each point, in the order of the axes
  * @hidden
@@ -26,7 +27,10 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
         scenarios = Collections.unmodifiableMap(new LinkedHashMap<>(scenarios));
     }
 
-    /** The conditions under which policies are compared: point, n, metric and k. */
+    /**
+     * The conditions under which policies are compared: the values of the swept parameters (the point), the number of
+     * peers n, the metric, and the links per peer k.
+     */
     public record Setting(Point point, int peers, String metric, int degree) {
         public static Setting of(Cell cell) {
             return new Setting(cell.point(), cell.peers(), cell.metric(), cell.degree());
@@ -122,7 +126,8 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
         Map<Twin, Integer> first = new HashMap<>();
         int[] twins = new int[cells.size()];
         for (Cell cell : cells) {
-            // Newcomers open k links even in a full mesh.
+            // Peers that join after the game open k links even if the others form a full mesh, so with such newcomers
+            // the outcome always depends on k.
             int links = scenario(cell).game().newcomers() > 0 ? cell.degree() : links(cell);
             Twin twin = new Twin(
                     cell.point(), cell.peers(), cell.metric(), cell.policy(), links, hasUnevenLinks(cell), cell.seed());
@@ -139,8 +144,8 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
     }
 
     /**
-     * Returns whether every second peer opens one link more than {@link #links}, to reach an odd k with links used
-     * both ways.
+     * Returns whether every second peer opens one link more than {@link #links}. When links are used in both
+     * directions, that is needed to give peers an odd number k of neighbours on average.
      */
     public boolean hasUnevenLinks(Cell cell) {
         WiringPolicy policy = scenario(cell).policies().get(cell.policy()).made();

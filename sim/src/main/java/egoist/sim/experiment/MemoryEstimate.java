@@ -32,17 +32,23 @@ public record MemoryEstimate(long bytes, String biggest) {
     private static final double BYTES_PER_LINK = 400;
 
     /**
-     * The cost per link was measured up to this degree. Further links cost less, judging by one full mesh of 150
-     * peers.
+     * The number of links per peer up to which the memory per link was measured. Further links need less memory,
+     * judging by one full mesh of 150 peers.
      */
     private static final int SPARSE_LINKS = 20;
 
     private static final double BYTES_PER_FURTHER_LINK = 100;
     private static final long TABLE_BYTES_PER_PAIR = 4;
-    /** The memory of the search and the links of the smallest game. */
+    /**
+     * The fixed memory of a game in bytes, which covers the search for better links and the links themselves in the
+     * smallest game.
+     */
     private static final double GAME_BYTES = 1 << 20;
 
-    /** The search's memory per peer. Best response needs up to twice this, and the simplest policies nothing. */
+    /**
+     * The memory that the search for better links needs per peer, in bytes. The best-response policy needs up to twice
+     * as much, and the simplest policies need none.
+     */
     private static final double SEARCH_BYTES_PER_PEER = 1_000;
 
     private static final double BYTES_PER_WIRING = 200;
@@ -126,8 +132,9 @@ public record MemoryEstimate(long bytes, String biggest) {
     }
 
     /**
-     * Estimates the memory of the games. Seeds vary fastest and a world lives until its last cell, so the worlds of
-     * all seeds of one size exist at once.
+     * Estimates the memory of the games. Consecutive cells differ in their seed, and each seed's network (its world)
+     * is kept until the last cell that uses it has run. The worlds of all seeds for one number of peers are therefore
+     * in memory at once.
      */
     private static MemoryEstimate games(Grid grid, List<Cell> cells, int atOnce) {
         Map<Size, Set<String>> tables = new HashMap<>();
@@ -171,7 +178,8 @@ public record MemoryEstimate(long bytes, String biggest) {
     }
 
     /**
-     * Returns the metrics with constant costs, whose tables are cached. A world of two peers is enough to find them.
+     * Returns the metrics whose link costs do not change over time, because tables of such costs are cached. A
+     * generated network of only two peers is enough to identify these metrics.
      */
     private static Set<String> unchanging(Scenario scenario) {
         World world = scenario.network().world(2, new SeedStreams(scenario.seed()).replication(0));

@@ -16,7 +16,10 @@ final class ObservationState {
     Traffic warmup = new Traffic();
     /** The number of messages delivered by the end of the warm-up. */
     long warmupMessages;
-    /** Donated links, summed over the samples after the warm-up. */
+    /**
+     * The number of links that peers gave up to the ring that keeps the overlay connected, summed over the samples
+     * after the warm-up.
+     */
     long donatedLinks;
     /** The wirings and the overlay at the last sample. */
     Wiring[] wirings;

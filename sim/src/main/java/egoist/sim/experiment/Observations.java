@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** Samples a simulation at regular times: the true costs over the open links, the rewirings, and the traffic. */
 final class Observations implements Observer {
     private static final Message.Kind[] KINDS = Message.Kind.values();
-    /** The minimum number of peers for background computation. With fewer, the paths take only milliseconds. */
+    /**
+     * The minimum number of peers for computing a sample's best paths on a background thread. With fewer peers, that
+     * computation takes only milliseconds.
+     */
     private static final int MIN_BACKGROUND_PEERS = 128;
 
     private final Metric metric;
@@ -103,7 +106,10 @@ final class Observations implements Observer {
         return this;
     }
 
-    /** Returns the measurements of routing by views, or null if they were not requested. */
+    /**
+     * Returns the measurements of how well peers route with their own, possibly stale, views of the overlay; null if
+     * these were not requested.
+     */
     @Nullable
     RoutingViews views() {
         return seen.views;
@@ -114,7 +120,8 @@ final class Observations implements Observer {
         int[] present =
                 IntStream.range(0, simulator.peers()).filter(simulator::present).toArray();
         Overlay now = simulator.overlay();
-        // This waits for the last sample, which may still use the log.
+        // seen() waits until the previous sample has been computed in the background, because that computation may
+        // still be using the log of rewirings.
         List<EpochSample> samples = seen().samples;
         Supplier<OverlayCosts> costs = costs(nowMicros, simulator, now, present);
         Supplier<List<Rewiring>> rewirings = rewirings(simulator, now, present);

@@ -66,7 +66,7 @@ public record Replication(
         return figures.getOrDefault(column, Double.NaN);
     }
 
-    /** Returns a copy with the given relay limit. */
+    /** Returns a copy with the given maximum number of intermediate peers on a route. */
     Replication routed(int relays) {
         return new Replication(cell, figures, samples, wirings, overlay, traceHash, traffic, measures, relays);
     }
@@ -84,7 +84,10 @@ public record Replication(
         return new Replication(twin, figures, samples, wirings, overlay, traceHash, traffic, measures, mostRelays);
     }
 
-    /** Returns a copy without samples, wirings, overlay and traffic, which the result files contain. */
+    /**
+     * Returns a copy without the samples, wirings, overlay and traffic. These details are available in the result
+     * files.
+     */
     public Replication withoutDetail() {
         return new Replication(cell, figures, traceHash, measures);
     }

@@ -7,7 +7,10 @@ import egoist.sim.scenario.Scenario;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** Counts the links that a user's policy donates to the connectivity ring, which its author may not expect. */
+/**
+ * Counts the links that peers running a user's policy give up to the ring that keeps the overlay connected. The count
+ * is reported because the policy's author may not expect links that the policy did not choose.
+ */
 final class RingLinks {
     private RingLinks() {}
 
@@ -22,7 +25,10 @@ final class RingLinks {
         return count;
     }
 
-    /** Returns the count as a measure, or nothing for a built-in policy or one without the ring. */
+    /**
+     * Returns the number of links given to the ring as a measure; empty for a built-in policy and for a policy that
+     * does not use the ring.
+     */
     static List<Measured> measured(Scenario scenario, Cell cell, double count) {
         Scenario.Chosen<WiringPolicy> policy = scenario.policies().get(cell.policy());
         return policy.selection().program() != null && policy.made().connectivity() == WiringPolicy.Connectivity.RING

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs one simulation from its start or its last checkpoint to its end, reporting to a {@link CellWatch}. */
 final class SimulationRun {
-    /** The virtual time between reports to the watch. */
+    /** The virtual time between two progress reports to the {@link CellWatch}. */
     private static final long STEP_MICROS = 1_000_000;
 
     private final Cell cell;

@@ -22,7 +22,8 @@ public record TimeEstimate(double seconds, int known) {
     private static final double MIN_SECONDS = 0.005;
 
     /**
-     * The measured time of one best response among 300 peers, before convergence. It grows with n to the power below.
+     * The measured time in seconds of one best-response decision among 300 peers, before the game has converged. The
+     * time grows with the number of peers to the power {@link #TURN_POWER}.
      */
     private static final double TURN_SECONDS = 0.45e-3;
 

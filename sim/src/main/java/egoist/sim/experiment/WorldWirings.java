@@ -20,7 +20,10 @@ final class WorldWirings {
         return withLinks(scenario.with(scenario.policies(), preference(scenario, where)), cell, where);
     }
 
-    /** Returns the scenario's preferences for the nodes on which a world places its peers. */
+    /**
+     * Returns the scenario's traffic preferences for the peers of a world (a generated network). Preferences that a
+     * file gives for measured nodes are mapped to the peers placed on those nodes.
+     */
     static Preference preference(Scenario scenario, Supplier<World> where) {
         if (!(scenario.preference() instanceof NodePreference table)) {
             return scenario.preference();

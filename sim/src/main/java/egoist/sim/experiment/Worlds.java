@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates each world when its first cell needs it and releases it after the last, so that all policies and degrees of
- * a seed share one world. Thread-safe.
+ * Creates each world (the network generated from one seed) when the first cell needs it, and releases it after the
+ * last such cell has run. All policies and degrees with the same seed therefore share one world. Thread-safe.
  */
 final class Worlds {
     private final Grid grid;
@@ -34,7 +34,7 @@ final class Worlds {
     /** One world and its cached tables. */
     static final class Shared {
         final World world;
-        /** The world including newcomers. */
+        /** The network of all peers, including the newcomers that join only after a game has ended. */
         final World everyone;
 
         final SeedStreams seeds;

@@ -72,8 +72,8 @@ public final class PeerSet {
     }
 
     /**
-     * Returns whether the set contains {@code peer}. The roster, which has a negative id, is only in the set of all
-     * peers.
+     * Returns whether the set contains {@code peer}. The roster (the membership service) has a negative id and is only
+     * in the set {@code all}.
      */
     public boolean contains(int peer) {
         if (share == 0 || peer < 0) {

@@ -13,8 +13,9 @@ final class FirstWirings {
     private FirstWirings() {}
 
     /**
-     * Derives initial wirings from the result of another policy's game. A peer that has too many links there, because
-     * links used both ways include in-links, keeps those that it chose itself and then the cheapest.
+     * Derives initial wirings from the result of another policy's game. If that game used links in both directions, a
+     * peer may have more neighbours than it may open links. Such a peer keeps the links that it chose itself, and then
+     * the cheapest of the others.
      *
      * @param degrees the number of links that each peer may open
      */

@@ -52,8 +52,8 @@ public record GameConfig(
     private static final int SAMPLED_EPOCHS = 2;
 
     /**
-     * The default of {@code warmup-epochs}, meaning half of the epochs. It excludes the initial burst of rewirings
-     * from the count.
+     * The default of {@code warmup-epochs}, which stands for half of the game's epochs. This warm-up keeps the initial
+     * burst of rewirings out of the reported number of rewirings.
      */
     private static final int HALF = -1;
 
@@ -135,7 +135,10 @@ public record GameConfig(
                         .create(Map.of());
     }
 
-    /** Returns the rules of the predecessor's game, which starts from random links and uses measured costs. */
+    /**
+     * Returns the rules of the preliminary game whose result provides the initial links of this game. The preliminary
+     * game starts from random links and uses measured costs.
+     */
     GameConfig ofPredecessor() {
         int most = start.equals(SAMPLED) ? SAMPLED_EPOCHS : epochs;
         return new GameConfig(most, epochMicros, randomOrder, RANDOM, 1, 1, false, 0, 0);

@@ -20,7 +20,7 @@ final class GameHistory {
      * Records an epoch.
      *
      * @param chosen the wirings that the peers chose
-     * @param inForce the wirings after links were donated to the ring
+     * @param inForce the wirings after peers gave up links to the ring that keeps the overlay connected
      */
     void add(EpochSample sample, Wiring[] chosen, Wiring[] inForce) {
         samples.add(sample);

@@ -30,7 +30,7 @@ final class GameLinks {
     /**
      * Creates an overlay without links.
      *
-     * @param predicted the costs that coordinates predict, for the audit by coordinates
+     * @param predicted the link costs that network coordinates predict, against which announced costs may be checked
      */
     GameLinks(CostTable world, CostTable predicted, int degree, boolean bothWays, Claims claims) {
         this.world = world;
@@ -51,7 +51,10 @@ final class GameLinks {
         return overlay;
     }
 
-    /** Returns the overlay as announced and audited. It is the true overlay unless a peer lies. */
+    /**
+     * Returns the overlay as peers believe it to be: the announced links and costs, after any audit of the
+     * announcements. It equals the true overlay unless a peer lies.
+     */
     Overlay believed(long nowMicros) {
         return switch (claims.audit()) {
             case NONE -> announced;

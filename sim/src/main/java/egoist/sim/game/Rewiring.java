@@ -37,7 +37,10 @@ public record Rewiring(
         START,
         /** The peer's policy chose other links in its turn. */
         CHOICE,
-        /** A link was donated to the connectivity ring, moved, or taken back (CoNEXT 2008, section 3.2). */
+        /**
+         * One of the peer's links was given to the ring that keeps the overlay connected, moved within that ring, or
+         * returned to the peer's own choice (CoNEXT 2008, section 3.2).
+         */
         RING,
         /**
          * The wiring differs between two observations of a simulation, possibly after several decisions, joins and

@@ -65,7 +65,10 @@ public final class WiringGame {
     private final TraceHash trace = new TraceHash();
     private final boolean grows;
     private CostTable seen;
-    /** The predicted delays by which candidates are filtered; null without a filter. */
+    /**
+     * The delays that network coordinates predict, from which each peer's candidate neighbours are preselected; null
+     * if all peers are candidates.
+     */
     private @Nullable CostTable filter;
 
     private @Nullable RewiringLog log;
@@ -73,7 +76,10 @@ public final class WiringGame {
     private IntSupplier threads = () -> 1;
     private boolean ring;
     private boolean converged;
-    /** The path sums of the peers present, which speed up decisions while peers join; null if they do not apply. */
+    /**
+     * For each peer that has joined, the sum of its path costs to the peers that it reaches. These sums speed up
+     * decisions while peers join one by one; null if they cannot be used.
+     */
     private @Nullable PathSums paths;
     /** The peers that have decided on the current links and would decide the same again. */
     private final BitSet settled = new BitSet();
@@ -158,14 +164,18 @@ public final class WiringGame {
         return this;
     }
 
-    /** Adds every rewiring and its gain to the samples, at the cost of extra work per change. */
+    /**
+     * Makes the game record every rewiring in its samples, with the peer's cost before and after. This takes extra
+     * work for each change.
+     */
     public WiringGame withRewirings() {
         log = new RewiringLog(algebra, weights, penalty, bothWays());
         return this;
     }
 
     /**
-     * Lets several threads decide while few peers rewire. The result is the same. {@code atMost} is polled repeatedly.
+     * Lets several threads compute decisions in parallel during periods in which few peers rewire. The result is the
+     * same as with one thread. {@code atMost} is polled repeatedly for the number of threads that may be used.
      */
     public WiringGame withThreads(IntSupplier atMost) {
         threads = atMost;
@@ -194,14 +204,15 @@ public final class WiringGame {
             }
         }
         boolean atRest = converged || (!canEndEarly() && history.staysQuiet());
-        // Links that recur prove a cycle only if the next epoch follows from the links alone.
+        // A repeated set of links proves that the game cycles only if each epoch is determined by the links alone,
+        // without random choices or changing costs.
         int cycle = !atRest && canEndEarly() && !config.randomOrder() ? history.period() : 0;
         return new GameResult(history.samples(), atRest, wirings, links.overlay(), trace.value(), cycle);
     }
 
     /**
-     * Returns whether an epoch without a change proves convergence. It does not with a filter, which draws new
-     * candidates in each turn.
+     * Returns whether an epoch without a change proves that the game has converged. That is not so if candidate
+     * neighbours are filtered, because the filter draws new candidates in each turn.
      */
     private boolean canEndEarly() {
         return !world.changes() && !policy.explores() && filter == null;
@@ -280,7 +291,8 @@ public final class WiringGame {
         }
         paths = null;
         if (joining && policy.followsMembershipAlone()) {
-            // Early peers have not seen the later ones yet, so their next change still counts as part of joining.
+            // Peers that joined early have not yet seen the later ones, so every peer decides once more. That decision
+            // still counts as part of joining.
             for (int peer : turns) {
                 adopt(decide(peer, epoch, nowMicros, members), nowMicros);
             }
@@ -379,7 +391,10 @@ public final class WiringGame {
         trace.add(peer, wiring.hashCode());
     }
 
-    /** Adds the donated ring if the chosen links are not strongly connected, and removes it otherwise. */
+    /**
+     * If the links that the peers chose do not let every peer reach every other, makes each peer give one link to a
+     * ring through all peers. Otherwise removes that ring.
+     */
     private void enforceRing(long nowMicros) {
         ring = !connectivity.stronglyConnected(links.shape(chosen), members);
         for (int peer : members) {

@@ -16,7 +16,10 @@ public final class CoordinateError {
 
     private CoordinateError() {}
 
-    /** Returns quantiles of the error at time 0; empty if no pair has both a positive true delay and a prediction. */
+    /**
+     * Returns quantiles of the relative prediction error at virtual time 0; empty if no pair has both a positive true
+     * delay and a prediction.
+     */
     public static List<Measured> of(CostTable truth, CostTable predicted) {
         int peers = truth.peers();
         double[] errors = new double[Math.multiplyExact(peers, Math.max(0, peers - 1))];

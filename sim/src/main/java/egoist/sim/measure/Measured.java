@@ -13,12 +13,12 @@ import egoist.protocol.annotation.Internal;
  */
 @Internal
 public record Measured(String name, String at, double value) {
-    /** The measure that counts samples left out of means because fewer than two peers were present. */
+    /** Name of the measure that counts the samples left out of means because fewer than two peers were present. */
     public static final String LEFT_OUT = "samples-left-out";
 
     /**
-     * The measure that counts the links of a user's policy that were donated to the ring: at the end of a game, or
-     * averaged over a simulation's measured samples.
+     * Name of the measure that counts the links that peers running a user's policy gave up to the ring that keeps the
+     * overlay connected. The count is taken at the end of a game, or averaged over a simulation's measured samples.
      */
     public static final String RING_LINKS = "ring-links";
 

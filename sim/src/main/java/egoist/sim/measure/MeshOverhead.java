@@ -32,14 +32,20 @@ public final class MeshOverhead {
 
     private MeshOverhead() {}
 
-    /** Returns the traffic of RON, in which the costs of all links go to every peer. */
+    /**
+     * Returns the control traffic of RON (Resilient Overlay Networks), in which each peer sends the costs of all its
+     * links to every other peer.
+     */
     public static List<Measured> relay(int peers, PeerConfig config) {
         double paper = (peers - 1) * (HEADER_BITS + LINK_BITS * (peers - 1));
         double encoded = 8.0 * (peers - 1) * announcementBytes(peers, peers - 1);
         return measured(peers, paper, encoded, config);
     }
 
-    /** Returns the traffic of the quorum system, in which costs go to the row and column and best relays come back. */
+    /**
+     * Returns the control traffic of the quorum system. Peers form a square grid, and each sends its link costs to the
+     * peers in its row and column, which reply with the best relays.
+     */
     public static List<Measured> quorum(int peers, PeerConfig config) {
         int side = (int) Math.ceil(Math.sqrt(peers));
         int others = Math.min(peers - 1, 2 * (side - 1));

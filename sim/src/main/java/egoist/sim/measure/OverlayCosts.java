@@ -34,7 +34,10 @@ public record OverlayCosts(
         double penalty,
         double directedLinks) {
 
-    /** Creates costs whose split into paths and penalty is known only if every pair has a path. */
+    /**
+     * Creates costs without a separate path cost and penalty. If every pair has a path, the whole mean is path cost;
+     * otherwise both parts are NaN.
+     */
     public OverlayCosts(double mean, double[] perMember, double efficiencyMean, long unreachablePairs) {
         this(
                 mean,
@@ -188,7 +191,10 @@ public record OverlayCosts(
         long to(int rank);
     }
 
-    /** Adds up one source after another, in a fixed order, so that sums are the same on every machine. */
+    /**
+     * Accumulates the path costs of one source peer after another, in a fixed order, so that the floating-point sums
+     * are the same on every machine.
+     */
     private static final class Tally {
         private final int[] members;
         private final PathAlgebra algebra;

@@ -19,8 +19,8 @@ public final class PaperOverhead {
     private PaperOverhead() {}
 
     /**
-     * Evaluates the formulas for n peers of degree k. If announcements are sent on change, T_announce is the paper's
-     * 20 s.
+     * Evaluates the papers' traffic formulas for the given number of peers and links per peer. If peers announce their
+     * links only when these change, the formulas use the paper's announcement period of 20 s.
      */
     public static List<Measured> of(int peers, int degree, PeerConfig config) {
         double pingSeconds = config.probing().periodMicros() / 1e6;

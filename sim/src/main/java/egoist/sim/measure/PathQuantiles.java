@@ -20,7 +20,10 @@ public final class PathQuantiles {
         0.95, 0.99, 1
     };
 
-    /** Limits on the number of paths and of link visits, which apply unless they leave too few sources. */
+    /**
+     * Limits on the number of paths computed and of links visited. The number of source peers is reduced to meet both
+     * limits, but not below {@link #MIN_SOURCES}.
+     */
     private static final long PATHS = 1_000_000;
 
     private static final long LINKS = 50_000_000;

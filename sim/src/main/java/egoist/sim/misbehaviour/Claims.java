@@ -15,7 +15,7 @@ import java.util.BitSet;
  */
 @Internal
 public final class Claims {
-    /** The claims if all peers announce true costs and relay traffic. */
+    /** The instance for a run in which all peers announce true costs and relay traffic. */
     public static final Claims HONEST = new Claims(Misbehaviour.NONE, new BitSet(), new SeedStreams(0));
 
     private static final double MICROS = 1000;
@@ -89,7 +89,10 @@ public final class Claims {
         return honest() ? PeerConfig.Audit.NONE : misbehaviour.audit();
     }
 
-    /** Returns the factor by which an announced cost may differ from the audit's reference value. */
+    /**
+     * Returns the factor by which an announced cost may differ from the independent estimate that other peers check it
+     * against.
+     */
     public double tolerance() {
         return misbehaviour.tolerance();
     }
@@ -103,7 +106,10 @@ public final class Claims {
         return misbehaving.get(from) && isHidden(from, to) ? PathAlgebra.NO_LINK : distorted(from, cost);
     }
 
-    /** Returns the cost that a link's far end {@code to} reports if it measured {@code back}. */
+    /**
+     * Returns the cost that peer {@code to} reports for a link that leads to it, given the cost {@code back} that it
+     * measured. A misbehaving peer distorts the measured cost.
+     */
     public int farEnd(int to, int back) {
         return back == PathAlgebra.NO_LINK ? PathAlgebra.NO_LINK : distorted(to, back);
     }

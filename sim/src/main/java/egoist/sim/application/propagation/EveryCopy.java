@@ -30,10 +30,10 @@ public final class EveryCopy {
     private final EventQueue events = new EventQueue();
 
     private enum Kind {
-        /** A copy has left the uplink of its sender. */
+        /** The event that a copy of the message has left its sender's uplink. */
         LEAVES,
         ARRIVES,
-        /** A peer has validated the message and forwards it. */
+        /** The event that a peer has validated the message and forwards it. */
         READY,
         /** An announcement of the message reaches a peer. */
         HEARS,
@@ -50,7 +50,8 @@ public final class EveryCopy {
         final int source;
         final long[] arrival;
         /**
-         * For each peer, the first sender of the message or, if it has not arrived yet, the peer to request it from.
+         * For each peer, the neighbour that first sent it the message. Until the message arrives, the entry is the
+         * neighbour from which the peer will request the message.
          */
         final int[] sender;
 

@@ -51,7 +51,7 @@ public final class FirstArrivals {
     private enum Kind {
         /** The peer receives an announcement of the message. */
         HEARS,
-        /** The peer's request reaches the announcer. */
+        /** The peer's request for the message reaches the neighbour that announced the message. */
         ASKS,
         /** The peer receives the message. */
         HAS
@@ -103,7 +103,8 @@ public final class FirstArrivals {
         int sender = earliestSender[peer];
         switch (event.kind) {
             case HEARS -> {
-                // A peer requests the message from its first announcer and ignores later ones.
+                // A peer requests the message from the first neighbour that announces it, and ignores later
+                // announcements.
                 if (event.atMicros == earliestMicros[peer]) {
                     earliestMicros[peer] = 0;
                     int requestMicros = delays.cost(peer, sender, atMicros);

@@ -71,8 +71,8 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
                     "number of messages; one from each peer if there are no more peers than this"));
 
     /**
-     * Name of the measure that holds the mean time to reach a share of the peers. Its {@code at} field is the share in
-     * per cent.
+     * Name of the measure that holds the mean time for a message to reach a given share of the peers. The measure's
+     * {@code at} field is that share in per cent.
      */
     public static final String CURVE = "propagation-time-ms";
 

@@ -19,7 +19,7 @@ public record Relaying(
         long validationMicros, long copyMicros, long[] copyMicrosOf, boolean shared, boolean announced, BitSet silent) {
     private static final long[] EQUAL_UPLINKS = {};
 
-    /** Creates rules under which every peer forwards. */
+    /** Creates rules under which every peer forwards the messages of others. */
     public Relaying(long validationMicros, long copyMicros, long[] copyMicrosOf, boolean shared, boolean announced) {
         this(validationMicros, copyMicros, copyMicrosOf, shared, announced, new BitSet());
     }

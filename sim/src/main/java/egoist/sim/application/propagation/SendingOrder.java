@@ -12,7 +12,10 @@ import java.util.Arrays;
 @Internal
 @FunctionalInterface
 public interface SendingOrder {
-    /** Ascending order of ids. It always favours low ids, so it suits only examples that are computed by hand. */
+    /**
+     * Sends to the neighbours in ascending order of their ids. This order always favours low ids, so it suits only
+     * examples that are computed by hand.
+     */
     SendingOrder BY_ID = (source, sender, partner) -> partner;
 
     /** Returns a neighbour's rank in the sender's order. Lower ranks are served first, and ties go to the lower id. */

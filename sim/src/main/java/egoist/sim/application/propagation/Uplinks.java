@@ -22,7 +22,10 @@ public record Uplinks(double mbps, Map<String, Double> named) {
 
     private static final double KBYTE_PER_MBPS_MICROS = 8_000;
     private static final Pattern ENTRY = Pattern.compile("(\\S.*?)[\\s:]+(\\d{1,7}(?:\\.\\d{1,6})?)");
-    /** Separates entries. Only a comma after a number counts, because names of places may contain commas. */
+    /**
+     * Matches the comma between two entries of a list of bandwidths. Only a comma after a number counts, because names
+     * of places may contain commas.
+     */
     private static final Pattern SEPARATOR = Pattern.compile("(?<=\\d)\\s*,\\s*");
 
     /**

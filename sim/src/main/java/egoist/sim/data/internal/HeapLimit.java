@@ -5,7 +5,10 @@ import java.nio.file.Path;
 
 /** Rejects a file before its contents would exhaust the Java heap. The heap size decides only whether a file is read, never how. */
 public final class HeapLimit {
-    /** The old generation of the serial and parallel collectors is two thirds of the heap. */
+    /**
+     * The share of the maximum heap that a file's contents may occupy. It is below two thirds, which is all that the
+     * serial and parallel garbage collectors provide for long-lived objects.
+     */
     private static final double USABLE_SHARE = 0.6;
 
     private HeapLimit() {}

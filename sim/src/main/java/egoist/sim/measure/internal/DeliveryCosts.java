@@ -8,14 +8,17 @@ import java.util.function.IntPredicate;
 /** The link costs that determine when flooded messages really arrive, whatever peers announce. */
 public final class DeliveryCosts {
     /**
-     * Added to the links out of a peer that relays nothing: 10 s. Every other path is then faster, while the peer's own messages
-     * still arrive and its links still count.
+     * The delay added to each link that leaves a peer that relays nothing: 10 s. Any path that avoids the peer is then
+     * faster, while the peer's own messages still arrive and its links remain part of the overlay.
      */
     private static final int WITHHELD = 10_000_000;
 
     private DeliveryCosts() {}
 
-    /** The same links at their true costs. */
+    /**
+     * Returns a copy of the overlay in which each link has its true cost. Links without a true cost are omitted, and
+     * links that leave a peer that relays nothing are penalized.
+     */
     public static Overlay of(Overlay links, PathAlgebra algebra, IntBinaryOperator truth, IntPredicate relays) {
         Overlay real = new Overlay(links.peers(), links.stride());
         for (int from = 0; from < links.peers(); from++) {
