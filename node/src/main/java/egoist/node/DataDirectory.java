@@ -66,7 +66,7 @@ final class DataDirectory implements AutoCloseable {
             channel.truncate(0);
             channel.write(ByteBuffer.wrap(text));
         } catch (IOException e) {
-            // The only consequence is that another node's error message lacks the process id.
+            // If the process id cannot be written, the only consequence is that another node's error message lacks it.
         }
     }
 

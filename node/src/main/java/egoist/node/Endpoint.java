@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param port 0 to 65535; 0 lets the system choose
  */
 public record Endpoint(String host, int port) {
-    /** The port of the original client's bootstrap node (BOOTSTRAP_PORT). */
+    /** The default port of a node: the one that the bootstrap node of the original EGOIST implementation used. */
     public static final int DEFAULT_PORT = 61223;
 
     private static final Pattern IPV4 =

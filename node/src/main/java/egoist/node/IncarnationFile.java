@@ -47,7 +47,7 @@ final class IncarnationFile {
                 : Long.parseLong(text()) + 1;
     }
 
-    /** Records that times up to a minute from now may be used. */
+    /** Stores a bound one minute ahead of the clock, so that the node may use timestamps up to that bound. */
     void lived(long nowMicros) throws IOException {
         byte[] text = ((nowMicros + MARGIN_MICROS) + "\n").getBytes(StandardCharsets.US_ASCII);
         DurableFiles.write(file, text, DurableFiles.Readers.OWNER);

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * deleted. If a write fails, the failure is reported and journaling stops, but the node keeps running.
  */
 final class JournalFile implements AutoCloseable {
-    /** The maximum total size of all pieces, in bytes. */
+    /** The maximum total size of all journal files (pieces), in bytes. */
     static final long MAX_BYTES = 1L << 30;
 
     private static final int PIECES = 4;
@@ -46,7 +46,7 @@ final class JournalFile implements AutoCloseable {
         }
     }
 
-    /** Rotates the existing pieces, dropping the oldest, and opens a new one. */
+    /** Renames the existing journal files, deletes the oldest, and opens a new one. */
     private static BufferedWriter open(Path file) throws IOException {
         if (Files.isRegularFile(file)) {
             List<Path> pieces = new ArrayList<>(List.of(file));

@@ -39,7 +39,9 @@ final class Lifetime {
         }
     }
 
-    /** Sleeps, then saves the clock. Runs on its own thread, so that a slow disk cannot block the peer. */
+    /**
+     * Sleeps, then saves the clock's value to disk. Runs on its own thread, so that a slow disk cannot block the peer.
+     */
     private void save() throws IOException, InterruptedException {
         Thread.sleep(SAVE_PERIOD_MILLIS);
         file.lived(clock.micros());

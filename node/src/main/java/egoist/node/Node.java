@@ -131,7 +131,10 @@ public final class Node implements NodeView, AutoCloseable {
         return local > 0 && rules.bias(local).excluded();
     }
 
-    /** Returns the source of round-trip times for choosing relays. It has none unless the node's metric is delay. */
+    /**
+     * Returns the source of round-trip times for choosing relays. The source is empty unless the node's metric is
+     * delay.
+     */
     private Distances distances(ToDriver toDriver) {
         if (!settings.peer().metric().equals("delay")) {
             return Distances.NONE;
@@ -155,7 +158,7 @@ public final class Node implements NodeView, AutoCloseable {
         return streams;
     }
 
-    /** Sets the operator's link rules. They take effect within one epoch. */
+    /** Sets the operator's link rules. They take effect within one epoch, the time between rewiring decisions. */
     public void follow(LinkRules about) {
         rules.follow(about);
     }

@@ -44,7 +44,7 @@ public final class NodeThreads {
         this.reporter = reporter;
     }
 
-    /** One iteration of a standing thread's loop. */
+    /** One iteration of the loop of a long-lived (standing) thread. */
     @FunctionalInterface
     public interface Round {
         void run() throws IOException, InterruptedException;
@@ -85,7 +85,10 @@ public final class NodeThreads {
             }
         }
 
-        /** Reports a failed round. Only counts it if reporting fails too, for example for lack of memory. */
+        /**
+         * Reports and counts an exception from one loop iteration. If reporting fails too, for example for lack of
+         * memory, the exception is only counted.
+         */
         private void tryToReport(Throwable error) {
             try {
                 report(failure, purpose, error);
@@ -127,15 +130,15 @@ public final class NodeThreads {
         }
     }
 
-    /** Creates a standing thread without starting it. */
+    /** Creates a long-lived thread that repeats a round of work, without starting the thread. */
     public Standing standing(String purpose, Round round) {
         return standing(purpose, FAILED, round);
     }
 
     /**
-     * Creates a standing thread without starting it.
+     * Creates a long-lived thread that repeats a round of work, without starting the thread.
      *
-     * @param failure the name of the counter of failed rounds
+     * @param failure the name of the counter of rounds that threw an exception
      */
     public Standing standing(String purpose, String failure, Round round) {
         return new Standing(purpose, failure, round);
@@ -183,7 +186,7 @@ public final class NodeThreads {
         return "egoist " + name + " " + purpose;
     }
 
-    /** Returns the purposes of the standing threads that have died without being stopped. */
+    /** Returns the purposes of the long-lived threads that have died without being stopped. */
     public List<String> missing() {
         return standing.stream()
                 .filter(one -> !one.thread.isAlive())

@@ -23,7 +23,10 @@ final class Readiness {
     private long progressMicros;
     private int progress = -1;
     private long linkedMicros;
-    /** The peak number of other members in roughly the last minute of being fully ready. */
+    /**
+     * The highest number of other members that this node saw during roughly the last minute in which it was fully
+     * ready.
+     */
     private int known;
 
     private long knownMicros;
@@ -53,7 +56,8 @@ final class Readiness {
         } else if (status.measured() < others) {
             missing = "it has measured " + status.measured() + " of " + others + " members";
         }
-        // A disconnected node also wants zero links, but must not count as linked when it finds a member again.
+        // A node that knows no other members needs no links. It must still not count as having its links when it finds
+        // a member again.
         boolean cutOff = others == 0 && known > 1;
         if (links > 0 || (wanted == 0 && !cutOff)) {
             linkedMicros = nowMicros;

@@ -57,8 +57,8 @@ final class Survey {
     }
 
     /**
-     * Advances the survey, starting one if the last is stale. Returns the costs between live members once it is
-     * complete, and until then the number of members still pending.
+     * Advances the collection of link costs, starting a new one if the last result is stale. Returns the costs between
+     * live members once the collection is complete, and until then the number of members that have yet to reply.
      */
     synchronized Measurements poll(List<Member> members) {
         List<Member> present = members.stream()

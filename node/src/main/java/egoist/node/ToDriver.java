@@ -36,8 +36,9 @@ final class ToDriver implements Delivery {
     }
 
     /**
-     * Offers each reported vector of link costs to the relay selection first, and to the survey only if it is not
-     * claimed.
+     * Sets the component that requests round-trip times for choosing relays. A member's reported link costs go to that
+     * component if they answer one of its requests, and otherwise to the {@link Survey}, which collects costs for the
+     * API.
      */
     void connect(PeerDistances asking) {
         distances = asking;

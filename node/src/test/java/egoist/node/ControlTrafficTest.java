@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the control traffic that nodes count with the two formulas, for overlays of 5 to 50 nodes on measured
- * delays, and writes {@code target/live-control-traffic.csv}. All timers run five times as fast as the defaults, and
- * the formulas use the same timers.
+ * Compares the control traffic that nodes count with the two formulas of {@link ControlTraffic}, for overlays of 5 to
+ * 50 nodes on measured delays, and writes {@code target/live-control-traffic.csv}. All timers run five times as fast
+ * as the defaults, and the formulas use the same timers.
  */
 @Tag("live")
 @Timeout(900)

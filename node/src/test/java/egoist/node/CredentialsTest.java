@@ -72,7 +72,9 @@ class CredentialsTest {
         }
     }
 
-    /** A clone joins a part of the overlay that cannot reach the original, and later stops. */
+    /**
+     * A second node with a member's key joins a part of the overlay that cannot reach that member, and later stops.
+     */
     @Test
     void theOverlayRecoversAfterACloneStops() throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(1))) {

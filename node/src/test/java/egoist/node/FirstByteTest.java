@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How long an application's first byte takes to its service, where a round trip takes 100 ms. */
+/**
+ * Measures how long an application's first byte takes to reach its service when a round trip between nodes takes 100
+ * ms.
+ */
 @Tag("live")
 @Timeout(120)
 class FirstByteTest {
@@ -41,7 +44,7 @@ class FirstByteTest {
         }
     }
 
-    /** The best of several counts: a busy machine adds to the others. */
+    /** Only the fastest of several attempts is checked, because load on the machine can only add time. */
     @Test
     void aKeptCircuitSavesTheApplicationRoundTrips() throws Exception {
         int[][] delays = new int[MEMBERS + 1][MEMBERS + 1];

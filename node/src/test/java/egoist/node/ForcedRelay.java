@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Nodes in processes of their own whose entry reaches its exit over a relay alone: it looks up the exit's name in a file that gives an
- * address where nobody is. No delays are emulated, which would cost processor time.
+ * An overlay of node processes in which streams from the first node (entry) can reach the service's node (exit) only
+ * through a relay. The entry's hosts file maps the exit's name to an address on which nothing listens. No delays are
+ * emulated, because that would cost CPU time.
  */
 final class ForcedRelay implements AutoCloseable {
     private static final String EXIT = "exit.example";
@@ -17,7 +18,7 @@ final class ForcedRelay implements AutoCloseable {
     private static final int NODES = 4;
     private static final int NOBODY = 99;
     private static final int PATIENCE = 200;
-    /** In kbit/s, more than this machine can do. */
+    /** A relay rate limit in kbit/s that is too high for this machine to reach. */
     private static final String FAST = "100000000";
 
     private static final String MANY = "8000";
@@ -27,7 +28,7 @@ final class ForcedRelay implements AutoCloseable {
     private final List<Integer> relayed = new ArrayList<>();
     private final int direct;
 
-    /** The members, in the order of their numbers. */
+    /** The roles of the three members, in the order of their node numbers. */
     enum Role {
         ENTRY,
         EXIT,
@@ -39,10 +40,12 @@ final class ForcedRelay implements AutoCloseable {
     }
 
     /**
-     * @param net second byte of the nodes' loopback addresses
-     * @param jars the nodes that run another version
-     * @param options of Java, for every node
-     * @param services ports of this machine that the exit exposes
+     * Starts the nodes and sets up a forwarded port for each service.
+     *
+     * @param net the second byte of the nodes' loopback addresses
+     * @param jars the jar for each role that runs another version
+     * @param options the JVM options of every node
+     * @param services the local ports that the exit node exposes
      */
     ForcedRelay(Path directory, int net, Map<Role, String> jars, List<String> options, int... services)
             throws Exception {
@@ -77,7 +80,7 @@ final class ForcedRelay implements AutoCloseable {
             processes.await("a relayed echo", PATIENCE, () -> isEchoed(relayed.get(0)));
             processes.await("a direct echo", PATIENCE, () -> isEchoed(direct));
         } catch (Exception | AssertionError e) {
-            processes.close(); // nobody else can
+            processes.close(); // the caller gets no object to close
             throw e;
         }
     }
@@ -106,18 +109,21 @@ final class ForcedRelay implements AutoCloseable {
         return ProcessHandle.of(process.pid()).orElseThrow();
     }
 
-    /** A port that leads over the relay to one of the services. */
+    /** Returns the local port that is forwarded through the relay to the service with that index. */
     int port(int service) {
         return relayed.get(service);
     }
 
-    /** Over the relay to the first service. */
+    /** Returns the tunnel that leads through the relay to the first service. */
     Tunnel relayed() {
         return new Tunnel(
                 "egoist, relayed", port(0), List.of(handle(relay())), List.of(handle(entry()), handle(exit())));
     }
 
-    /** To the member that relays otherwise. */
+    /**
+     * Returns the tunnel without a relay. It leads directly to a service of the member that acts as the relay in the
+     * other tunnel.
+     */
     Tunnel direct() {
         return new Tunnel("egoist, direct", direct, List.of(), List.of(handle(entry()), handle(relay())));
     }
@@ -127,7 +133,7 @@ final class ForcedRelay implements AutoCloseable {
         processes.close();
         try {
             for (NodeProcess process : processes.members) {
-                process.awaitEnd(PATIENCE); // its files are in the way otherwise
+                process.awaitEnd(PATIENCE); // so that the test's directory can be deleted
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -133,7 +133,7 @@ class HangUpTest {
         }
     }
 
-    /** Sends the signal as soon as the JVM reaches the node's code, long before the node listens. */
+    /** Sends SIGHUP as soon as the JVM reaches the node's code, long before the node listens. */
     @Test
     @Tag("live")
     void aHangUpDuringStartupIsHandledLater() throws Exception {

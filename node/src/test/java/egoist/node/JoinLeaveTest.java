@@ -75,7 +75,7 @@ class JoinLeaveTest {
                 cycles(pool, until - done);
                 done = until;
                 overlay.await("everyone being gone", PATIENCE, () -> alive() == RESIDENTS);
-                Thread.sleep(40_000); // wait for the tombstones to expire too
+                Thread.sleep(40_000); // also wait until the entries of departed members have expired
                 overlay.log.clear();
                 Footprint now = Footprint.now();
                 looks.add(now);

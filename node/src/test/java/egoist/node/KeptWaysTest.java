@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What entry, relays and exit send so that the ways to an exit are known and ready, with the timers of a node, beside an equal overlay without streams. */
+/**
+ * Measures the traffic that nodes with default timers send to keep the routes of streams measured and ready while no
+ * stream is open. An identical overlay without streams serves as the baseline.
+ */
 @Tag("live")
 @Timeout(600)
 class KeptWaysTest {
@@ -30,7 +33,7 @@ class KeptWaysTest {
         return new LocalOverlay(directory.resolve(String.valueOf(net)), net, LocalOverlay.usual(2));
     }
 
-    /** The first two members are far from each other, and all others near both. */
+    /** Returns delays in which the first two members are far from each other, and all other members are near both. */
     private static int[][] detours() {
         int[][] delays = new int[MEMBERS + 1][MEMBERS + 1];
         for (int[] row : delays) {
@@ -41,7 +44,10 @@ class KeptWaysTest {
         return delays;
     }
 
-    /** In circuits, whose connections have threads of their own in an emulated network. */
+    /**
+     * Returns the bytes sent on stream connections. They are recognized by thread name, because each such connection
+     * has its own writer thread in an emulated network.
+     */
     private static long inCircuits(SentBytes sent, StreamOverlay of) {
         String net = net(of);
         return sent.of((thread, to) -> to.startsWith(net) && thread.contains("held-back leg"));
@@ -52,7 +58,10 @@ class KeptWaysTest {
         return host.substring(0, host.length() - 1);
     }
 
-    /** In links between entry and exit, who have none but to ask for round trips. */
+    /**
+     * Returns the bytes sent on control connections between the two ends of the streams, which use those connections
+     * only to request round-trip times.
+     */
     private static long inQuestions(SentBytes sent, StreamOverlay of) {
         String entry = of.overlay.endpoint(1).host();
         String exit = of.overlay.endpoint(2).host();
@@ -79,7 +88,7 @@ class KeptWaysTest {
             try (Socket last = StreamOverlay.connect(port)) {
                 StreamOverlay.echoMillis(last);
             }
-            Thread.sleep(5000); // what was being tried is ready
+            Thread.sleep(5000); // lets pending connection attempts finish
             long circuitsBefore = inCircuits(sent, streams);
             long questionsBefore = inQuestions(sent, streams);
             long othersBefore = inQuestions(sent, quiet);

@@ -65,7 +65,7 @@ class LiarsTest {
                 paths[1].lost());
     }
 
-    /** Returns the paths between the honest nodes before and after the last nodes start lying. */
+    /** Returns the paths between the honest nodes before and after the highest-numbered nodes start lying. */
     private Paths[] honestThenLied(int net, PeerRecipe recipe) throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory.resolve("net" + net), net, recipe)) {
             overlay.delaysMicros = MeasuredDelays.oneWayMicros(NODES + 1);

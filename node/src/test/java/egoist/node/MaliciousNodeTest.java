@@ -28,8 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 class MaliciousNodeTest {
     private static final double TOLERANCE = 1.05;
     /**
-     * The number of samples (one epoch) for which an honest node may lack incoming links. That happens when the
-     * malicious node is due to link to it, or hides the lack with an invented link.
+     * The number of samples (one rewiring period) for which an honest node may lack incoming links. The links are
+     * missing when the malicious node is responsible for linking to the honest node, or announces an invented link to
+     * it so that no other node adds a real one.
      */
     private static final double ORPHANED_SAMPLES = 7;
 
@@ -163,7 +164,9 @@ class MaliciousNodeTest {
                 .orElse("?");
     }
 
-    /** Returns the paths between all nodes but the last, averaged over several samples. */
+    /**
+     * Returns the paths between all nodes except the malicious one, which is the last, averaged over several samples.
+     */
     private static MeasuredDelays.Paths paths(LocalOverlay overlay, int nodes, int samples)
             throws InterruptedException {
         double micros = 0;

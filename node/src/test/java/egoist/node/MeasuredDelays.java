@@ -45,7 +45,10 @@ final class MeasuredDelays {
                 IntStream.range(0, nodes).map(i -> i * stride % rows.size()).toArray());
     }
 
-    /** Draws random sets of hosts, and returns each set's one-way delays in this snapshot and in the next. */
+    /**
+     * Draws random sets of hosts, and returns each set's one-way delays in two consecutive snapshots of the
+     * measurements.
+     */
     static List<int[][][]> draws(int draws, int nodes, long seed) {
         List<double[]> now = rows(MATRIX);
         List<double[]> next = rows(LATER);

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node of commit 3876b80, which cannot resume streams, as entry, relay or exit beside nodes of this version. */
+/**
+ * Tests streams in which the first node, the relay or the last node runs the released commit 3876b80, which cannot
+ * resume streams, while the other nodes run this version.
+ */
 @Tag("live")
 @Timeout(1200)
 class MixedVersionStreamsTest {
@@ -27,7 +30,7 @@ class MixedVersionStreamsTest {
     @TempDir
     private Path directory;
 
-    /** Echoes, but aborts the connection if it starts with {@link #ABORT}. */
+    /** Echoes the input, but aborts the connection if the input starts with {@link #ABORT}. */
     private static void serve(Socket socket) throws IOException {
         if (socket.getInputStream().read() == ABORT) {
             socket.setSoLinger(true, 0);
@@ -44,7 +47,8 @@ class MixedVersionStreamsTest {
                 ForcedRelay overlay = new ForcedRelay(directory, 131, jars, NodeProcess.OPTIONS, service.port());
                 Socket lasting = StreamOverlay.connect(overlay.port(0))) {
             lasting.getOutputStream().write(0);
-            for (int round = 0; round < 10; round++) { // circuits are reused after both kinds of end
+            // circuits are reused both after a normal close and after an abort
+            for (int round = 0; round < 10; round++) {
                 assertEchoedToTheEnd(overlay.port(0), round);
                 assertEchoedToTheEnd(overlay.direct().port(), round);
                 try (Socket socket = StreamOverlay.connect(overlay.port(0))) {

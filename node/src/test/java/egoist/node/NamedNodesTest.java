@@ -80,7 +80,7 @@ class NamedNodesTest {
         }
     }
 
-    /** Needs two addresses with the same port. */
+    /** Tagged as a live test because the node must listen on the same port at two different loopback addresses. */
     @Test
     @Tag("live")
     void aNodeIsFoundWhenItsNameGetsAnotherAddress() throws Exception {

@@ -17,8 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the choice of ways gains on measured delays, where no busy machine disturbs it: in each of many random draws of fifty hosts all pairs choose
- * on one snapshot, and pay in that and in the next.
+ * Computes how much relays shorten round trips on measured delays, without running nodes, so that machine load has no
+ * effect. In each of many random samples of fifty hosts, every pair chooses its route from one snapshot of the delays.
+ * The route is then evaluated on that snapshot and on the next.
  */
 @Tag("public-data")
 class OfferedGainTest {
@@ -28,10 +29,17 @@ class OfferedGainTest {
     private static final long RELAY_NANOS = 500_000;
     private static final long WORSE_NANOS = 5_000_000;
 
-    /** Round trips of one draw in the snapshot decided on and in the next. */
+    /** The round-trip times of one sample of hosts, in the snapshot used to choose routes and in the next snapshot. */
     private record Hosts(long[][] decided, long[][] later) {}
 
-    /** Shares of all pairs, and what the mean round trip of all pairs becomes, as a share of the direct one. */
+    /**
+     * The effect of relays on one sample of hosts.
+     *
+     * @param relayed the share of pairs that use a relay
+     * @param worse the share of pairs whose relay is 5 ms slower than the direct route in the next snapshot
+     * @param mean the mean round trip of the chosen routes, divided by that of the direct routes
+     * @param meanLater the same ratio in the next snapshot
+     */
     private record Gain(double relayed, double worse, double mean, double meanLater) {}
 
     private static long[][] roundTrips(int[][] oneWayMicros) {
@@ -57,7 +65,10 @@ class OfferedGainTest {
         return delays[from][by] + delays[by][to] + RELAY_NANOS;
     }
 
-    /** The way after a minute, in which a node asks once and measures each second. */
+    /**
+     * Returns the route that a node has chosen after a minute, in which it learns the relays' round-trip times once
+     * and measures the routes every second.
+     */
     private static Way chosen(long[][] delays, int from, int to) {
         WayChoice choice = new WayChoice();
         Map<GlobalId, Long> promised = new HashMap<>();
@@ -107,7 +118,7 @@ class OfferedGainTest {
         return new Gain(relayed / pairs, worse / pairs, taken / direct, takenLater / directLater);
     }
 
-    /** The median draw, printed with the least and the greatest. */
+    /** Returns the median of a figure over all samples of hosts, and prints it with the minimum and the maximum. */
     private static double median(List<Gain> gains, String what, ToDoubleFunction<Gain> figure) {
         double[] sorted = gains.stream().mapToDouble(figure).sorted().toArray();
         double median = sorted[DRAWS / 2];

@@ -30,7 +30,7 @@ class PlainTcpComparisonTest {
     private final Map<Integer, CompletableFuture<String>> seenByService = new ConcurrentHashMap<>();
 
     private enum Behaviour {
-        /** Both send at once, and half-close. */
+        /** The client and the service send at the same time, and then each closes its output. */
         DUPLEX,
         /** The service answers after the client has half-closed. */
         ANSWER_AFTER_END,
@@ -92,7 +92,8 @@ class PlainTcpComparisonTest {
             client = aborts ? "" : receive(socket);
             sender.join();
             client = switch (behaviour) {
-                // If the sender gets the reset first, the system shows the reader a normal end.
+                // If the client's sending thread gets the reset first, the kernel shows its reading thread a normal
+                // end of input.
                 case EARLY_ANSWER -> client.replaceAll("^\\w+", "");
                 case SERVICE_ABORTS -> client.replaceAll(" .*", "");
                 default -> client;
@@ -149,7 +150,10 @@ class PlainTcpComparisonTest {
         }
     }
 
-    /** Reads to the end, and returns how it came, with the length and checksum of the data. */
+    /**
+     * Reads until the input ends, and returns whether it ended normally or with an exception, with the length and
+     * checksum of the data.
+     */
     private static String receive(Socket socket) {
         CRC32 checksum = new CRC32();
         long length = 0;

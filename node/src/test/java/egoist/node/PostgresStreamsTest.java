@@ -20,8 +20,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A PostgreSQL replica follows its primary over a forward while relays are killed and come back: it loses nothing and catches up by itself.
- * Needs Debian's package and root, which starts the servers as their own user.
+ * Checks that a PostgreSQL replica that follows its primary through a forwarded port loses no data and catches up by
+ * itself while relays are killed and restarted. Needs Debian's PostgreSQL package, and root to start the servers as
+ * their own user.
  */
 @Tag("live")
 @Timeout(1200)
@@ -160,7 +161,10 @@ class PostgresStreamsTest {
         }
     }
 
-    /** Writes without end; every 20 s one relay dies, and is back 10 s later. */
+    /**
+     * Inserts rows continuously for the duration of the test. Every 20 s one relay is killed, and it is restarted 10 s
+     * later.
+     */
     private int replicate(StreamOverlay streams, Node[] relays, int primary) throws Exception {
         long end = System.nanoTime() + RUN.toNanos();
         long began = System.nanoTime();

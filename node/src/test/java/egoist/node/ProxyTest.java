@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Applications that know proxies reach members by name. */
+/** Checks that applications can reach members' services by name through a node's SOCKS proxy. */
 @Timeout(600)
 class ProxyTest {
     private static final String PAGE = "a page of n2";
@@ -108,7 +108,10 @@ class ProxyTest {
         }
     }
 
-    /** As those of ssh and of databases do: the proxy's own answer must come before. */
+    /**
+     * SSH and database servers send data before the client does. The proxy's SOCKS reply must reach the client before
+     * that data.
+     */
     @Test
     void aServerMaySpeakFirst() throws Exception {
         try (TestService server = new TestService(
@@ -124,7 +127,9 @@ class ProxyTest {
         }
     }
 
-    /** What a page in the operator's browser can send there. */
+    /**
+     * A web page in the operator's browser can send an HTTP request to the proxy's port. The proxy must not answer it.
+     */
     @Test
     void aRequestForAPageGetsNothing() throws IOException {
         try (Socket socket = StreamOverlay.connect(port)) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Programs that know nothing of the overlay use a forward over a relay. */
+/** Checks that unmodified programs work through a forwarded port whose streams use a relay. */
 @Tag("live")
 @Timeout(900)
 class RelayedProgramsTest {

@@ -69,7 +69,7 @@ class RelayedStreamsTest {
                 .count();
     }
 
-    /** Runs an action that must move the only stream to that relay. */
+    /** Runs an action, and checks that it moves the only open stream to the given relay. */
     private void assertMovesTo(Node relay, Socket socket, Runnable action) throws Exception {
         action.run();
         streams.overlay.await(

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Programs that others use to reach a port by another, each with a configuration of its own in a folder of this test. */
+/**
+ * Runs other port-forwarding programs (socat, HAProxy, nginx and ssh) for comparison, each with its own configuration
+ * in the test's directory.
+ */
 final class RivalTunnels implements AutoCloseable {
     private static final List<String> FOLDERS = List.of("/usr/bin", "/usr/sbin", "/usr/local/bin", "/usr/local/sbin");
     private static final String NGINX_MODULE = "/usr/lib/nginx/modules/ngx_stream_module.so";
@@ -20,13 +23,17 @@ final class RivalTunnels implements AutoCloseable {
     private final int service;
     private final List<Process> running = new ArrayList<>();
 
-    /** @param service port on loopback that all of them lead to */
+    /**
+     * Prepares the programs without starting them.
+     *
+     * @param service the loopback port that all the programs forward to
+     */
     RivalTunnels(Path directory, int service) {
         this.directory = directory;
         this.service = service;
     }
 
-    /** Those that are installed; a line is printed for each other. */
+    /** Starts the programs that are installed and returns their tunnels. Prints a line for each missing program. */
     List<Tunnel> start() throws IOException, InterruptedException {
         List<Tunnel> all = new ArrayList<>();
         if (areHere("socat")) {
@@ -35,7 +42,7 @@ final class RivalTunnels implements AutoCloseable {
                     "socat",
                     port,
                     "-b65536",
-                    "-t600", // after the end of one direction
+                    "-t600", // seconds to stay open after a half-close
                     "TCP-LISTEN:" + port + ",bind=127.0.0.1,fork,reuseaddr,nodelay",
                     "TCP:127.0.0.1:" + service + ",nodelay"));
         }
@@ -108,7 +115,10 @@ final class RivalTunnels implements AutoCloseable {
         return new Tunnel(program, port, List.of(process.toHandle()), List.of());
     }
 
-    /** A server with a host key and a port of its own that lets in one key, also of this test. */
+    /**
+     * Starts an SSH server on the given port with a new host key. The server accepts only a user key that this method
+     * generates.
+     */
     Process sshd(int server) throws IOException, InterruptedException {
         for (String key : List.of("host", "user")) {
             begin(
@@ -132,7 +142,7 @@ final class RivalTunnels implements AutoCloseable {
                 PasswordAuthentication no
                 """.formatted(server, directory));
         if ("root".equals(System.getProperty("user.name"))) {
-            // Root's sshd wants this folder, which only a running ssh service makes.
+            // When run as root, sshd needs this directory, which exists only if the system's SSH service has run.
             Files.createDirectories(Path.of("/run/sshd"));
         }
         Process sshd = begin("sshd", "-D", "-e", "-f", file);
@@ -140,7 +150,7 @@ final class RivalTunnels implements AutoCloseable {
         return sshd;
     }
 
-    /** For {@code ssh}, to be let in there. */
+    /** Returns the options with which {@code ssh} logs in to the test's SSH server. */
     List<String> sshOptions() {
         return List.of(
                 "-F",

@@ -38,7 +38,7 @@ class SilentStreamsTest {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** What the descriptors of this process stand for, such as {@code socket:[4711]}. */
+    /** Returns the targets of this process's file descriptors, such as {@code socket:[4711]}. */
     private static Set<String> descriptors() throws IOException {
         Set<String> all = new HashSet<>();
         try (DirectoryStream<Path> links = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
@@ -46,14 +46,17 @@ class SilentStreamsTest {
                 try {
                     all.add(Files.readSymbolicLink(link).toString());
                 } catch (NoSuchFileException e) {
-                    // It was closed meanwhile.
+                    // The descriptor was closed while the list was being read.
                 }
             }
         }
         return all;
     }
 
-    /** The listening sockets of this process. The kernel's list also has those of tests that run beside it. */
+    /**
+     * Returns the number of listening sockets of this process. The kernel's table must be filtered, because it
+     * includes the sockets of tests in other processes.
+     */
     private static long listeners() throws IOException {
         Set<String> own = descriptors();
         long all = 0;

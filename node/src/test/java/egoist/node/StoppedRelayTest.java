@@ -19,13 +19,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The process of a relay stands still: its connections live on, but nothing comes through them. Needs root; see {@link EmulatedNetwork}. */
+/**
+ * Tests streams whose relay process is suspended: its TCP connections stay open, but carry no data. Needs root; see
+ * {@link EmulatedNetwork}.
+ */
 @Tag("live")
 @Timeout(300)
 class StoppedRelayTest {
     private static final double FAR = 60;
     private static final double NEAR = 8;
-    /** One way in milliseconds: p1 and p2 are far from each other, and p3 is near both. */
+    /** The one-way delays in milliseconds: nodes p1 and p2 are far from each other, and p3 is near both. */
     private static final double[][] DETOUR = {{0, 5, 5, 5}, {5, 0, FAR, NEAR}, {5, FAR, 0, NEAR}, {5, NEAR, NEAR, 0}};
 
     private static final int PORT = 8080;

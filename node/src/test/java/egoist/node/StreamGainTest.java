@@ -28,8 +28,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What applications gain on measured delays: echoes over forwards between random pairs, against the direct ways at the same moment, also
- * where the delays are those of a later snapshot than the ways were chosen by.
+ * Measures how much relays shorten applications' round trips on measured delays. It times echoes through forwarded
+ * ports between random pairs of nodes and compares them with the direct routes. It then repeats the echoes with the
+ * delays of a later snapshot than the one used to choose the routes.
  */
 @Tag("live")
 @Timeout(1200)
@@ -37,13 +38,13 @@ import org.junit.jupiter.api.io.TempDir;
 class StreamGainTest {
     private static final int NODES = Integer.getInteger("egoist.gain.nodes", 20);
     private static final int PAIRS = Integer.getInteger("egoist.gain.pairs", 60);
-    /** Of the hosts that are drawn. */
+    /** The seed for drawing the random sample of hosts. */
     private static final int SEED = Integer.getInteger("egoist.seed", 1);
 
     private static final int AT_ONCE = 40;
     private static final int ECHOES = 5;
     private static final int TRIES = 5;
-    /** Relays promise, and prove it three times. */
+    /** The time that nodes get to find promising relays and to confirm each with three measurements. */
     private static final long PROOF_MILLIS = 1000 * Long.getLong("egoist.gain.seconds", 30);
 
     private static final int SERVICE = 7;
@@ -56,7 +57,7 @@ class StreamGainTest {
 
     private record Pair(int from, int to) {}
 
-    /** Round trips in milliseconds: by the way that was taken, and what the direct one takes. */
+    /** The round-trip times of one pair in milliseconds, on the chosen route and on the direct route. */
     private record Measured(
             Pair pair,
             boolean relayed,
@@ -117,7 +118,7 @@ class StreamGainTest {
 
     private static List<Measured> measure(
             LocalOverlay overlay, int service, List<Pair> pairs, int[][] decided, int[][] later) throws Exception {
-        Set<Integer> free = new LinkedHashSet<>(); // the system may give one twice
+        Set<Integer> free = new LinkedHashSet<>(); // the same port may be returned twice
         while (free.size() < pairs.size()) {
             free.add(StreamOverlay.freePort());
         }
@@ -166,7 +167,9 @@ class StreamGainTest {
         return measured;
     }
 
-    /** The best round trip that the delays offer by the rule of nodes. */
+    /**
+     * Returns the round-trip time in milliseconds of the route that a node would choose if it knew all delays exactly.
+     */
     private static double offered(int[][] delays, Pair pair) {
         double direct = (delays[pair.from][pair.to] + delays[pair.to][pair.from]) / 1e3;
         double best = direct;
@@ -180,7 +183,7 @@ class StreamGainTest {
         return WayChoice.isWorthIt((long) (best * MILLI), (long) (direct * MILLI)) ? best : direct;
     }
 
-    /** How many members are known to carry streams, that node among them. */
+    /** Returns the number of members that the given node knows to accept streams, counting that node itself. */
     private static long carriers(LocalOverlay overlay, Node node) {
         return overlay.members().stream()
                 .filter(other -> other == node || node.streams().isCarriedBy(other.id()))
@@ -219,7 +222,10 @@ class StreamGainTest {
                 .anyMatch(relay -> !relay.isEmpty());
     }
 
-    /** A stream that works. Fifty nodes that make forty circuits at once may be late for some. */
+    /**
+     * Opens a stream and checks it with an echo. Retries on failure, because some connections may time out when fifty
+     * nodes in one process open forty streams at once.
+     */
     private static Socket begun(Node from, int port) throws IOException {
         for (int tries = 1; true; tries++) {
             Socket socket = StreamOverlay.connect(port);
@@ -242,7 +248,10 @@ class StreamGainTest {
         return System.nanoTime() - began;
     }
 
-    /** The quickest of some for each, in milliseconds: a busy machine adds to all others. */
+    /**
+     * Returns for each socket the fastest of several echoes, in milliseconds. The minimum is used because load on the
+     * machine can only add time.
+     */
     private static double[] echoes(List<Socket> sockets) throws IOException {
         double[] millis = new double[sockets.size()];
         Arrays.fill(millis, Double.MAX_VALUE);

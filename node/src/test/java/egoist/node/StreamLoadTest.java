@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Many short connections and a large transfer over a relay. */
+/** Tests many short connections and a large transfer through a relay. */
 @Tag("live")
 @Timeout(600)
 class StreamLoadTest {

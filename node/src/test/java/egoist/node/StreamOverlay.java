@@ -11,13 +11,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** An overlay whose first member leads applications to services that others expose. */
+/**
+ * An overlay for stream tests, in which the first member forwards local ports to services that other members expose.
+ */
 final class StreamOverlay implements AutoCloseable {
     static final Duration LONG = Await.DEADLINE;
 
     final LocalOverlay overlay;
 
-    /** @param delaysMicros one way, by number; the bootstrap is 0 */
+    /**
+     * Starts the overlay and waits until all members have joined.
+     *
+     * @param delaysMicros the one-way delays, indexed by node number; the bootstrap node is number 0
+     */
     StreamOverlay(Path directory, int members, int[]... delaysMicros) throws Exception {
         this(new LocalOverlay(directory, LocalOverlay.fast(2)), members, delaysMicros);
     }
@@ -48,7 +54,10 @@ final class StreamOverlay implements AutoCloseable {
         return StreamRules.of(expose, forward, "", relay, StreamRules.Limits.USUAL);
     }
 
-    /** Exposes that under a number, to everybody, and waits until the first member knows. */
+    /**
+     * Makes a member expose a local port to all members under a service number, and waits until the first member has
+     * learned of it.
+     */
     void expose(int number, int service, int port) throws InterruptedException {
         follow(number, rules(service + "=" + port + " to all", "", ""));
         awaitCarried(number);
@@ -69,19 +78,22 @@ final class StreamOverlay implements AutoCloseable {
         }
     }
 
-    /** A port of the first member that leads there. */
+    /** Makes the first member forward a free local port to a target such as {@code n2:80}, and returns the port. */
     int forward(String to) throws IOException {
         int port = freePort();
         follow(1, rules("", port + " -> " + to, "nobody"));
         return port;
     }
 
-    /** How the first member's recent streams to another one go. */
+    /** Describes the route of the first member's recent streams to the member with that number. */
     String wayTo(int number) {
         return node(1).streams().wayTo(node(number).id());
     }
 
-    /** Waits until streams from the first member to the second take a relay. One must have gone there. */
+    /**
+     * Waits until streams from the first member to the second use a relay. A stream must have been opened before,
+     * because routes are measured only to members in use.
+     */
     void awaitRelay() throws InterruptedException {
         overlay.await("a relay", LONG, () -> wayTo(2).startsWith("by "));
     }
@@ -97,7 +109,7 @@ final class StreamOverlay implements AutoCloseable {
         return socket;
     }
 
-    /** What a byte takes to the service and back. */
+    /** Sends one byte to the echo service and returns the milliseconds until it comes back. */
     static long echoMillis(Socket socket) throws IOException {
         long began = System.nanoTime();
         socket.getOutputStream().write(1);
@@ -105,7 +117,7 @@ final class StreamOverlay implements AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
     }
 
-    /** The same where nothing else held the machine up. */
+    /** Returns the fastest of five echoes in milliseconds, which filters out delays caused by load on the machine. */
     static long leastEchoMillis(Socket socket) throws IOException {
         long least = Long.MAX_VALUE;
         for (int echo = 0; echo < 5; echo++) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Applications reach services of members through their nodes, and nothing that was not exposed. */
+/** Checks that applications can reach the services that members expose, and no other ports. */
 @Timeout(600)
 class StreamsTest {
     private static final int SERVICE = 80;
@@ -78,7 +78,10 @@ class StreamsTest {
                 && overlay.node(1).streams().circuits() > 0;
     }
 
-    /** The first address of {@code localhost} may be either; the service listens on the last one. */
+    /**
+     * The name {@code localhost} may resolve to an IPv4 and an IPv6 address in either order. The service listens only
+     * on the last address.
+     */
     @Test
     void allAddressesOfAServiceAreTried() throws Exception {
         InetAddress[] addresses = InetAddress.getAllByName("localhost");
@@ -100,7 +103,10 @@ class StreamsTest {
         }
     }
 
-    /** Like {@code printf GET | nc -N}: the question ends, the answer does not. */
+    /**
+     * As with {@code printf GET | nc -N}, the client closes its output after the request and must still receive the
+     * whole response.
+     */
     @Test
     void aQuestionMayEndBeforeItsAnswer() throws Exception {
         byte[] answer = data(LENGTH);
@@ -203,7 +209,9 @@ class StreamsTest {
         }
     }
 
-    /** A slow disk, log or API client may block the protocol thread. */
+    /**
+     * Streams must keep working while the protocol thread is blocked, for example by a slow disk, log or API client.
+     */
     @Test
     void streamsDoNotWaitForTheirNode() throws Exception {
         ReentrantLock busy = new ReentrantLock();

@@ -187,7 +187,7 @@ enum Trouble {
     abstract void end(Scene scene) throws Exception;
 
     /**
-     * The setting of one injected failure.
+     * The parameters of one injected failure.
      *
      * @param number the affected node
      * @param other a second node, for failures that involve two

@@ -8,18 +8,21 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A port of this machine that leads to a service of it.
+ * A local port that is forwarded to a local service, with the processes that do the forwarding.
  *
- * @param name as it is shown
- * @param port where it listens
- * @param relays processes that pass on what others encrypted, or everything
- * @param ends processes that encrypt
+ * @param name the name in the printed results
+ * @param port the port on which the tunnel listens
+ * @param relays the processes that only copy bytes, without encrypting or decrypting them
+ * @param ends the processes that encrypt and decrypt
  */
 record Tunnel(String name, int port, List<ProcessHandle> relays, List<ProcessHandle> ends) {
-    /** Of the kernel, in a second. */
+    /** The number of clock ticks per second, the unit in which the kernel reports CPU time. */
     private static final double TICKS = 100;
 
-    /** Place of the own time behind the program's name: in programs, in the kernel, and both of children. */
+    /**
+     * The index of the first CPU time in {@code /proc/PID/stat}, counted from the field after the program's name. The
+     * four times are user and system time of the process, then those of its exited children.
+     */
     private static final int FIRST = 11;
 
     double relaySeconds() {
@@ -30,7 +33,10 @@ record Tunnel(String name, int port, List<ProcessHandle> relays, List<ProcessHan
         return seconds(ends);
     }
 
-    /** Processor time of these, of all they started, and of those of them that have ended. */
+    /**
+     * Returns the CPU seconds used by these processes and all their descendants, including descendants that have
+     * exited.
+     */
     private static double seconds(List<ProcessHandle> processes) {
         return processes.stream()
                 .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
@@ -48,7 +54,7 @@ record Tunnel(String name, int port, List<ProcessHandle> relays, List<ProcessHan
                             .sum()
                     / TICKS;
         } catch (IOException e) {
-            return 0; // it has ended, and counts with who started it
+            return 0; // the process has exited, so its time is included in its parent's
         }
     }
 }

@@ -19,9 +19,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a forward costs beside {@code socat}, HAProxy, nginx and {@code ssh -L}: all run at the same time on loopback and are used in turn.
- * Processor time counts the programs alone, not this test that sends and receives. {@code -Degoist.tunnel.megabytes} and
- * {@code -Degoist.tunnel.rounds} set how much.
+ * Compares the CPU time, throughput and latency of a forwarded port with those of {@code socat}, HAProxy, nginx and
+ * {@code ssh -L}. All run at the same time on loopback and are measured in turn. CPU time covers only the forwarding
+ * programs, not this test. {@code -Degoist.tunnel.megabytes} sets the size of a transfer, and
+ * {@code -Degoist.tunnel.rounds} the number of repetitions.
  */
 @Tag("live")
 @Timeout(1800)
@@ -41,7 +42,7 @@ class TunnelFiguresTest {
     @TempDir
     private Path directory;
 
-    /** Of one tunnel: in processor seconds a GB, MB/s and microseconds. */
+    /** The measurements of one tunnel: CPU seconds per GB, throughput in MB/s, and echo times in microseconds. */
     private static final class Figures {
         private final Tunnel tunnel;
         private final List<Double> relay = new ArrayList<>();
@@ -64,7 +65,7 @@ class TunnelFiguresTest {
             ends.add((tunnel.endSeconds() - endsBefore) * GIGA / megabytes);
         }
 
-        /** Keeps the quietest round. */
+        /** Measures one round of echoes, and keeps its percentiles if its median is the lowest so far. */
         private void echo() throws IOException {
             long[] nanos = echoNanos(tunnel.port(), ECHOES);
             Arrays.sort(nanos);
@@ -74,7 +75,10 @@ class TunnelFiguresTest {
             }
         }
 
-        /** Of the quietest round: other work on the machine only adds. */
+        /**
+         * Returns the lowest value of all rounds. It is the most accurate, because other work on the machine can only
+         * add to a value.
+         */
         private static double least(List<Double> values) {
             return Collections.min(values);
         }
@@ -101,7 +105,9 @@ class TunnelFiguresTest {
         }
     }
 
-    /** Does what the first byte says. */
+    /**
+     * Serves one connection. The first byte selects whether the input is echoed, or discarded and then acknowledged.
+     */
     static void serve(Socket socket) throws IOException {
         if (socket.getInputStream().read() == ECHO) {
             TestService.Work.echo(socket);
@@ -127,7 +133,7 @@ class TunnelFiguresTest {
         }
     }
 
-    /** How long echoes take in one connection. */
+    /** Sends echoes over one connection and returns the duration of each in nanoseconds. */
     static long[] echoNanos(int port, int echoes) throws IOException {
         try (Socket socket = StreamOverlay.connect(port)) {
             socket.getOutputStream().write(ECHO);
@@ -155,7 +161,7 @@ class TunnelFiguresTest {
             }
             List<Figures> all = tunnels.stream().map(Figures::new).toList();
             for (Figures one : all) {
-                send(one.tunnel.port(), MEGABYTES); // Java compiles what it repeats
+                send(one.tunnel.port(), MEGABYTES); // warms up the JIT compiler
             }
             for (int round = 0; round < ROUNDS; round++) {
                 for (Figures one : all) {
@@ -178,14 +184,14 @@ class TunnelFiguresTest {
         Map<ForcedRelay.Role, String> jars =
                 Map.of(ForcedRelay.Role.ENTRY, jar, ForcedRelay.Role.EXIT, jar, ForcedRelay.Role.RELAY, jar);
         List<String> java = new ArrayList<>(NodeProcess.OPTIONS);
-        java.add("-Xmx192m"); // as packaged
+        java.add("-Xmx192m"); // the heap limit of the packaged node
         try (TestService service = new TestService(TunnelFiguresTest::serve);
                 ForcedRelay released = new ForcedRelay(
                         Files.createDirectory(directory.resolve("released")), 132, jars, java, service.port());
                 ForcedRelay current = new ForcedRelay(directory, java, service.port())) {
             List<Figures> both = List.of(new Figures(released.relayed()), new Figures(current.relayed()));
             for (Figures one : both) {
-                send(one.tunnel.port(), 3 * MEGABYTES); // warms up the compiler
+                send(one.tunnel.port(), 3 * MEGABYTES); // warms up the JIT compiler
                 echoNanos(one.tunnel.port(), 3 * ECHOES);
             }
             for (int round = 0; round < ROUNDS; round++) {
@@ -210,7 +216,7 @@ class TunnelFiguresTest {
     @Test
     void idleStreamsTakeLittleMemoryOfTheirRelay() throws Exception {
         List<String> java = new ArrayList<>(NodeProcess.OPTIONS);
-        java.add("-Xmx512m"); // for the ends, which encrypt
+        java.add("-Xmx512m"); // the two encrypting nodes need this much heap
         List<Socket> idle = new ArrayList<>();
         try (TestService service = new TestService(TunnelFiguresTest::serve);
                 ForcedRelay egoist = new ForcedRelay(directory, java, service.port())) {

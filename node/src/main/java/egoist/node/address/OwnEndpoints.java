@@ -33,10 +33,12 @@ public final class OwnEndpoints {
     private final Endpoint listen;
     private final List<Endpoint> configured;
     private final LocalNetwork network;
-    /** The address that each recent observer reported for this node. */
+    /** The address at which each other node (observer) recently reported seeing this node. */
     private final Map<Object, Endpoint> seen = new LinkedHashMap<>();
 
-    /** The observers that have not reported again since the machine's addresses were last read. */
+    /**
+     * The other nodes whose report of this node's address is older than the last reading of the machine's addresses.
+     */
     private final Set<Object> earlier = new HashSet<>();
 
     private @Nullable MachineAddresses last;
@@ -158,8 +160,8 @@ public final class OwnEndpoints {
     }
 
     /**
-     * Returns whether more than half of the observers report the endpoint. Half is enough for the current first
-     * endpoint, which prevents flapping.
+     * Returns whether more than half of the reporting nodes see this node at the endpoint. Exactly half is enough for
+     * the endpoint that is currently advertised first, which prevents flapping.
      */
     private boolean isSeenByMost(Endpoint endpoint) {
         long votes = seen.values().stream().filter(endpoint::equals).count();

@@ -77,7 +77,8 @@ final class DevStreams implements AutoCloseable {
             HttpURLConnection connection =
                     (HttpURLConnection) URI.create(address()).toURL().openConnection();
             connection.setReadTimeout(TIMEOUT_MILLIS);
-            connection.setRequestProperty("Connection", "close"); // an open stream would keep its route
+            // close the connection, because an open stream would not switch to a better route
+            connection.setRequestProperty("Connection", "close");
             try (InputStream in = connection.getInputStream()) {
                 in.readAllBytes();
             }

@@ -100,7 +100,7 @@ final class EventFollower {
                 if (line.startsWith(DATA)) {
                     data = line.substring(DATA.length());
                 } else if (line.startsWith(":")) {
-                    attempts = 0; // a keep-alive
+                    attempts = 0; // a keep-alive line from the server
                 } else if (line.isEmpty() && !data.isEmpty()) {
                     attempts = 0;
                     if (!deliver(data, reader)) {

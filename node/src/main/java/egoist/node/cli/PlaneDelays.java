@@ -15,7 +15,10 @@ final class PlaneDelays implements Underlay {
     private static final double GOLDEN = Math.PI * (3 - Math.sqrt(5));
     private static final double RADIUS_MICROS = 40_000;
     private static final double DETOUR = 2.2;
-    /** The position indices of the first four nodes. Each later node uses its own ordinal number. */
+    /**
+     * The indices of the points on the plane at which the first four nodes are placed. Each later node uses its own
+     * ordinal number as the index.
+     */
     private static final int[] FIRST = {1, 3, 2, 0};
 
     private final ConcurrentHashMap<Endpoint, Integer> order = new ConcurrentHashMap<>();

@@ -15,7 +15,7 @@ record RelayGain(int members, int nearer, double meanMicros) {
     private static final double MILLI = 1000;
 
     /**
-     * Computes the gain of one node.
+     * Computes how much round-trip time one node would save by using relays.
      *
      * @param self the node's row in {@code trips}
      */

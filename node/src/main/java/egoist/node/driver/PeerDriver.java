@@ -289,7 +289,10 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         return next;
     }
 
-    /** Solves the next problem. If the policy fails, the peer keeps its wiring and asks again in the next epoch. */
+    /**
+     * Runs the policy on the next request to choose neighbours. If the policy fails, the peer keeps its links and asks
+     * again at its next rewiring.
+     */
     private void solve() throws InterruptedException {
         WiringProblem problem = problems.take();
         Wiring answer = problem.current();

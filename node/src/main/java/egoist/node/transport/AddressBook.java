@@ -95,7 +95,9 @@ final class AddressBook implements AutoCloseable {
         }
     }
 
-    /** Records a successful dial. The address becomes the working one only if none is known. */
+    /**
+     * Records a successful dial. The address is remembered as the node's working address only if no other is known.
+     */
     void called(KnownNode node, InetSocketAddress address) {
         if (good(node) == null) {
             answered(node, address);

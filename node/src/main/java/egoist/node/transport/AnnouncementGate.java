@@ -212,7 +212,7 @@ final class AnnouncementGate {
             return known;
         }
         if (known != null && !announcement.isNewerThan(known)) {
-            return announcement; // stale: the peer only counts it
+            return announcement; // the announcement is stale, so the peer will count it but not apply it
         }
         String violation = violation(announcement);
         if (violation != null) {

@@ -12,9 +12,15 @@ import java.util.Arrays;
  * readers of both ends waited for full sockets, neither would ever read again.
  */
 final class BatchingOutputStream extends OutputStream {
-    /** Only a peer that requests key updates without reading the answers reaches this. */
+    /**
+     * The maximum size of a batch, in bytes. After {@link #hold}, only a peer that requests TLS key updates without
+     * reading the answers can fill it.
+     */
     private static final int MAX_BYTES = 256 * 1024;
-    /** A smaller batch shows that the connection is quiet, so a large buffer is dropped after it. */
+    /**
+     * The batch size in bytes below which the connection counts as quiet. A large buffer is released after such a
+     * batch.
+     */
     private static final int SMALL = 512;
 
     private static final byte[] EMPTY = new byte[0];
@@ -37,12 +43,12 @@ final class BatchingOutputStream extends OutputStream {
         this.out = out;
     }
 
-    /** Starts or stops collecting. Bytes that were collected leave with the next {@link #send}. */
+    /** Starts or stops collecting written bytes in a batch. The next {@link #send} transmits the collected bytes. */
     synchronized void collect(boolean enabled) {
         collecting = enabled;
     }
 
-    /** Collects from now on, and fails rather than blocks when the batch is full. */
+    /** Collects all further writes in the batch. When the batch is full, a write throws instead of blocking. */
     synchronized void hold() {
         collecting = true;
         neverBlocks = true;

@@ -44,7 +44,7 @@ final class Chirper {
 
     private record Key(int from, long number) {}
 
-    /** The received packets of one train. */
+    /** The received packets of one train, a burst of packets that measures bandwidth. */
     private static final class Train {
         private final long sentMicros;
         private final int bytes;
@@ -66,7 +66,7 @@ final class Chirper {
         this.delivery = delivery;
     }
 
-    /** Sends a train on its own thread, because that takes about 30 ms. */
+    /** Sends a train of measurement packets on its own thread, because that takes about 30 ms. */
     void send(int local, KnownNode to, Chirp chirp) {
         long now = context.clock().nanos();
         Long last = lastNanos.put(local, now);

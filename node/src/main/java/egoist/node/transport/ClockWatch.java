@@ -24,7 +24,7 @@ final class ClockWatch {
         long set = clock.setMillis();
         long moved = set - setMillis;
         if (Math.abs(moved) <= JUMP_MILLIS) {
-            return null; // keep the reference, so that small corrections accumulate
+            return null; // keep the previous readings as the baseline, so that small clock corrections add up
         }
         setMillis = set;
         return moved > 0

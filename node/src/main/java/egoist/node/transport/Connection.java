@@ -49,8 +49,8 @@ final class Connection implements FrameLink {
     private final Duration silence;
 
     /**
-     * Whether the connection is being closed gracefully: it is no longer used, and closes once the farewell frame is
-     * written.
+     * Whether the connection is being closed gracefully: it is no longer used, and closes once the frame that
+     * announces the close (the farewell) is written.
      */
     private volatile boolean leaving;
 
@@ -130,7 +130,10 @@ final class Connection implements FrameLink {
         return bootNonce;
     }
 
-    /** Returns how far the other end's clock was ahead of this node's steady clock at the handshake. */
+    /**
+     * Returns how far the other end's clock was ahead of this node's steady clock, which never jumps, at the
+     * handshake.
+     */
     long aheadMillis() {
         return aheadMillis;
     }
@@ -247,7 +250,7 @@ final class Connection implements FrameLink {
                     outgoing = outbox.take();
                 }
                 if (outgoing == null) {
-                    close(IDLE); // the farewell has been written, or the connection is already closed
+                    close(IDLE); // the final frame has been written, or the connection is already closed
                     return;
                 }
                 if (!context.settings().underlay().passes(own(), node.endpoint())) {

@@ -96,7 +96,7 @@ final class FirstToAnswer {
                     selector.select(Math.max(1, (waiting.isEmpty() ? left : HEAD_START_NANOS) / NANOS_PER_MILLI));
                     selector.selectedKeys().forEach(this::answered);
                     selector.selectedKeys().clear();
-                    selector.selectNow(); // deregisters the keys of failed connections
+                    selector.selectNow(); // deregisters the selector keys of failed connections
                 }
             }
             SocketChannel good = first;

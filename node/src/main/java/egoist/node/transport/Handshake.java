@@ -169,7 +169,8 @@ final class Handshake {
                     InetAddress.getByAddress(hello.getSeenAddress().toByteArray());
             context.own().seen(by, new InetSocketAddress(address, hello.getSeenPort()), !dialled);
         } catch (UnknownHostException | IllegalArgumentException e) {
-            // The first release reports no address, and an invalid one is no reason to refuse a member.
+            // Ignore a missing or invalid report of this node's address. Nodes of the first release send none, and an
+            // invalid one is no reason to refuse a member.
         }
     }
 

@@ -234,7 +234,10 @@ final class InboundFrames implements Connection.FrameReceiver {
         from.send(LinkFrames.request(session.check.unknown()));
     }
 
-    /** Handles the held frames for a last time, after records have arrived or the wait has timed out. */
+    /**
+     * Makes a last attempt to handle the frames that were held because they refer to unknown nodes, after those nodes'
+     * records have arrived or the wait has timed out.
+     */
     private void retryAll(Connection from, Session session) {
         List<Held> held = List.copyOf(session.held);
         session.held.clear();

@@ -6,8 +6,9 @@ import java.io.IOException;
 import java.net.Socket;
 
 /**
- * A stream connection: one TCP connection between two nodes that is part of a circuit. It begins with an authenticated record,
- * followed by the TLS bytes of the circuit's ends. It is closed unless it is {@link #settled} in time.
+ * One TCP connection between two nodes that is part of a circuit, the encrypted channel between a stream's first node
+ * (entry) and last node (exit). The connection begins with an authenticated record, followed by the circuit's TLS
+ * bytes. It is closed unless {@link #settled} is called in time.
  *
  * @hidden
  */
@@ -22,9 +23,9 @@ public final class Leg implements AutoCloseable {
 
     /** The purpose of a connection, which determines the type of its first record. */
     public enum Errand {
-        /** The callee is the exit of a circuit that begins at {@link Leg#about}. */
+        /** The called node is the last node (exit) of a circuit that begins at the node {@link Leg#about}. */
         CALL(ProbeRecord.CALL),
-        /** The callee is asked to relay to {@link Leg#about}. */
+        /** The called node is asked to relay the circuit to the node {@link Leg#about}. */
         OPEN(ProbeRecord.OPEN);
 
         private final byte type;
@@ -57,7 +58,7 @@ public final class Leg implements AutoCloseable {
         return socket;
     }
 
-    /** Collects output until {@link #send}. Beyond 256 KiB, earlier output is sent. */
+    /** Buffers output until {@link #send} is called. If more than 256 KiB accumulate, the earlier output is sent. */
     public void gather() {
         socket.getOutputStream().collect(true);
     }
@@ -68,7 +69,7 @@ public final class Leg implements AutoCloseable {
         flushOutput();
     }
 
-    /** Collects all further output, so that writes never block. It leaves with {@link #flushOutput}. */
+    /** Buffers all further output, so that writes never block. {@link #flushOutput} sends the buffered bytes. */
     public void holdOutput() {
         socket.getOutputStream().hold();
     }
@@ -78,7 +79,7 @@ public final class Leg implements AutoCloseable {
         socket.getOutputStream().send();
     }
 
-    /** The node at its other end. */
+    /** Returns the id of the node at the other end of this connection. */
     public GlobalId next() {
         return next;
     }

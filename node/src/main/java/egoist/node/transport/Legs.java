@@ -23,36 +23,45 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes and accepts stream connections ({@link Leg}s), on the same port as links. Until a {@link Taker} is set, they are closed
- * like any other non-TLS client.
+ * Opens and accepts the TCP connections that carry streams ({@link Leg}s), on the same port as overlay links. Until a
+ * {@link Taker} is set, incoming stream connections are closed like those of any other non-TLS client.
  *
  * @hidden
  */
 @Internal
 public final class Legs {
-    /** The member can be the exit of circuits. */
+    /** The role flag of a member that exposes services, and can therefore be the last node (exit) of a stream. */
     public static final int EXITS = 1;
-    /** The member relays, though perhaps not for all others. */
+    /** The role flag of a member that relays streams, though perhaps not for every other member. */
     public static final int RELAYS = 2;
 
-    /** The bits of a record's {@code carries} from this one up hold the relay's rate limit. */
+    /**
+     * The lowest bit of the relay's rate limit within the field {@code carries} of a node record. The bits below it
+     * are role flags.
+     */
     private static final int RATE_SHIFT = 8;
 
     private static final int RATE_UNIT_KBITS = 100;
-    /** Assumed for relays that do not advertise their limit. It is their default. */
+    /**
+     * The rate limit in kbit/s assumed for relays that do not advertise one. It equals the default limit of such
+     * relays.
+     */
     private static final long DEFAULT_RELAY_KBITS = 100_000;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    /** Limit on callers that have not yet proved their identity. */
+    /** The maximum number of incoming connections whose caller has not yet proved its identity. */
     private static final int PENDING = 256;
-    /** Limit on connections that read ahead into a large buffer. */
+    /** The maximum number of connections that may use a large read-ahead buffer. */
     private static final int LARGE_BUFFERS = 32;
 
     private final LinkContext context;
     private final ProbeKeys keys;
     private final OwnRecord own;
     private final InetAddress from;
-    /** Where this node reaches its own services. Its advertised address may work from outside only. */
+    /**
+     * The address that this node dials to reach its own services. The advertised address may work only from other
+     * machines.
+     */
     private final InetSocketAddress ownPort;
 
     private final int tag;
@@ -64,11 +73,18 @@ public final class Legs {
 
     /** Receives the connections that other nodes make. */
     public interface Taker {
-        /** Runs on a thread of its own, and may block. The connection is closed when this returns. */
+        /**
+         * Handles an incoming stream connection. Runs on a thread of its own, and may block. The connection is closed
+         * when this method returns.
+         */
         void take(Leg leg);
     }
 
-    /** @param from own address to call from; any if it is the wildcard */
+    /**
+     * Creates the service that opens and accepts stream connections.
+     *
+     * @param from the local address to dial from; the system chooses one if this is the wildcard address
+     */
     Legs(LinkContext context, ProbeKeys keys, OwnRecord own, InetAddress from, int port) {
         this.context = context;
         this.keys = keys;
@@ -80,10 +96,10 @@ public final class Legs {
     }
 
     /**
-     * Advertises this node's roles and accepts connections for them.
+     * Advertises this node's roles in streams and accepts connections for them.
      *
-     * @param carries {@link #EXITS} and {@link #RELAYS}, or 0
-     * @param by null to accept no more connections
+     * @param carries a combination of the flags {@link #EXITS} and {@link #RELAYS}, or 0
+     * @param by the handler of incoming connections; null to accept no more
      */
     public void take(int carries, @Nullable Taker by) {
         taker = by;
@@ -92,7 +108,7 @@ public final class Legs {
         }
     }
 
-    /** Stops accepting; the node record is unchanged. */
+    /** Stops accepting stream connections, without changing the roles that this node advertises. */
     public void stop() {
         taker = null;
     }
@@ -150,7 +166,10 @@ public final class Legs {
 
     // Incoming connections.
 
-    /** Whether a connection that does not begin like TLS is a stream connection to accept. */
+    /**
+     * Returns whether a connection whose TLS handshake failed with this exception is in fact a stream connection that
+     * this node accepts.
+     */
     boolean isLeg(IOException failure) {
         return taker != null && failure instanceof Sockets.NotTls other && other.first() == ProbeRecord.MAGIC_FIRST;
     }
@@ -197,7 +216,11 @@ public final class Legs {
         }
     }
 
-    /** @param only the required sender; null for any member */
+    /**
+     * Reads and authenticates the record that opens or refuses a stream connection.
+     *
+     * @param only the required sender; null for any member
+     */
     private ProbeRecord read(int first, InputStream in, @Nullable KnownNode only) throws IOException {
         byte[] bytes = new byte[ProbeRecord.BYTES];
         bytes[0] = (byte) first;
@@ -217,10 +240,10 @@ public final class Legs {
     // Outgoing connections.
 
     /**
-     * Calls a member, at the address that works first.
+     * Opens a stream connection to a member, using the first of its addresses that answers.
      *
-     * @param about the entry of a circuit, or the exit, see {@link Leg#about}
-     * @throws IOException if it does not answer; a refusal shows only at the first read
+     * @param about the id of the circuit's first or last node, see {@link Leg#about}
+     * @throws IOException if the member does not answer; a refusal is reported only by the first read
      */
     public Leg call(GlobalId member, Leg.Errand errand, GlobalId about) throws IOException, InterruptedException {
         KnownNode node = record(member);
@@ -269,18 +292,27 @@ public final class Legs {
         return new FirstToAnswer(from, TIMEOUT, context.clock()::nanos).call(addresses);
     }
 
-    /** Whether a call that failed like this would fail again, because the other end refused it or does not run. */
+    /**
+     * Returns whether a connection attempt that failed with this exception would fail again, because the other node
+     * refused it or is not running.
+     */
     public static boolean willRepeat(IOException failure) {
         return isNotListening(failure) || LegRefused.in(failure) != null || HandshakeFailures.willRepeat(failure);
     }
 
-    /** Whether a call failed because nothing listens on the port. The JDK has no exception type for this alone. */
+    /**
+     * Returns whether a connection attempt failed because nothing listens on the port. The JDK has no exception type
+     * for only this cause.
+     */
     public static boolean isNotListening(IOException failure) {
         return failure instanceof ConnectException
                 && String.valueOf(failure.getMessage()).contains("refused");
     }
 
-    /** Connects to that member and disconnects at once. Returns whether its machine refused, so that it does not run. */
+    /**
+     * Connects to a member and disconnects at once. Returns whether the member's machine refused the connection, which
+     * means that the node is not running.
+     */
     public boolean refusesConnections(GlobalId member) {
         try {
             connect(record(member)).close();

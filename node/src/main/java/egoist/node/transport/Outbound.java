@@ -94,7 +94,9 @@ final class Outbound {
         start(dial);
     }
 
-    /** Ends the dial back-off for a node that has proved to be alive. The next frame or retry dials it. */
+    /**
+     * Ends the dial back-off for a node that has proved to be alive. The next frame or periodic retry dials that node.
+     */
     synchronized void alive(int local) {
         backoffs.remove(local);
     }
@@ -136,7 +138,7 @@ final class Outbound {
         start(dial);
     }
 
-    /** Dials a node whose connection broke, to check whether it is alive. */
+    /** Dials a node whose connection broke, to check whether the node is alive. */
     void verify(int local, FrameLinks.DialResult result) {
         KnownNode node = directory.record(local);
         FrameLink open = links.link(local);

@@ -29,7 +29,7 @@ record Outgoing(
         return new Outgoing(body, kind, origin, true, false);
     }
 
-    /** Creates a frame that bypasses the rate limit, for probes and farewells. */
+    /** Creates a frame that bypasses the rate limit, for probes and for announcing the close of a connection. */
     static Outgoing urgent(byte[] body, String kind) {
         return new Outgoing(body, kind, -1, false, false);
     }

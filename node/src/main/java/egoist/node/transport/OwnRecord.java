@@ -13,8 +13,8 @@ import java.util.List;
  */
 final class OwnRecord {
     /**
-     * The initial back-off between reissues caused by a newer record. Two nodes with the same key would otherwise
-     * supersede each other's records continuously.
+     * The initial back-off between reissues of this node's record that are triggered by receiving a newer record with
+     * the same id. Two nodes with the same key would otherwise supersede each other's records continuously.
      */
     private static final long FIRST_PAUSE_NANOS = 5_000_000_000L;
 
@@ -75,8 +75,9 @@ final class OwnRecord {
     }
 
     /**
-     * Handles a valid record with this node's id that another node sent. If it is newer than the current one,
-     * supersedes it, because other nodes would otherwise use its address.
+     * Handles a valid record with this node's id that another node sent. If the received record is newer than this
+     * node's own, issues a still newer one, because other nodes would otherwise use the address in the received
+     * record.
      */
     synchronized void heard(KnownNode shown) {
         KnownNode own = context.directory().self();

@@ -72,12 +72,12 @@ final class Pinger {
     /** The probing state of one remote node. */
     private final class Path {
         /**
-         * The issue time of the remote node's record when it last replied. A different time means that it may have
-         * restarted and needs a new introduction.
+         * The issue time of the remote node's record when that node last replied. A different time means that the node
+         * may have restarted and must be sent this node's record again.
          */
         private volatile long answeredBy;
 
-        /** The issue time of this node's record that was last introduced to the remote node. */
+        /** The issue time of the version of this node's record that was last sent to the remote node. */
         private volatile long knownBy;
 
         private final AtomicInteger misses = new AtomicInteger();
@@ -207,8 +207,8 @@ final class Pinger {
     }
 
     /**
-     * Handles a reply that arrived as a datagram. A ping that carried an introduction is repeated, to measure only the
-     * network delay.
+     * Handles a reply that arrived as a datagram. A ping that was sent together with this node's record is repeated,
+     * because its round trip included the time to verify the record.
      */
     void ponged(int from, KnownNode node, ProbeRecord probe, long atNanos) {
         Path path = path(from);

@@ -38,10 +38,13 @@ record ProbeRecord(byte type, GlobalId from, long nonce, long t1, long t2) {
     // The following types open or refuse a stream connection and are sent only over TCP. In them, t1 and t2 together
     // hold a node's id.
 
-    /** Tells the receiver that it is the exit of a circuit from the node in t1 and t2. */
+    /**
+     * Tells the receiver that it is the last node (exit) of a circuit. The fields t1 and t2 hold the id of the
+     * circuit's first node.
+     */
     static final byte CALL = 16;
 
-    /** Asks the receiver to relay a circuit to the node in t1 and t2. */
+    /** Asks the receiver to relay a circuit to the node whose id is in the fields t1 and t2. */
     static final byte OPEN = 17;
 
     static final byte BUSY = 18;

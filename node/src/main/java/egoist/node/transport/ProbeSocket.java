@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  * which prevents amplification attacks.
  */
 final class ProbeSocket implements AutoCloseable {
-    /** The length of an introduction's header: magic, version, type and overlay tag. */
+    /**
+     * The length of the header of an introduction, the datagram that carries the sender's record: magic, version, type
+     * and overlay tag.
+     */
     private static final int INTRODUCTION_HEADER = 8;
 
     private static final int MAX_DATAGRAM = 1500;
@@ -56,7 +59,7 @@ final class ProbeSocket implements AutoCloseable {
          */
         void probe(KnownNode from, InetSocketAddress at, ProbeRecord probe, long atNanos, int bytes);
 
-        /** Called when an introduction has supplied a new or newer record. */
+        /** Called when a datagram has supplied a new or newer record of its sender. */
         void introduced(KnownNode node);
     }
 
@@ -97,13 +100,13 @@ final class ProbeSocket implements AutoCloseable {
     }
 
     /**
-     * Sends a probe to a node's working or first address, preceded by an introduction if {@code introduce} is true.
+     * Sends a probe to a node's working or first address, preceded by this node's record if {@code introduce} is true.
      */
     void send(KnownNode to, ProbeRecord probe, int bytes, boolean introduce) {
         context.addresses().forDatagrams(to).stream().limit(1).forEach(at -> send(to, at, probe, bytes, introduce));
     }
 
-    /** Sends a probe to an address, preceded by an introduction if {@code introduce} is true. */
+    /** Sends a probe to an address, preceded by this node's record if {@code introduce} is true. */
     void send(KnownNode to, InetSocketAddress at, ProbeRecord probe, int bytes, boolean introduce) {
         byte[] key = keys.with(to);
         if (key == null) {
@@ -191,7 +194,8 @@ final class ProbeSocket implements AutoCloseable {
         long now = context.clock().nanos();
         String refusal = take((InetSocketAddress) packet.getSocketAddress(), buffer, packet.getLength(), now);
         if (refusal != null) {
-            // Source addresses can be forged, so report without one; the log then limits all such lines together.
+            // Source addresses can be forged, so report the rejection without the address. The log then applies one
+            // rate limit to all such lines.
             context.refuse("", refusal, "a datagram was dropped");
         }
     }

@@ -82,7 +82,7 @@ final class ReadAhead extends InputStream {
         }
     }
 
-    /** Releases the permit. Does not close the underlying stream, which belongs to the socket. */
+    /** Releases the permit for a large buffer. Does not close the underlying stream, which belongs to the socket. */
     @Override
     public void close() {
         closed = true;

@@ -9,7 +9,7 @@ import java.util.List;
 final class RenewedRecords {
     /**
      * The rate limit on forwarding, against a member that reissues its record continuously. Nodes that miss a record
-     * learn it from an introduction.
+     * receive it later with a ping from its owner.
      */
     private static final double PER_SECOND = 5;
 

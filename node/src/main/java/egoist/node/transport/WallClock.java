@@ -15,8 +15,8 @@ public final class WallClock {
     private static final long NANOS_PER_MICRO = 1000;
     private static final long MICROS_PER_MILLI = 1000;
     /**
-     * A forward correction larger than this means that the clock was wrong at startup, since no machine is suspended
-     * for so long.
+     * If the machine's clock is set forward by more than this, it must have been wrong at startup, since no machine is
+     * suspended for so long.
      */
     private static final long WRONG_START_MILLIS = 30L * 86_400_000;
 
@@ -25,7 +25,10 @@ public final class WallClock {
     private final long readMicros;
     private final long startMicros;
     private final long startNanos;
-    /** Whether the last node compared agreed more with the steady clock than with the machine's clock. */
+    /**
+     * Whether, at the last comparison, another node's time was closer to this node's steady clock than to the
+     * machine's clock.
+     */
     private volatile boolean steadyIsRight;
 
     /**

@@ -12,11 +12,11 @@ import egoist.protocol.annotation.Internal;
 public final class ControlTraffic {
     private static final double PROBE_BITS = 736; // a 64-byte datagram with UDP and IP headers: 92 bytes
     private static final double KEEP_ALIVE_BITS = 130 * 8;
-    private static final double FIXED_BYTES = 110; // a signed announcement without links
+    private static final double FIXED_BYTES = 110; // the size of a signed announcement without links
     private static final double LINK_BYTES = 26;
-    private static final double OVERHEAD = 1.15; // TLS records and TCP headers
+    private static final double OVERHEAD = 1.15; // the factor that TLS records and TCP headers add
     private static final double PATH_PROBE_BITS =
-            216 * 8; // 90 bytes with the headers of TLS, TCP and IP, and their acknowledgements
+            216 * 8; // a 90-byte probe, plus TLS, TCP and IP headers and acknowledgements
     private static final double MICROS = 1e6;
     // copies of each announcement per link, since connections are used in both directions
     private static final double COPIES = 1.5;

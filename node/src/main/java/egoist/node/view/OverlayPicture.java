@@ -250,8 +250,8 @@ public final class OverlayPicture {
     }
 
     /**
-     * Returns the next vertex that Dijkstra's algorithm settles. Draining vertices come last, so that paths avoid
-     * them.
+     * Returns the next vertex that Dijkstra's algorithm settles. Nodes that are about to leave come last, so that
+     * paths avoid them.
      */
     private int nearest(long[] costs, boolean[] done) {
         int nearest = NONE;

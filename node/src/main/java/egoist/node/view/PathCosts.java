@@ -19,7 +19,10 @@ import java.util.OptionalLong;
 public record PathCosts(int reachable, int unreachable, OptionalLong mean, OptionalLong meanDirect, int shorter) {
     private static final long MIN_GAIN_MICROS = 5_000;
 
-    /** Computes the costs of the observing node. A bootstrap node has no links, and therefore no paths. */
+    /**
+     * Computes the path costs of the node that took the snapshot. A bootstrap node has no links, and therefore no
+     * paths.
+     */
     public static PathCosts of(OverlayPicture snapshot, String metric) {
         if (snapshot.vertices().isEmpty() || !snapshot.vertices().get(0).self()) {
             return new PathCosts(0, 0, OptionalLong.empty(), OptionalLong.empty(), 0);
@@ -61,8 +64,8 @@ public record PathCosts(int reachable, int unreachable, OptionalLong mean, Optio
     }
 
     /**
-     * Returns the smoothed cost of the direct connection. It is known only from the observing node and for the metric
-     * delay.
+     * Returns the smoothed cost of the direct connection. The cost is known only for connections from the node that
+     * took the snapshot, and only for the metric delay.
      */
     public static OptionalLong direct(OverlayPicture snapshot, int from, int to, String metric) {
         boolean ours = snapshot.vertices().get(from).self() && from != to;

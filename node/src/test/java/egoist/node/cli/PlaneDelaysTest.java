@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that the emulated delays of {@code egoist node dev} make some relayed paths faster than direct ones. */
 class PlaneDelaysTest {
     private final PlaneDelays delays = new PlaneDelays();
-    /** The bootstrap and five nodes. */
+    /** The test overlay consists of the bootstrap node and five members. */
     private final List<Endpoint> nodes = IntStream.range(0, 6)
             .mapToObj(number -> new Endpoint("127.0.0.1", 7000 + number))
             .toList();

@@ -64,7 +64,7 @@ class RunningDoctorTest {
 
     @Test
     void reportsWhenRelayingGainsNothing() throws IOException {
-        String found = examined(22_000, 10_000, 10_000); // a gain of 3.5 ms is below the threshold
+        String found = examined(22_000, 10_000, 10_000); // a gain of 3.5 ms is too small for a relay to be used
         assertTrue(found.contains("nothing: the direct route is best to all 2 members"), found);
     }
 }

@@ -78,7 +78,10 @@ class StreamsCommandTest {
                 why.toString());
     }
 
-    /** Tools such as WireGuard, HAProxy or {@code ip route} need these addresses to follow a route change. */
+    /**
+     * Tools such as WireGuard, HAProxy or {@code ip route} need the addresses of the nodes on a route to follow a
+     * route change.
+     */
     @Test
     void routesIncludeTheAddressesOfEntryRelayAndExit() {
         assertTrue(run("routes").get(2).endsWith(" | by n4"), run("routes").toString());

@@ -71,7 +71,7 @@ class ScarceHostsTest {
             HostNode n3 = hosts.node(hosts.host("c", "10.2.0.3/24"), "n3", "10.2.0.1:61223")
                     .start();
             hosts.await("joining", JOINING, () -> n1.ready() && n2.ready() && n3.ready());
-            Files.writeString(own, ""); // frees a block, which the filler then takes
+            Files.writeString(own, ""); // frees a disk block, which the filler file then takes
             Path filler = fill(disk);
             assertTrue(!writes(own, OLD + NEXT), "the disk is full");
             Files.writeString(shared, OLD + NEXT);

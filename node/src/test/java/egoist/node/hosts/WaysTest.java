@@ -70,7 +70,7 @@ class WaysTest {
             HostNode n3 = hosts.node(hosts.host("c", "10.2.0.3/24", "10.3.0.3/24"), "n3", both)
                     .start();
             hosts.await("joining", JOINING, () -> n2.reached().equals(Map.of("n1", "udp", "n3", "udp")));
-            // Which of two equal addresses comes first depends on which node dialled.
+            // The node has two equally good addresses. Which one it advertises first depends on which node dialled.
             boolean byFirst = n2.address().equals("10.2.0.2:61223");
             String other = byFirst ? "10.3.0.2:61223" : "10.2.0.2:61223";
             Hosts.in(host, "ip", "link", "set", byFirst ? "eth0" : "eth1", "down");

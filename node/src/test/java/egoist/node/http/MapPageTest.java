@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MapPageTest {
     private static final Path PICTURES = Path.of("target", "map");
 
-    @TempDir(cleanup = CleanupMode.NEVER) // the browser may still write to it while exiting
+    @TempDir(cleanup = CleanupMode.NEVER) // the exiting browser may still write to its directory
     private Path profile;
 
     @Test

@@ -22,7 +22,10 @@ import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** One stream from an application to a service, in a circuit over a relay of this test that does with the bytes what it likes. */
+/**
+ * Connects an application to a service through one encrypted circuit, whose relay the test controls and can use to
+ * tamper with the bytes.
+ */
 final class CircuitRig implements AutoCloseable {
     private static final int SILENT_MILLIS = 60_000;
     private static final int BUFFER = 64 * 1024;
@@ -35,7 +38,7 @@ final class CircuitRig implements AutoCloseable {
     final Socket service;
     final Circuit entry;
 
-    /** Forwards, changes or drops bytes that go to the exit. */
+    /** Forwards, changes or drops the bytes that pass through the relay towards the service. */
     interface Tampering {
         void pass(byte[] data, int length, OutputStream out) throws IOException;
     }
@@ -151,7 +154,7 @@ final class CircuitRig implements AutoCloseable {
         }
     }
 
-    /** From now on the relay does this. */
+    /** Sets how the relay treats the bytes that pass through it from now on. */
     void relayDoes(Tampering next) {
         tampering = next;
     }

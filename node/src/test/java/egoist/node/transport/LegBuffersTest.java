@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
-/** Reading ahead and batching change no byte. */
+/** Checks that the read-ahead buffer and the batching of writes pass all bytes on unchanged. */
 class LegBuffersTest {
     private static final int RECORD = 16_406;
 

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A request for a circuit is valid once, so an eavesdropper cannot replay it, and it leads only to exits. */
+/**
+ * Checks that a request for a stream connection is accepted only once, so that an eavesdropper cannot replay it, and
+ * that a relay connects only to members that expose services.
+ */
 @Timeout(600)
 class LegRequestsTest {
     private static final String OVERLAY = "test";
@@ -45,7 +48,10 @@ class LegRequestsTest {
     @TempDir
     private Path directory;
 
-    /** First bytes of the legs that reach the exit. Links of the overlay begin with those of TLS. */
+    /**
+     * The first byte of each stream connection that reaches the fake exit node. Overlay links, which begin with TLS,
+     * are not recorded.
+     */
     private final BlockingQueue<Integer> legs = new LinkedBlockingQueue<>();
 
     private Node node;
@@ -86,11 +92,11 @@ class LegRequestsTest {
                 }
             }
         } catch (IOException e) {
-            // The end of the test.
+            // The server socket was closed at the end of the test.
         }
     }
 
-    /** A member that the node knows, and that it has heard of its links. */
+    /** Connects a fake member to the node, and waits until the node has stored the member's announcement. */
     private BadPeer member(String name, Endpoint at, int carries) throws Exception {
         BadPeer member = new BadPeer(credentials(name), OVERLAY, at, NODE)
                 .carrying(carries)
@@ -116,7 +122,9 @@ class LegRequestsTest {
         return node.traffic().rejected().getOrDefault("leg", 0L);
     }
 
-    /** Sends it twice: the first connection stays open, the second is closed. */
+    /**
+     * Sends the same request on two connections, and checks that the node keeps the first open and closes the second.
+     */
     private void assertCountsOnce(byte[] record) throws Exception {
         try (Socket first = send(record)) {
             assertThrows(
@@ -143,7 +151,10 @@ class LegRequestsTest {
         }
     }
 
-    /** Neither to an id that no member has nor to a member that exposes nothing, though its address is known. */
+    /**
+     * A relay must not connect to an unknown id, nor to a member that exposes no service, even though it knows that
+     * member's address.
+     */
     @Test
     void aRelayConnectsToExitsAlone() throws Exception {
         try (BadPeer entry = member("entry", ENTRY, 0);

@@ -57,7 +57,10 @@ class NodeRecordsTest {
         refused(made(verifier("n"), -1));
     }
 
-    /** Release 3876b80 encoded these fields by hand. */
+    /**
+     * The released commit 3876b80 encoded the additional addresses and the stream roles by hand, and their bytes must
+     * not change.
+     */
     @Test
     void furtherAddressesAndRolesKeepTheirBytes() throws Exception {
         NodeRecords verifier = verifier("n");
@@ -82,8 +85,8 @@ class NodeRecordsTest {
     }
 
     /**
-     * Released versions forward the field without reading it. The record of a node without stream roles is unchanged
-     * from theirs.
+     * Released versions forward the field with the stream roles without reading it. A node without stream roles has
+     * the same record as in those versions.
      */
     @Test
     void aRecordAdvertisesTheNodesStreamRoles() throws Exception {

@@ -47,7 +47,7 @@ class RefusalsTest {
         assertTrue(refusals.all().isEmpty());
     }
 
-    /** The clone passes the handshake, and is refused as a duplicate a moment later. */
+    /** A second node with the same key passes the handshake, and is refused as a duplicate a moment later. */
     @Test
     void aBriefAdmissionDoesNotResetTheBackoff() {
         List<Long> pauses = new ArrayList<>();

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Whatever a relay does to the bytes of a circuit, applications get neither wrong data nor a false end. This also keeps the released
- * classes {@code Circuit} and {@code Splice} working.
+ * Checks that whatever a relay does to the bytes that it forwards, applications neither receive wrong data nor mistake
+ * a broken stream for a complete one. This test also covers the released classes {@code Circuit} and {@code Splice}.
  */
 @Timeout(600)
 class TamperingRelayTest {
@@ -53,7 +53,10 @@ class TamperingRelayTest {
         socket.getOutputStream().write(data);
     }
 
-    /** Checks each byte as if it were the first; a clean end counts as one too. */
+    /**
+     * Reads up to {@code most} bytes and checks each against the byte that was sent at its position. Fails on a wrong
+     * byte or on a normal end of input.
+     */
     private static int receive(Socket socket, int most) throws IOException {
         InputStream in = socket.getInputStream();
         byte[] buffer = new byte[BLOCK];
