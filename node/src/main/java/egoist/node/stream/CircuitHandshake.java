@@ -12,12 +12,18 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Proves the node keys of entry and exit to each other over a leg, by TLS 1.3. A relay between them sees only ciphertext. */
+/**
+ * Performs the TLS 1.3 handshake in which the two end nodes of a circuit, the entry and the exit, prove their keys to
+ * each other. A relay between them sees only ciphertext.
+ */
 final class CircuitHandshake {
     private static final String[] PROTOCOLS = {"TLSv1.3"};
-    /** Adds acknowledgements, and the frames that resume a stream on another circuit. */
+    /**
+     * The TLS protocol name of version 2 of the stream protocol, which adds acknowledgements and the frames that
+     * resume a stream on another circuit.
+     */
     private static final String VERSION_2 = "egoist-stream/2";
-    /** The protocol of commit 3876b80. */
+    /** The TLS protocol name of version 1 of the stream protocol, as released in commit 3876b80. */
     private static final String VERSION_1 = "egoist-stream/1";
 
     private final Credentials credentials;
@@ -28,17 +34,22 @@ final class CircuitHandshake {
         this.overlay = ground.settings().overlay();
     }
 
-    /** Runs at the entry. It fails unless the other end is that exit. */
+    /**
+     * Performs the handshake at the node that opened the circuit. Fails unless the other end is the node {@code exit}.
+     */
     SSLSocket toExit(Leg leg, GlobalId exit) throws IOException {
         return prove(leg, exit, true);
     }
 
-    /** Runs at the exit. It fails unless the other end is the announced entry. */
+    /**
+     * Performs the handshake at the node that accepted the circuit. Fails unless the other end is the node that the
+     * connection request named as the circuit's origin.
+     */
     SSLSocket toEntry(Leg leg) throws IOException {
         return prove(leg, leg.about(), false);
     }
 
-    /** Whether both ends speak version 2 of the protocol. */
+    /** Returns whether both ends use version 2 of the stream protocol, which can resume streams. */
     static boolean isResumable(SSLSocket tls) {
         return VERSION_2.equals(tls.getApplicationProtocol());
     }

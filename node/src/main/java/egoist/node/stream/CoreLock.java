@@ -7,14 +7,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The single lock of the stream core. Every call into {@link egoist.node.stream.internal} goes through it. Nothing that can block
- * runs under it: such work is deferred until the caller has released the lock.
+ * The single lock of the stream protocol's state machines (the <em>core</em>). Every call into
+ * {@link egoist.node.stream.internal} holds it. Nothing that can block runs under the lock: such work is deferred
+ * until the caller has released it.
  */
 final class CoreLock {
     @GuardedBy("this")
     private final List<Runnable> deferred = new ArrayList<>();
 
-    /** Whether the thread that holds the lock offers to write to a circuit itself. */
+    /**
+     * Whether the thread that holds the lock may block after releasing it, and can therefore write a circuit's pending
+     * frames itself.
+     */
     @GuardedBy("this")
     private boolean volunteering;
 
@@ -45,8 +49,8 @@ final class CoreLock {
     }
 
     /**
-     * Runs an action for a thread that may block, and returns the circuit that this thread must then write to, if any. That saves
-     * a switch to another thread for every piece of data.
+     * Runs an action under the lock for a thread that may block afterwards. Returns the circuit whose pending frames
+     * this thread must then write, if any. Writing on the same thread saves a thread switch for every piece of data.
      */
     @Nullable
     SocketCircuit runAsWriter(Runnable action) {
@@ -65,14 +69,17 @@ final class CoreLock {
         }
     }
 
-    /** Makes the calling thread that circuit's writer. Returns false if it has not offered to be one. */
+    /**
+     * Makes the calling thread the writer of the circuit. Returns false if the thread did not call
+     * {@link #runAsWriter}, or was already assigned a circuit.
+     */
     synchronized boolean assignWriter(SocketCircuit circuit) {
         boolean accepted = volunteering && assigned == null;
         assigned = accepted ? circuit : assigned;
         return accepted;
     }
 
-    /** Runs the task on the calling thread after it has left {@link #call}. */
+    /** Queues a task that the calling thread runs after it has released the lock in {@link #call}. */
     synchronized void defer(Runnable task) {
         deferred.add(task);
     }

@@ -6,13 +6,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The round trips that a node has measured, and those that it can request from members.
+ * The source of round-trip times for choosing relays: those that this node has measured, and those that it can request
+ * from members.
  *
  * @hidden
  */
 @Internal
 public interface Distances {
-    /** For a node that measures no delays. */
+    /** A source without any round-trip times, for a node that does not measure delays. */
     Distances NONE = new Distances() {
         @Override
         public long roundTripMicros(GlobalId member) {
@@ -23,15 +24,15 @@ public interface Distances {
         public void ask(GlobalId member, List<GlobalId> about, Answer answer) {}
     };
 
-    /** Receives a member's answer. */
+    /** Receives a member's answer to a request for its round-trip times. */
     interface Answer {
         /** Receives the round trips that the member knows, in microseconds. Must not block. */
         void told(Map<GlobalId, Long> roundTripMicros);
     }
 
-    /** Returns the latest round trip to a member, or -1. */
+    /** Returns the latest round-trip time to a member in microseconds, or -1 if it is unknown. */
     long roundTripMicros(GlobalId member);
 
-    /** Asks a member for its round trips to others, at most 256; it may never answer. */
+    /** Asks a member for its round-trip times to at most 256 other members. The member may never answer. */
     void ask(GlobalId member, List<GlobalId> about, Answer answer);
 }

@@ -19,7 +19,7 @@ final class ExitRecords {
     }
 
     /**
-     * Writes the PROXY header to a new connection, if the service asks for one.
+     * Writes the PROXY protocol header to a new connection to a service, if the service's rule asks for one.
      *
      * @param number the stream's number at this node
      */

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** The ports of this machine for applications. */
+/** Listens on the local ports through which applications open streams: the forwarded ports and the SOCKS proxy. */
 final class Forwards {
     private static final int BACKLOG = 4096;
     private static final long THREADLESS_MILLIS = 100;
@@ -29,9 +29,9 @@ final class Forwards {
     }
 
     /**
-     * What is done with a port's connections.
+     * The handler of the connections to one listening port.
      *
-     * @param rule the rule that opened the port; connections are reset when it is removed or replaced
+     * @param rule the rule that opened the port; connections are reset when the rule is removed or replaced
      */
     record Use(Object rule, Consumer<Socket> carry) {}
 
@@ -78,10 +78,10 @@ final class Forwards {
     }
 
     /**
-     * Listens on exactly these ports.
+     * Opens the wanted ports and closes all others.
      *
-     * @param wanted handles the connections of each port, on threads of its own
-     * @return the problems of ports that cannot be opened; empty if there are none
+     * @param wanted the handler for each port; it runs on a separate thread for each connection
+     * @return an error message for each port that cannot be opened
      */
     synchronized List<String> follow(Map<Endpoint, Use> wanted) {
         listeners.entrySet().removeIf(entry -> {

@@ -23,11 +23,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/** Accepts the circuits that end at this node, and connects their streams to local services. */
+/**
+ * Accepts the encrypted connections (circuits) that other members open to this node, and connects their streams to
+ * local services.
+ */
 final class InboundCircuits {
-    /** Time for one address of a service before the next is tried. */
+    /** The timeout for connecting to one address of a service before the next address is tried. */
     private static final int NEXT_ADDRESS_MILLIS = 2000;
-    /** Time for the last address. A service whose backlog is full answers only after several retransmissions. */
+    /**
+     * The timeout for connecting to the last address of a service. It is long because a service whose backlog is full
+     * answers only after several retransmissions.
+     */
     private static final int CONNECT_MILLIS = 120_000;
 
     private final StreamGround ground;
@@ -81,7 +87,7 @@ final class InboundCircuits {
         }
     }
 
-    /** The connection to a service, with the thread that makes it and reads from it. */
+    /** The connection to a local service, with the thread that opens the connection and reads from it. */
     private final class Service extends SocketApplication implements ExitStreams.Service {
         private final Access access;
         private final long beganNanos = overlay.nanos();
@@ -97,7 +103,7 @@ final class InboundCircuits {
 
         @Override
         public boolean isClosed() {
-            return false; // only this class closes the socket, also when it tries another address
+            return false; // only this class closes the socket, even when it moves on to the service's next address
         }
 
         @Override
@@ -124,7 +130,8 @@ final class InboundCircuits {
                 log(stream, pump(stream).label());
             } finally {
                 served.remove(stream);
-                core.run(() -> stream.abort(Outcome.RESET)); // has an effect only after an unexpected exception
+                // the socket is still open here only after an unexpected exception
+                core.run(() -> stream.abort(Outcome.RESET));
                 close(socket(), endedNormally());
                 if (line != null) {
                     registry.end(line);
@@ -132,7 +139,10 @@ final class InboundCircuits {
             }
         }
 
-        /** Checks the rules and connects. Returns the reason if the stream must be refused. */
+        /**
+         * Checks that the rules admit the stream, and connects to its service. Returns the reason if the stream must
+         * be refused, otherwise null.
+         */
         private @Nullable Refusal open(ExitStream stream) {
             Optional<Exposure> exposure = exposure(access);
             if (exposure.isEmpty()) {

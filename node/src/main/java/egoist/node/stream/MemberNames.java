@@ -46,7 +46,10 @@ final class MemberNames {
         this.pins = pins;
     }
 
-    /** Returns the member that a word refers to, which may be this node, and pins the word to it. */
+    /**
+     * Returns the member that a name or id prefix refers to, which may be this node, and remembers (pins) that choice
+     * for later uses.
+     */
     synchronized GlobalId find(String word) throws StreamFailure {
         GlobalId found = resolve(word);
         pin(word, found);
@@ -60,7 +63,8 @@ final class MemberNames {
         }
         try {
             GlobalId found = resolve(word);
-            // A name like db01 must not become an id prefix when its member leaves, even if that member never used it.
+            // Remember which member the word refers to, even when checking another member. Otherwise a name like db01
+            // would be read as an id prefix once its owner has left.
             if (found.equals(id) || NameMatching.looksLikeId(word)) {
                 pin(word, found);
             }
@@ -70,7 +74,7 @@ final class MemberNames {
         }
     }
 
-    /** Returns whether a member belongs to an audience. */
+    /** Returns whether a member is among those that a rule applies to. */
     boolean admits(Audience audience, GlobalId id) {
         return audience.admits(word -> isCalled(id, word));
     }
@@ -82,7 +86,10 @@ final class MemberNames {
                 .findFirst();
     }
 
-    /** Returns the reason why a word currently refers to no member, or empty if it refers to one. Pins nothing. */
+    /**
+     * Returns the reason why a name or id prefix currently refers to no member, or empty if it refers to one. Does not
+     * remember the result for later uses.
+     */
     synchronized Optional<String> problem(String word) {
         try {
             resolve(word);
@@ -108,14 +115,16 @@ final class MemberNames {
         return !name.isEmpty() && isCalled(id, name) ? name : id.toString();
     }
 
-    /** Unpins a word. Returns false if it was not pinned. */
+    /**
+     * Forgets which member a name or id prefix referred to at its first use. Returns false if nothing was remembered.
+     */
     synchronized boolean forget(String word) throws IOException {
         return pins.forget(word);
     }
 
     private GlobalId resolve(String word) throws StreamFailure {
         List<Member> all = members.get();
-        // Relays may reach a member that does not answer this node, so failed members count.
+        // Include members that this node considers failed, because a relay may still reach them.
         List<Member> present = all.stream()
                 .filter(member -> member.state() == Member.State.ALIVE || member.state() == Member.State.FAILED)
                 .toList();
@@ -130,7 +139,8 @@ final class MemberNames {
         }
         if (!named.isEmpty()) {
             GlobalId found = only(preferred(named, word), word);
-            // A name this long does not equal another member's id prefix by chance, so treat a match as ambiguous.
+            // A name this long does not equal another member's id prefix by chance, so reject the name as ambiguous if
+            // it does.
             if (word.length() >= NameMatching.SAFE_DIGITS) {
                 for (Member other : withPrefix(all, word)) {
                     if (!id(other).equals(found)) {
@@ -150,14 +160,18 @@ final class MemberNames {
                         .orElse(""));
     }
 
-    /** Returns the pinned member if the word is still its name or id prefix, and throws otherwise. */
+    /**
+     * Returns the member that a name or id prefix referred to at its first use. Throws if the text no longer matches
+     * that member.
+     */
     private static GlobalId checkPin(String word, GlobalId pinned, List<Member> named, List<Member> byPrefix)
             throws StreamFailure {
         if (contains(named, pinned)) {
             return pinned;
         }
         if (contains(byPrefix, pinned)) {
-            // The short word may have been meant as the name of a member that had not joined yet.
+            // A short text that was first taken as an id prefix may have been meant as the name of a member that had
+            // not joined yet.
             if (!named.isEmpty() && word.length() < NameMatching.SAFE_DIGITS) {
                 throw nameOrPrefix(word, id(named.get(0)), pinned);
             }
@@ -181,7 +195,8 @@ final class MemberNames {
                 return;
             }
             if (isCertified(id)) {
-                // The authority decides names. A pin only keeps the word from matching other ids.
+                // With a certificate authority, the certificates decide which member has a name. The name is
+                // remembered only so that it is never read as a prefix of another member's id.
                 if (NameMatching.looksLikeId(word) && !id.equals(pins.get(word))) {
                     pins.remember(word, id);
                 }
@@ -189,13 +204,13 @@ final class MemberNames {
                 pinSpellings(word, id);
             }
         } catch (IOException e) {
-            // The pin could not be saved, but stays in memory until the node stops.
+            // The name's member could not be saved to disk, but is remembered in memory until the node stops.
         }
     }
 
     /**
-     * Pins a word. Other live members whose names differ from it only in case or encoding get their own exact
-     * spellings pinned.
+     * Remembers which member a name or id prefix refers to. If other live members have names that differ only in case
+     * or encoding, each of those exact spellings is remembered for its own member.
      */
     private void pinSpellings(String word, GlobalId id) throws IOException {
         List<Member> named = named(members.get(), word);

@@ -12,8 +12,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members that names and id prefixes meant at their first use. Without an authority, members choose their own names, so
- * only this record stops one from taking another's. Each line of the file has an id and a name or prefix.
+ * Remembers (<em>pins</em>) the member that each name or id prefix referred to at its first use. Without a certificate
+ * authority, members choose their own names, so only this record stops one member from taking another's name. Each
+ * line of the file has an id and a name or prefix.
  */
 final class NameMemory {
     private static final int ID_DIGITS = 32;
@@ -49,7 +50,10 @@ final class NameMemory {
         }
     }
 
-    /** Returns the member that a name is pinned to, preferring the exact spelling; null if there is none. */
+    /**
+     * Returns the member that a name referred to at its first use, preferring the exact spelling; null if there is
+     * none.
+     */
     synchronized @Nullable GlobalId get(String name) throws IOException {
         GlobalId exact = names().get(name);
         if (exact != null) {
@@ -63,18 +67,18 @@ final class NameMemory {
                 .orElse(null);
     }
 
-    /** Returns whether exactly this spelling is pinned. */
+    /** Returns whether a member is remembered for exactly this spelling of a name. */
     synchronized boolean hasSpelling(String name) throws IOException {
         return names().containsKey(name);
     }
 
-    /** Pins a name to a member. */
+    /** Remembers that a name refers to a member. */
     synchronized void remember(String name, GlobalId id) throws IOException {
         names().put(name, id);
         save();
     }
 
-    /** Unpins all spellings of a name. Returns false if none was pinned. */
+    /** Forgets the members of all spellings of a name. Returns false if none was remembered. */
     synchronized boolean forget(String name) throws IOException {
         boolean known = names().keySet().removeIf(other -> NameMatching.same(other, name));
         if (known) {

@@ -17,9 +17,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLSocket;
 
-/** Gives the stream core access to the running node. Whatever can block runs outside the core's lock. */
+/**
+ * Gives the stream protocol's state machines access to the running node. Anything that can block runs outside their
+ * lock.
+ */
 final class NodeOverlay implements Overlay {
-    /** Time for which the list of relays is reused. Computing it reads the record of every member. */
+    /** How long the list of relays is cached. Computing the list reads the record of every member. */
     private static final long RELAYS_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final long BYTES_PER_KBIT = 125;
@@ -127,7 +130,7 @@ final class NodeOverlay implements Overlay {
         });
     }
 
-    /** Creates a circuit, and reads from it until it ends. */
+    /** Opens an encrypted connection (circuit) to the exit node on a route, and reads from it until it ends. */
     private void connect(GlobalId exit, Way route, Dial callback) {
         GlobalId relay = route.relay();
         Leg leg = null;
@@ -179,7 +182,7 @@ final class NodeOverlay implements Overlay {
         }));
     }
 
-    /** Creates no more circuits. */
+    /** Stops opening new connections for streams. */
     void close() {
         closed = true;
     }

@@ -25,7 +25,9 @@ final class OutboundStreams {
     private final EntryStreams entries;
     private final SecureRandom numbers = new SecureRandom();
 
-    /** Reports the result of its request to a client that waits for it before it sends data, as SOCKS clients do. */
+    /**
+     * Tells a client whether its stream reached the service. SOCKS clients wait for this answer before they send data.
+     */
     interface Answer {
         void reached() throws IOException;
 
@@ -77,7 +79,10 @@ final class OutboundStreams {
             super.opened();
         }
 
-        /** Before the stream is open, only the input is shut down, so that the failure is recorded and answered first. */
+        /**
+         * Resets the client's connection. If the stream is not open yet, only shuts down the input, so that the
+         * failure can be recorded and reported to the client first.
+         */
         @Override
         public void abort() {
             if (wasOpened()) {
@@ -88,7 +93,7 @@ final class OutboundStreams {
                 try {
                     socket().shutdownInput();
                 } catch (IOException e) {
-                    // The client is gone, and its pump has noticed that.
+                    // The client has disconnected, which the thread that reads from it has already noticed.
                 }
             });
         }
@@ -107,10 +112,10 @@ final class OutboundStreams {
     }
 
     /**
-     * Carries one connection, and returns when its stream is over.
+     * Carries one client connection to a service, and returns when its stream has ended.
      *
      * @param directOnly whether relays are forbidden
-     * @param answer null for a client that sends its data at once
+     * @param answer receives the result of opening the stream; null for a client that sends its data without waiting
      */
     void carry(Socket socket, Target to, boolean directOnly, @Nullable Answer answer) {
         String from = socket.getInetAddress().getHostAddress() + ":" + socket.getPort();
@@ -138,7 +143,8 @@ final class OutboundStreams {
     private static void answerFailure(Socket socket, @Nullable Answer answer, StreamFailure why) {
         if (answer != null) {
             try {
-                socket.setSoLinger(false, 0); // a reset could overtake the answer
+                // close normally, because a reset could discard the error reply before the client reads it
+                socket.setSoLinger(false, 0);
                 answer.failed(why);
             } catch (IOException e) {
                 // The client has disconnected.
@@ -146,12 +152,12 @@ final class OutboundStreams {
         }
     }
 
-    /** Resets a client's connection. Has no effect if it is closed. */
+    /** Resets a client's connection. Has no effect if the connection is already closed. */
     static void abort(Socket socket) {
         SocketApplication.close(socket, false);
     }
 
-    /** Returns whether the client's connection ended normally. */
+    /** Carries a client's stream until it ends, and returns whether the client's connection ended normally. */
     private boolean carry(Client client, String from, Target to, EntryStream.Request request)
             throws StreamFailure, InterruptedException {
         GlobalId exit = request.exit();

@@ -17,7 +17,7 @@ final class Proxy {
         this.registry = registry;
     }
 
-    /** Returns when the stream is over. */
+    /** Serves one SOCKS client, and returns when its stream has ended. */
     void serve(Socket socket) {
         try (socket) {
             socket.setSoTimeout(GREETING_MILLIS);

@@ -8,8 +8,9 @@ import java.util.HexFormat;
 /**
  * Encodes a header of HAProxy's PROXY protocol, version 2.
  *
- * <p>The addresses are derived from the ids: {@code fd65:676f:6973::/48} followed by the first 20 digits. The exit does not see
- * the real address of a relayed member, and members choose the addresses that they advertise, so a service could trust neither.
+ * <p>The addresses in the header are derived from node ids: {@code fd65:676f:6973::/48} followed by the first 20
+ * digits of the id. A service could not trust real addresses: this node does not see the address of a member that
+ * connects through a relay, and members choose the addresses that they advertise.
  */
 final class ProxyHeader {
     private static final byte[] SIGNATURE = HexFormat.of().parseHex("0d0a0d0a000d0a515549540a");
@@ -20,13 +21,17 @@ final class ProxyHeader {
     private static final int MAX_PORT = 65_535;
     private static final int FIELD_HEADER_BYTES = 3;
 
-    // Field types from the range that the specification reserves for applications.
+    // The types of the header's extra fields, from the range that the PROXY protocol reserves for applications.
     private static final byte NAME = (byte) 0xE0;
     private static final byte ID = (byte) 0xE1;
 
     private ProxyHeader() {}
 
-    /** @param number the stream's number, which takes the place of the source port */
+    /**
+     * Returns the PROXY header for one stream.
+     *
+     * @param number the stream's number, which takes the place of the source port
+     */
     static byte[] of(GlobalId entry, String name, long number, GlobalId exit, int service) {
         byte[] nameBytes = name.getBytes(StandardCharsets.UTF_8);
         byte[] idBytes = entry.toString().getBytes(StandardCharsets.US_ASCII);

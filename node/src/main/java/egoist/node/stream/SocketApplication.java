@@ -20,17 +20,23 @@ import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects a {@link StreamEnd} to the socket of a local client or service. The stream's own thread reads the socket in {@link
- * #pump}, and the readers of circuits write to it.
+ * Connects a {@link StreamEnd} to the socket of a local client or service. The stream's own thread reads the socket in
+ * {@link #pump}, and the threads that read from the other node write to the socket.
  */
 abstract class SocketApplication implements Application {
-    /** With these values a vanished application is noticed after 15 minutes, about when TCP would give up on unsent data. */
+    /**
+     * The TCP keep-alive interval; the next constant is the number of probes. Together they detect a vanished
+     * application after 15 minutes, about when TCP would give up on unsent data.
+     */
     private static final int KEEP_ALIVE_SECONDS = 60;
 
     private static final int KEEP_ALIVE_PROBES = 14;
-    /** Silence after which a stream gives up its large buffers. A keep-alive has shrunk the circuit's buffers by then. */
+    /**
+     * The idle time after which a stream releases its large buffers. By then a keep-alive has also shrunk the buffers
+     * of the connection to the other node.
+     */
     private static final int BULK_IDLE_MILLIS = 6000;
-    /** A read of fewer bytes ends a bulk transfer. */
+    /** A read of fewer bytes than this marks the end of a bulk transfer. */
     private static final int BULK_END_BYTES = 256;
 
     private static final long WRITE_RESULT_MILLIS = 1000;
@@ -49,7 +55,7 @@ abstract class SocketApplication implements Application {
     @GuardedBy("writing")
     private boolean greeted;
 
-    // Used by the pump only.
+    // The following fields are used only by the thread that reads the application's socket.
     private boolean bulk;
     private byte @Nullable [] buffer;
 
@@ -62,7 +68,10 @@ abstract class SocketApplication implements Application {
     /** Called once when the service is connected, before any data are written to the socket. */
     abstract void greet() throws IOException;
 
-    /** Sets the options of an application's socket. With a linger time of 0, even the death of this process resets it. */
+    /**
+     * Sets the options of an application's socket. The linger time is 0, so that the connection is reset even if this
+     * process is killed.
+     */
     static void configure(Socket socket) throws IOException {
         socket.setSoLinger(true, 0);
         socket.setTcpNoDelay(true);
@@ -78,12 +87,12 @@ abstract class SocketApplication implements Application {
         }
     }
 
-    /** Closes a socket, with a reset unless it has ended normally. Has no effect on a closed one. */
+    /** Closes a socket, with a reset unless its stream has ended normally. Has no effect on a closed socket. */
     static void close(Socket socket, boolean normally) {
         try (socket) {
             socket.setSoLinger(!normally, 0);
         } catch (IOException e) {
-            // It is closed already.
+            // The socket is already closed.
         }
     }
 
@@ -96,7 +105,7 @@ abstract class SocketApplication implements Application {
         socket = next;
     }
 
-    // From the application.
+    // The methods below handle data from the application.
 
     /** Sends the application's data until they end, and then waits for the end of the stream. */
     Outcome pump(StreamEnd stream) {
@@ -175,8 +184,9 @@ abstract class SocketApplication implements Application {
     }
 
     /**
-     * Throws if the end of input is really a reset. The system reports a reset once: if a write gets the error, reads see a normal
-     * end. A write in progress is therefore awaited, unless it is blocked, which shows that there was no reset.
+     * Throws if the end of the application's input was really caused by a reset. The kernel reports a reset only once:
+     * if a write gets the error, reads see a normal end. This method therefore waits for the result of a write in
+     * progress. A write that stays blocked shows that there was no reset.
      */
     void checkEndIsGenuine() throws IOException, InterruptedException {
         if (writing.tryLock(WRITE_RESULT_MILLIS, TimeUnit.MILLISECONDS)) {
@@ -216,7 +226,7 @@ abstract class SocketApplication implements Application {
         return outcome != null;
     }
 
-    // To the application.
+    // The methods below handle data for the application.
 
     /** Writes data, which blocks while the application does not read. Returns false if the application is gone. */
     boolean deliver(byte[] bytes, int offset, int length) {
@@ -227,7 +237,7 @@ abstract class SocketApplication implements Application {
         return write(() -> socket.shutdownOutput());
     }
 
-    /** Writes the greeting unless a delivery has done so or is doing so. */
+    /** Calls {@link #greet}, unless a write of data to the application has already done so or is doing so. */
     void deliverGreeting() {
         if (writing.tryLock()) {
             try {
@@ -252,7 +262,7 @@ abstract class SocketApplication implements Application {
             action.run();
             return true;
         } catch (IOException e) {
-            // EPIPE means that the application had ended its output normally before it went away.
+            // A broken pipe (EPIPE) means that the application had ended its output normally before it disconnected.
             resetSeenByWriter = !String.valueOf(e.getMessage()).startsWith("Broken pipe");
             return false;
         } finally {
@@ -260,7 +270,7 @@ abstract class SocketApplication implements Application {
         }
     }
 
-    // Called by the core.
+    // The methods below are called by the stream protocol, under its lock.
 
     @Override
     public void opened() {

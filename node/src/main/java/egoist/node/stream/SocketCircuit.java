@@ -16,8 +16,8 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects a {@link CircuitEnd} to its TLS socket. One thread reads for the life of the circuit and never writes to the network.
- * Any one thread at a time is the writer.
+ * Connects a {@link CircuitEnd} to its TLS socket. One thread reads for the life of the circuit and never writes to
+ * the network. Different threads may write, but only one at a time.
  */
 final class SocketCircuit implements CircuitEnd.Io {
     /** Size of the buffers of a circuit that carries no bulk data. */
@@ -28,9 +28,9 @@ final class SocketCircuit implements CircuitEnd.Io {
     private final Leg leg;
     private final SSLSocket tls;
     private final Semaphore inputReady = new Semaphore(0);
-    /** Set under the core's lock before any writer runs. */
+    /** The protocol state of this circuit. It is set under the {@link CoreLock} before any thread writes. */
     private @Nullable CircuitEnd end;
-    /** Used by the writer only. */
+    /** The buffer for outgoing frames, used only by the thread that is currently writing. */
     private byte[] frame = new byte[SMALL_BUFFER];
 
     SocketCircuit(CoreLock core, WriterPool writers, Leg leg, SSLSocket tls) {
@@ -44,14 +44,14 @@ final class SocketCircuit implements CircuitEnd.Io {
     /**
      * Reads frames until the circuit closes.
      *
-     * @param register adds this circuit to the core
+     * @param register adds this circuit to the stream protocol's state, and returns its end
      */
     void run(Supplier<CircuitEnd> register) {
         core.run(() -> end = register.get());
         try {
             read();
         } catch (IOException e) {
-            // The stream is resumed or reset, as after any other end of its circuit.
+            // The connection failed. Closing the circuit below resumes or resets its stream, as after a normal close.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -106,9 +106,10 @@ final class SocketCircuit implements CircuitEnd.Io {
     }
 
     /**
-     * Writes until the core has nothing more to send.
+     * Writes frames until none are pending.
      *
-     * @param own the calling thread's stream, or null; the thread does not write for other streams, which might stall it
+     * @param own the calling thread's stream, or null; the thread does not write the data of other streams, because
+     *     that might block its own stream
      */
     void write(@Nullable StreamEnd own) {
         Supplier<@Nullable Output> next = () -> {
@@ -161,6 +162,6 @@ final class SocketCircuit implements CircuitEnd.Io {
 
     @Override
     public void close() {
-        core.defer(leg::close); // not the TLS socket, which would try to send an alert
+        core.defer(leg::close); // close the plain socket, because the TLS socket would try to send an alert
     }
 }

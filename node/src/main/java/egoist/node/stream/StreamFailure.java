@@ -14,13 +14,13 @@ import java.util.Locale;
 public final class StreamFailure extends IOException {
     private final Reason reason;
 
-    /** A small set, so that failures can be counted. */
+    /** The reasons why a stream fails to start. The set is small, so that failures can be counted by reason. */
     public enum Reason {
-        /** No member has that name. */
+        /** No member has the requested name. */
         UNKNOWN_MEMBER,
-        /** Several members have that name. */
+        /** Several members have the requested name. */
         AMBIGUOUS_NAME,
-        /** Another member took over the name. */
+        /** The requested name now belongs to a different member than at its first use. */
         ANOTHER_MEMBER,
         /** The member exposes no service, or its version does not support streams. */
         CARRIES_NONE,
@@ -34,10 +34,10 @@ public final class StreamFailure extends IOException {
         BUSY,
         /** One of the two ends is leaving. */
         LEAVING,
-        /** The exit does not report the result. */
+        /** The node that exposes the service did not report whether the stream was opened. */
         UNKNOWN_OUTCOME;
 
-        /** {@code not-exposed}. */
+        /** Returns the reason's name for logs and metrics, such as {@code not-exposed}. */
         public String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
@@ -48,7 +48,7 @@ public final class StreamFailure extends IOException {
         this.reason = reason;
     }
 
-    /** Converts the refusal of an exit. */
+    /** Creates the failure that corresponds to a refusal by the node that was asked for the service. */
     static StreamFailure of(Refusal refusal, String member, int service, String self) {
         return switch (refusal.reason()) {
             case NOT_EXPOSED ->

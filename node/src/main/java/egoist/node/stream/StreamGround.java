@@ -13,15 +13,15 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * What streams need from their node.
+ * The services that streams need from their node.
  *
- * @param settings settings of the node
- * @param legs connections for circuits
- * @param threads starts their threads
- * @param members present members, at most about a second old
- * @param distances known round trips
+ * @param settings the node's settings
+ * @param legs opens and accepts the TCP connections that carry streams
+ * @param threads starts the threads of streams
+ * @param members supplies the current members, at most about a second old
+ * @param distances the known round-trip times
  * @param reporter receives events
- * @param opened receives the time in which each stream from here reached its service, in microseconds
+ * @param opened receives the time that each stream from this node took to reach its service, in microseconds
  * @hidden
  */
 @Internal
@@ -45,7 +45,7 @@ public record StreamGround(
         reporter.happened(new NodeEvent(NodeEvent.Kind.WARNING, peer, reason, text));
     }
 
-    /** The name of a member; empty if it is unknown. */
+    /** Returns the name of a member, or an empty string if it is unknown. */
     String name(GlobalId id) {
         String digits = id.toString();
         return members.get().stream()
@@ -55,7 +55,7 @@ public record StreamGround(
                 .orElse("");
     }
 
-    /** The name of a member, otherwise the first digits of its id. */
+    /** Returns the name of a member or, if it has none, the first digits of its id. */
     String label(GlobalId id) {
         String name = name(id);
         return name.isEmpty() ? id.brief() : name;

@@ -21,8 +21,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of streams: the present rules, a line for each open stream, the latest failures, and totals. Any thread may read
- * it.
+ * Tracks a node's streams: the current rules, an entry for each open stream, the latest failures, and totals. Any
+ * thread may read it.
  */
 final class StreamRegistry {
     private static final int MAX_FAILURES = 200;
@@ -41,7 +41,11 @@ final class StreamRegistry {
     private volatile StreamRules rules = StreamRules.NONE;
     private volatile boolean leaving;
 
-    /** @param capacity the number of streams that fit into the heap */
+    /**
+     * Creates an empty registry.
+     *
+     * @param capacity the number of streams that fit into the heap
+     */
     StreamRegistry(StreamGround ground, int capacity) {
         this.ground = ground;
         this.capacity = capacity;
@@ -58,7 +62,7 @@ final class StreamRegistry {
         }
     }
 
-    /** Bytes of finished streams, from and to the application at this node. */
+    /** The bytes that local applications sent and received in finished streams. */
     private record ByteCounts(LongAdder sent, LongAdder received) {}
 
     /** An open stream. */
@@ -91,7 +95,7 @@ final class StreamRegistry {
             return role;
         }
 
-        /** The node at the other end. */
+        /** Returns the id of the node at the other end of the stream. */
         GlobalId peer() {
             return peer;
         }
@@ -100,7 +104,7 @@ final class StreamRegistry {
             return service;
         }
 
-        /** The address of the application at this node, or empty. */
+        /** Returns the address of the local application, or an empty string. */
         String from() {
             return from;
         }
@@ -146,7 +150,7 @@ final class StreamRegistry {
         leaving = true;
     }
 
-    /** Adds a line for a new stream. Returns null if the limit is reached. */
+    /** Registers a new stream. Returns null if the limit on streams is reached. */
     @Nullable
     Line begin(Role role, GlobalId peer, int service, String from) {
         Line line = new Line(number(), role, peer, service, from);
@@ -171,13 +175,13 @@ final class StreamRegistry {
         return moved.computeIfAbsent(role, one -> new ByteCounts(new LongAdder(), new LongAdder()));
     }
 
-    /** Records a stream from this node that started. */
+    /** Counts a stream from this node that reached its service. */
     void opened(Way route) {
         opened.computeIfAbsent(route.isDirect() ? "direct" : "relayed", one -> new LongAdder())
                 .increment();
     }
 
-    /** The next number of a stream. */
+    /** Returns the serial number for a new stream. */
     long number() {
         return numbers.incrementAndGet();
     }
@@ -210,14 +214,14 @@ final class StreamRegistry {
         failed.computeIfAbsent(reason, one -> new LongAdder()).increment();
     }
 
-    /** Open streams, the oldest first. */
+    /** Returns the open streams, oldest first. */
     List<Line> open() {
         List<Line> all = new ArrayList<>(open);
         all.sort(Comparator.comparingLong(Line::number));
         return all;
     }
 
-    /** The latest failures, the newest last. */
+    /** Returns the latest failures, oldest first. */
     List<Carried.Failure> failures() {
         synchronized (failures) {
             return List.copyOf(failures);
@@ -240,7 +244,7 @@ final class StreamRegistry {
         return sums;
     }
 
-    /** Bytes towards services in streams that are over, by role. */
+    /** Returns the bytes sent towards services in finished streams, by this node's role. */
     Map<String, Long> sentBytes() {
         return Map.of(
                 Role.ENTRY.label(),
@@ -249,7 +253,7 @@ final class StreamRegistry {
                 moved(Role.EXIT).received.sum());
     }
 
-    /** Bytes from services in streams that are over, by role. */
+    /** Returns the bytes received from services in finished streams, by this node's role. */
     Map<String, Long> receivedBytes() {
         return Map.of(
                 Role.ENTRY.label(),

@@ -27,7 +27,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The streams of one node. Without rules, it opens no port, starts no thread and accepts no stream connection.
+ * Carries the application streams of one node. Without stream rules, it opens no port, starts no thread and accepts no
+ * stream connection.
  *
  * @hidden
  */
@@ -60,7 +61,11 @@ public final class Streams implements AutoCloseable {
         this(ground, member -> false);
     }
 
-    /** @param excluded whether the operator excludes a member as a relay; must not block */
+    /**
+     * Creates the streams component of a node.
+     *
+     * @param excluded tests whether the operator excludes a member as a relay; must not block
+     */
     public Streams(StreamGround ground, Predicate<GlobalId> excluded) {
         this.ground = ground;
         this.writers = new WriterPool(ground.selfName());
@@ -105,9 +110,9 @@ public final class Streams implements AutoCloseable {
     }
 
     /**
-     * Applies these rules. Streams that they still allow continue.
+     * Applies new stream rules. Open streams that the new rules still allow continue.
      *
-     * @return problems with the rules, for people
+     * @return a human-readable message for each problem with the rules
      */
     public synchronized List<String> follow(StreamRules rules) {
         if (rules.equals(registry.rules())) {
@@ -149,7 +154,10 @@ public final class Streams implements AutoCloseable {
         return forwards.follow(listeners);
     }
 
-    /** Publishes this node's roles. A leaving relay withdraws its offer, which makes entries move their streams. */
+    /**
+     * Advertises whether this node exposes services and relays. A node that is leaving stops advertising itself as a
+     * relay, which makes other nodes move their streams to other routes.
+     */
     private void advertise() {
         StreamRules rules = registry.rules();
         boolean relays = !rules.relay().equals(Audience.NOBODY);
@@ -184,12 +192,12 @@ public final class Streams implements AutoCloseable {
         return registry.rules();
     }
 
-    /** Returns why a name or id prefix means no member at present; empty if it means one. */
+    /** Returns the reason why a name or id prefix currently refers to no member, or empty if it refers to one. */
     public Optional<String> whyNoMember(String word) {
         return names.problem(word);
     }
 
-    /** Whether that member can be an exit. */
+    /** Returns whether that member advertises that it exposes services. */
     public boolean isCarriedBy(GlobalId member) {
         return (ground.legs().carriedBy(member) & Legs.EXITS) != 0;
     }
@@ -207,28 +215,34 @@ public final class Streams implements AutoCloseable {
     }
 
     /**
-     * Resets a name, so that it may belong to another member at its next use.
+     * Forgets which member a name referred to at its first use, so that the name may refer to another member from now
+     * on.
      *
-     * @return whether it belonged to a member
+     * @return whether a member was remembered for the name
      * @throws IOException if the change cannot be stored
      */
     public boolean forgetName(String name) throws IOException {
         return names.forget(name);
     }
 
-    /** Number of circuits that start at this node. */
+    /**
+     * Returns the number of encrypted connections (circuits) that this node has opened for streams and still holds.
+     */
     public int circuits() {
         return core.call(entries::circuits);
     }
 
-    /** The latest failures as text, the newest last. */
+    /** Returns the latest failures as text, oldest first. */
     public List<String> failures() {
         return registry.failures().stream()
                 .map(one -> one.reason() + ": " + one.text())
                 .toList();
     }
 
-    /** Starts no more streams, and asks entries to move theirs off this relay. Open streams continue until {@link #close}. */
+    /**
+     * Stops starting new streams, and asks other nodes to move the streams that this node relays to other routes. Open
+     * streams continue until {@link #close}.
+     */
     public synchronized void leave() {
         registry.leave();
         advertise();

@@ -8,15 +8,15 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Threads that write for callers that must not block, such as readers and timers. A stalled circuit holds at most one of them, so
- * the pool needs no bound of its own.
+ * Threads that write to the network for callers that must not block, such as readers and timers. A stalled connection
+ * occupies at most one of these threads, so the pool needs no size limit of its own.
  */
 final class WriterPool {
     private static final long IDLE_SECONDS = 7;
     private static final int STACK_BYTES = 256 * 1024;
 
     private final ThreadPoolExecutor executor;
-    /** Tasks for which the system had no thread. */
+    /** The tasks that are postponed because the system could not create a thread for them. */
     private final Queue<Runnable> postponed = new ConcurrentLinkedQueue<>();
 
     WriterPool(String nodeName) {

@@ -357,8 +357,8 @@ class NodeCommandTest {
     private static final String B = "0b".repeat(16);
     private static final String C = "0c".repeat(16);
     /**
-     * Decodes a path probe that has an origin, no nonce, and a route of two nodes, the second of which is the next
-     * hop.
+     * The hexadecimal frame of a path probe that has an origin, no nonce, and a route of two nodes, the second of
+     * which is the next hop.
      */
     private static final String PATH_PROBE = "0000003b" + "aa0138" + "0a10" + A + "1a10" + B + "1a10" + C + "2001";
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the system's TCP does with the socket of an application. */
+/** Tests how an application sees the closing of its connection to the node, on real TCP sockets. */
 @Timeout(600)
 class SocketApplicationTest {
     @AutoClose
@@ -33,7 +33,10 @@ class SocketApplicationTest {
         SocketApplication.configure(atNode);
     }
 
-    /** The kernel closes the sockets of a killed process in the same way. */
+    /**
+     * Closing the node's socket without further steps must reset the application's connection, because the kernel
+     * closes the sockets of a killed process in the same way.
+     */
     @Test
     void anUnpreparedCloseIsAReset() throws IOException {
         assertTrue(atNode.getKeepAlive());

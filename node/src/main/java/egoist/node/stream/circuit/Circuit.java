@@ -30,7 +30,10 @@ public final class Circuit implements AutoCloseable {
     private static final int OPEN_BYTES = 10;
 
     private final Leg leg;
-    /** This reference keeps the leg open. A leg without references closes when it is garbage-collected. */
+    /**
+     * The TLS socket. This reference keeps the underlying connection open, which would otherwise be closed when it is
+     * garbage-collected.
+     */
     private final SSLSocket tls;
 
     private final GlobalId other;
@@ -53,24 +56,32 @@ public final class Circuit implements AutoCloseable {
 
     /** The owner of a circuit. Called by threads that carry data, so all methods except {@link #opened} must return quickly. */
     public interface Owner {
-        /** The entry starts a stream. The exit must {@link #accept} or {@link #refuse} it. */
+        /**
+         * Called when the other node starts a stream. The owner must {@link #accept} or {@link #refuse} the stream.
+         */
         void opened(Circuit circuit, int service, long number);
 
-        /** The circuit is free for the next stream. */
+        /** Called when the circuit is free for the next stream. */
         void free(Circuit circuit);
 
-        /** The other end answered a ping. */
+        /** Called when the other end has answered a ping. */
         default void measured(Circuit circuit, long roundTripNanos) {}
 
-        /** @param cut whether it carried a stream */
+        /**
+         * Called when the circuit has closed.
+         *
+         * @param cut whether the circuit was carrying a stream
+         */
         void closed(Circuit circuit, boolean cut);
     }
 
     /**
-     * @param leg the connection below the circuit
-     * @param tls the same connection after the handshake
-     * @param other the node at its other end
-     * @param way its route
+     * Creates one end of a circuit.
+     *
+     * @param leg the underlying TCP connection
+     * @param tls the same connection after the TLS handshake
+     * @param other the node at the other end of the circuit
+     * @param way the circuit's route
      */
     public Circuit(Leg leg, SSLSocket tls, GlobalId other, Way way, Owner owner) throws IOException {
         this.leg = leg;
@@ -98,7 +109,7 @@ public final class Circuit implements AutoCloseable {
                 take(frame);
             }
         } catch (IOException e) {
-            // The connection broke. Its user learns that below, as after a normal end.
+            // The connection broke. The code below informs the circuit's stream, as it does after a normal close.
         } finally {
             close();
             StreamUser left = user();
@@ -160,7 +171,8 @@ public final class Circuit implements AutoCloseable {
             free = isOver();
         }
         if (free) {
-            owner.free(this); // first, because the application may start its next stream at once
+            // report the circuit as free first, because the application may start its next stream at once
+            owner.free(this);
         }
         switch (frame.kind()) {
             case END -> now.ended();
@@ -186,7 +198,10 @@ public final class Circuit implements AutoCloseable {
         owner.opened(this, body.getShort() & 0xFFFF, body.getLong());
     }
 
-    /** The last frame of the former stream was written, but that may not be recorded yet. */
+    /**
+     * Returns whether the circuit carries a stream, after waiting for a write in progress. The previous stream's last
+     * frame may have been written without that being recorded yet.
+     */
     private boolean isBusyWhenWritten() {
         writing.lock();
         try {
@@ -203,7 +218,7 @@ public final class Circuit implements AutoCloseable {
         }
     }
 
-    // Frames of this end.
+    // The methods below send frames.
 
     private void send(Frame frame) throws IOException {
         boolean free = false;
@@ -240,7 +255,7 @@ public final class Circuit implements AutoCloseable {
         }
     }
 
-    /** Starts a stream. Its user receives the result. */
+    /** Starts a stream. The given {@link StreamUser} is told whether the other node accepts it. */
     public void open(StreamUser by, int service, long number) throws IOException {
         use(by);
         byte[] body = ByteBuffer.allocate(OPEN_BYTES)
@@ -256,7 +271,7 @@ public final class Circuit implements AutoCloseable {
         send(Frame.of(FrameKind.OK, new byte[0]));
     }
 
-    /** Refuses that stream. */
+    /** Refuses the stream that {@link Owner#opened} reported. */
     public void refuse(Refusal why) throws IOException {
         use(StreamUser.NOBODY);
         send(Frame.of(FrameKind.REFUSED, why.encode()));
@@ -267,14 +282,14 @@ public final class Circuit implements AutoCloseable {
         send(by, Frame.of(FrameKind.DATA, data));
     }
 
-    /** Sends a frame of that user's stream, unless this end has closed it. */
+    /** Sends a frame of the given {@link StreamUser}'s stream, unless this end has closed that stream. */
     void send(StreamUser by, Frame frame) throws IOException {
         if (!isSilenced(by)) {
             send(frame);
         }
     }
 
-    /** Sends data of that user's stream, unless this end has closed it. */
+    /** Sends data of the given {@link StreamUser}'s stream, unless this end has closed that stream. */
     void send(StreamUser by, DataFrames data) throws IOException {
         if (isSilenced(by)) {
             return;
@@ -303,7 +318,7 @@ public final class Circuit implements AutoCloseable {
         }
     }
 
-    /** Aborts that user's stream at this end. Without effect if it is over. */
+    /** Aborts the given {@link StreamUser}'s stream at this end. Has no effect if the stream has ended. */
     public void reset(StreamUser by) {
         synchronized (state) {
             if (user != by) {
@@ -325,7 +340,7 @@ public final class Circuit implements AutoCloseable {
         }
     }
 
-    /** Measures the round trip of a free circuit. */
+    /** Measures the round-trip time of a circuit that carries no stream. */
     public void ping() {
         try {
             send(Frame.of(
@@ -338,22 +353,22 @@ public final class Circuit implements AutoCloseable {
 
     // The state of the circuit.
 
-    /** The latest round trip, or -1. */
+    /** Returns the latest round-trip time in nanoseconds, or -1 if it is unknown. */
     public long roundTripNanos() {
         return roundTripNanos;
     }
 
-    /** Time since when it has carried no stream and was not {@link #keep kept}. */
+    /** Returns the time at which the circuit's last stream ended or {@link #keep} was last called. */
     public long freeNanos() {
         return freeNanos;
     }
 
-    /** A free circuit counts as if its last stream ended now. */
+    /** Restarts the idle time of a circuit without a stream, as if its last stream had just ended. */
     public void keep() {
         freeNanos = System.nanoTime();
     }
 
-    /** Time since when this end has sent nothing. */
+    /** Returns the time at which this end last sent a frame. */
     public long saidNanos() {
         return saidNanos;
     }
@@ -366,12 +381,15 @@ public final class Circuit implements AutoCloseable {
         return closed;
     }
 
-    /** Whether the other end is silent although this one is reading. */
+    /** Returns whether this end has been waiting too long for a frame from the other end. */
     public boolean isSilent(long nowNanos) {
         return reading && nowNanos - heardNanos > (isBusy() ? SILENT_NANOS : KEPT_SILENT_NANOS);
     }
 
-    /** Ignores time in which this process stood still when it judges the silence of the other end. */
+    /**
+     * Restarts the silence timer after this process was stalled, so that the stall is not mistaken for silence of the
+     * other end.
+     */
     public void excuse() {
         heardNanos = System.nanoTime();
     }
@@ -379,7 +397,7 @@ public final class Circuit implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        leg.close(); // not the TLS socket, which would wait for a writer
+        leg.close(); // close the plain socket, because closing the TLS socket would wait for a blocked writer
     }
 
     @Override

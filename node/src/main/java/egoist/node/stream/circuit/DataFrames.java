@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** Data of an application, read at once and sent in up to four frames. There is room for one until it is filled. */
+/**
+ * A buffer for application data that are read in one call and sent in up to four frames. The buffer holds one frame at
+ * first, and grows when a read fills it.
+ */
 final class DataFrames {
     private static final int MAX_FRAMES = 4;
 
@@ -15,7 +18,7 @@ final class DataFrames {
         return new byte[Frame.HEADER + frames * Frame.MAX_DATA];
     }
 
-    /** Reads what there is. Returns its length, or -1 at the end. */
+    /** Reads the available data. Returns the number of bytes read, or -1 at the end of the input. */
     int read(InputStream in) throws IOException {
         if (length == Frame.MAX_DATA && bytes.length == Frame.HEADER + length) {
             bytes = room(MAX_FRAMES);
@@ -24,7 +27,7 @@ final class DataFrames {
         return length;
     }
 
-    /** Gives memory back while the application is silent. */
+    /** Shrinks the buffer to one frame while the application is silent. */
     void rest() {
         length = 0;
         if (bytes.length > Frame.HEADER + Frame.MAX_DATA) {
@@ -36,7 +39,10 @@ final class DataFrames {
         return length > Frame.MAX_DATA;
     }
 
-    /** Writes each frame by itself. Its header takes the place of data that the frame before it has sent. */
+    /**
+     * Writes the data with one call per frame. To avoid copying, each frame's header overwrites the last bytes of the
+     * previous frame, which have already been sent.
+     */
     void write(OutputStream out) throws IOException {
         for (int at = 0; at < length; at += Frame.MAX_DATA) {
             int size = Math.min(Frame.MAX_DATA, length - at);

@@ -8,12 +8,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A frame and its buffer: {@code kind u8 | length u16 | data}. A whole frame fits in one TLS record. One thread at a time uses
- * it for many frames.
+ * A frame and its buffer: {@code kind u8 | length u16 | data}. A whole frame fits in one TLS record. The object is
+ * reused for many frames, by one thread at a time.
  */
 final class Frame {
     static final int HEADER = 3;
-    /** With the header, this fills a TLS record. */
+    /** The maximum number of data bytes in a frame. With the header, they fill one TLS record. */
     static final int MAX_DATA = 16_384 - HEADER;
 
     private final byte[] bytes;
@@ -24,7 +24,7 @@ final class Frame {
         this(MAX_DATA);
     }
 
-    /** A buffer for that number of bytes. */
+    /** Creates a frame with room for that many data bytes. */
     Frame(int room) {
         this.bytes = new byte[HEADER + room];
     }
@@ -37,12 +37,12 @@ final class Frame {
         return length;
     }
 
-    /** The data start at {@link #HEADER}. */
+    /** Returns the frame's buffer, in which the data start at offset {@link #HEADER}. */
     byte[] bytes() {
         return bytes;
     }
 
-    /** Completes a frame whose data are in {@link #bytes}. */
+    /** Writes the header of a frame whose data are already in {@link #bytes}. */
     Frame of(FrameKind which, int size) {
         kind = which;
         length = size;
@@ -56,7 +56,7 @@ final class Frame {
         bytes[at + 2] = (byte) size;
     }
 
-    /** A new frame with that data. */
+    /** Creates a frame with the given data. */
     static Frame of(FrameKind kind, byte[] data) {
         Frame frame = new Frame(data.length);
         System.arraycopy(data, 0, frame.bytes, HEADER, data.length);

@@ -5,28 +5,31 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Why an exit refuses a stream.
+ * The reason why the node that was asked for a service (the exit) refuses a stream.
  *
- * @param text details, may be empty
+ * @param text details; may be empty
  * @hidden
  */
 @Internal
 public record Refusal(Reason reason, String text) {
     private static final int MAX_TEXT = 200;
 
-    /** Frames contain its position in this list. */
+    /** The kinds of refusal. A frame encodes a reason as its position in this list. */
     public enum Reason {
-        /** It does not expose the service to this member. The member does not learn whether the service exists. */
+        /**
+         * The node does not expose the service to the requesting member. The member does not learn whether the service
+         * exists.
+         */
         NOT_EXPOSED,
         /** The service does not answer. */
         SERVICE_DOWN,
-        /** It has reached its limit of streams. */
+        /** The refusing node has reached its limit of streams. */
         BUSY,
-        /** The stream was started before, and its result is unknown. */
+        /** The same stream was already requested once, and the result of that request is unknown. */
         REPEATED,
-        /** It is leaving. */
+        /** The refusing node is leaving the overlay. */
         LEAVING,
-        /** A reason of a later version. */
+        /** A reason that only a later version of the protocol knows. */
         OTHER
     }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class Splice implements StreamUser {
     private static final int KEEP_ALIVE_MILLIS = 5000;
-    /** Time limit for a stream that one side has ended while the other is silent. */
+    /** The timeout for a half-closed stream: one side has ended its data, and the other side is silent. */
     private static final long HALF_CLOSED_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private static final String RESET = "reset";
@@ -45,7 +45,7 @@ public final class Splice implements StreamUser {
         socket.setTcpNoDelay(true);
     }
 
-    // Data from the other end.
+    // The methods below handle data from the other node.
 
     @Override
     public boolean data(byte[] bytes, int offset, int length) {
@@ -89,13 +89,13 @@ public final class Splice implements StreamUser {
         return farEnded && socket.isClosed();
     }
 
-    /** Resets the socket. Only the first reason counts. */
+    /** Resets the socket. If called several times, only the first reason is kept. */
     public void breakOff(String reason) {
         broken.compareAndSet(null, reason);
         try {
             socket.setSoLinger(true, 0);
         } catch (IOException e) {
-            // It is closed already.
+            // The socket is already closed.
         }
         close();
         synchronized (this) {
@@ -111,18 +111,21 @@ public final class Splice implements StreamUser {
         }
     }
 
-    // Data from this end.
+    // The methods below handle data from the local application.
 
-    /** Data read before the circuit was known, by the thread that copies. */
+    /**
+     * Adds bytes to the count of sent data. The copying thread read these bytes from the application before the stream
+     * had a circuit.
+     */
     public void alreadySent(int length) {
         sent.addAndGet(length);
     }
 
     /**
-     * Copies the data of the local application. Returns when the stream is over.
+     * Copies the local application's data to the circuit. Returns when the stream has ended.
      *
-     * @param as the user of the circuit
-     * @param ended whether the application has sent all its data
+     * @param as the {@link StreamUser} under which the stream was started on the circuit
+     * @param ended whether the application has already sent all its data
      */
     public void pump(Circuit circuit, StreamUser as, boolean ended) {
         try {
@@ -176,7 +179,10 @@ public final class Splice implements StreamUser {
         }
     }
 
-    /** Waits a limited time for the end of the other application's data. True if they ended or the stream broke. */
+    /**
+     * Waits a limited time for the end of the other application's data. Returns true if the data ended or the stream
+     * broke.
+     */
     private synchronized boolean awaitEnd() throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(KEEP_ALIVE_MILLIS);
         for (long left = KEEP_ALIVE_MILLIS; left > 0 && !isDecided(); left = millisUntil(end)) {
@@ -200,19 +206,19 @@ public final class Splice implements StreamUser {
     }
 
     /**
-     * Why the stream failed: {@code reset} by an application, {@code lost} with its circuit, or another reason; null if it did
-     * not fail.
+     * Returns why the stream failed: {@code reset} if an application aborted it, {@code lost} if its circuit broke, or
+     * another reason; null if it did not fail.
      */
     public @Nullable String broken() {
         return broken.get();
     }
 
-    /** Bytes sent by the local application. */
+    /** Returns the number of bytes sent by the local application. */
     public long sent() {
         return sent.get();
     }
 
-    /** Bytes sent to the local application. */
+    /** Returns the number of bytes delivered to the local application. */
     public long received() {
         return received.get();
     }

@@ -3,13 +3,13 @@ package egoist.node.stream.circuit;
 import egoist.protocol.annotation.Internal;
 
 /**
- * The user of a circuit's stream at this end. Called by the thread that reads the circuit.
+ * Receives the data and events of the stream on a circuit. Called by the thread that reads the circuit.
  *
  * @hidden
  */
 @Internal
 public interface StreamUser {
-    /** For a circuit without a stream. */
+    /** A receiver that discards everything, for a circuit without a stream. */
     StreamUser NOBODY = new StreamUser() {
         @Override
         public boolean data(byte[] bytes, int offset, int length) {
@@ -26,21 +26,24 @@ public interface StreamUser {
         public void lost() {}
     };
 
-    /** The exit reached the service. */
+    /** Called when the other node has connected to the service. */
     default void accepted() {}
 
-    /** The exit refused the stream. No data follow. */
+    /** Called when the other node has refused the stream. No data follow. */
     default void refused(Refusal why) {}
 
-    /** Data of the other end's application. Blocks until they are written. Returns false to receive no more. */
+    /**
+     * Receives data from the other end's application, and blocks until they are written. Returns false to receive no
+     * more.
+     */
     boolean data(byte[] bytes, int offset, int length);
 
-    /** The other application has sent all its data. */
+    /** Called when the other application has sent all its data. */
     void ended();
 
-    /** The other application disconnected. */
+    /** Called when the other application has disconnected. */
     void reset();
 
-    /** The circuit broke. */
+    /** Called when the circuit has broken. */
     void lost();
 }

@@ -2,10 +2,10 @@ package egoist.node.stream.internal;
 
 /** The connection to the local client or service of a stream. No method may block. */
 public interface Application {
-    /** The service is connected. Precedes all deliveries. */
+    /** Called when the stream has reached its service, before any data are delivered. */
     void opened();
 
-    /** The result of {@link StreamEnd#wantsData} may have changed. */
+    /** Called when the result of {@link StreamEnd#wantsData} may have changed. */
     void wake();
 
     /** Closes the connection normally. Both directions have ended. */
@@ -14,9 +14,12 @@ public interface Application {
     /** Resets the connection. */
     void abort();
 
-    /** Whether the connection was closed from elsewhere, for example because its forward was removed. */
+    /**
+     * Returns whether something other than the stream closed the connection, for example the removal of its forwarding
+     * rule.
+     */
     boolean isClosed();
 
-    /** The stream is over. Called once, after {@link #close} or {@link #abort}. */
+    /** Called once when the stream has ended, after {@link #close} or {@link #abort}. */
     void finished(Outcome outcome);
 }

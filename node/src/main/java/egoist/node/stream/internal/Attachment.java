@@ -1,21 +1,27 @@
 package egoist.node.stream.internal;
 
-/** The use of one circuit by one stream. A stream has several while it opens or changes its route. */
+/**
+ * The use of one circuit, an encrypted connection between two nodes, by one stream. A stream uses several circuits
+ * while it opens or changes its route.
+ */
 final class Attachment {
-    /** Value of a position while that direction does not use this circuit. */
+    /** The value of a stream position while the circuit carries no data of the stream in that direction. */
     static final long UNUSED = -1;
 
     final StreamEnd stream;
     final CircuitEnd circuit;
-    /** At the entry: whether the circuit has answered, as opposed to being a candidate. */
+    /**
+     * Whether the other node has answered on this circuit, so that the circuit is no longer only a candidate. Used
+     * only at the node that opened the stream.
+     */
     boolean chosen;
-    /** Position of the first byte received here. */
+    /** The offset in the stream of the first byte received on this circuit. */
     long inStart = UNUSED;
-    /** Position of the next byte received here. */
+    /** The offset in the stream of the next byte to be received on this circuit. */
     long inPosition = UNUSED;
-    /** Position of the first byte sent here. */
+    /** The offset in the stream of the first byte sent on this circuit. */
     long outStart = UNUSED;
-    /** Position of the next byte sent here. */
+    /** The offset in the stream of the next byte to be sent on this circuit. */
     long outPosition = UNUSED;
 
     Attachment(StreamEnd stream, CircuitEnd circuit) {

@@ -11,15 +11,22 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of a circuit, the encrypted connection between an entry and an exit. A circuit is idle, attached to one stream, or
- * closing: its stream has left, and it becomes idle again once both ends have sent their last frame.
+ * One end of a circuit, the encrypted connection between a client's node (entry) and a service's node (exit). A
+ * circuit is idle, attached to one stream, or closing. A closing circuit has been released by its stream, and becomes
+ * idle once both ends have sent that stream's last frame.
  */
 public final class CircuitEnd {
-    /** Interval of keep-alives while in use. Nodes of version 1 reset a stream after 15 s without one. */
+    /**
+     * The interval between keep-alives while the circuit carries a stream. Nodes with version 1 of the protocol reset
+     * a stream after 15 s without one.
+     */
     static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(5);
     /** Silence after which a circuit without a stream is closed. */
     private static final long IDLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
-    /** Only a peer that sends requests without reading the answers reaches this. */
+    /**
+     * The maximum number of queued control frames. Only a peer that sends requests without reading the answers can
+     * reach it.
+     */
     private static final int MAX_QUEUED = 64;
 
     private final Overlay overlay;
@@ -41,21 +48,33 @@ public final class CircuitEnd {
     private long sentNanos;
     private long usedNanos;
 
-    /** The connection below a circuit. No method may block. */
+    /** The network connection that carries a circuit. No method may block. */
     public interface Io {
-        /** Requests a writer, which must call {@link #nextOutput} until it returns null. There is one writer at a time. */
+        /**
+         * Requests a thread to write the pending frames. That thread must call {@link #nextOutput} until it returns
+         * null. Only one thread writes at a time.
+         */
         void outputReady();
 
-        /** A blocked frame may be passed to {@link #receive} again. */
+        /**
+         * Tells the reading thread that it may pass the frame that could not be accepted earlier to {@link #receive}
+         * again.
+         */
         void inputReady();
 
         /** Closes the connection, which ends blocked reads and writes. */
         void close();
     }
 
-    /** The pool of an entry, or the table of an exit. */
+    /**
+     * Manages circuits: the {@link CircuitPool} at the node that opened them, or {@link ExitStreams} at the node that
+     * accepted them.
+     */
     interface Owner {
-        /** The peer opens or resumes a stream. The owner attaches, releases or closes the circuit. */
+        /**
+         * Called when the other node opens or resumes a stream. The owner must attach the circuit to a stream, release
+         * it or close it.
+         */
         default void requested(CircuitEnd circuit, FrameType type, int service, long number) {
             circuit.close();
         }
@@ -121,7 +140,7 @@ public final class CircuitEnd {
             attachment.stream.keepAlive(attachment, body.length == 0);
         } else if (!inUse && body.length <= Long.BYTES) {
             if (body.length == 0) {
-                markUsed(); // a peer of version 1 is still delivering the last stream's data
+                markUsed(); // a peer with protocol version 1 is still delivering the previous stream's data
             }
             send(Output.of(FrameType.PONG, body));
         }
@@ -137,7 +156,7 @@ public final class CircuitEnd {
         return input;
     }
 
-    /** Lets the reader try its blocked frame again. */
+    /** Lets the reading thread retry the frame that the stream could not accept earlier. */
     void unblock() {
         if (blocked) {
             blocked = false;
@@ -167,7 +186,7 @@ public final class CircuitEnd {
         return next;
     }
 
-    /** Queues a control frame, which goes before the stream's unsent data. */
+    /** Queues a control frame, which is sent before the stream's unsent data. */
     void send(Output frame) {
         if (queued.size() >= MAX_QUEUED) {
             close();
@@ -219,7 +238,10 @@ public final class CircuitEnd {
         return attached;
     }
 
-    /** Detaches the stream, and sends that frame unless a last frame was sent already. */
+    /**
+     * Detaches the stream from this circuit. Sends {@code last} as the stream's final frame, unless a final frame was
+     * already sent.
+     */
     void release(Output last) {
         attachment = null;
         markUsed();
@@ -256,10 +278,13 @@ public final class CircuitEnd {
         }
     }
 
-    /** Sends keep-alives. Closes the circuit if a denied node takes part in it, or if it is silent without a stream. */
+    /**
+     * Sends keep-alives. Closes the circuit if its relay is on the deny list or, when the circuit carries no stream,
+     * if the other node is on the deny list or silent.
+     */
     void maintain(long now) {
         GlobalId relay = route.relay();
-        // A stream with a denied peer finishes by itself first, which informs the peer.
+        // If the other node is on the deny list, an attached stream ends itself first, which informs that node.
         boolean denied = (attachment == null && overlay.denies(peer)) || (relay != null && overlay.denies(relay));
         if (denied || (attachment == null && now - heardNanos > IDLE_TIMEOUT_NANOS)) {
             close();
@@ -268,7 +293,7 @@ public final class CircuitEnd {
         }
     }
 
-    /** Whether the circuit is attached to a stream other than that one. */
+    /** Returns whether the circuit is attached to a stream other than the given one. */
     public boolean carriesOtherThan(StreamEnd stream) {
         return attachment != null && attachment.stream != stream;
     }
@@ -309,7 +334,7 @@ public final class CircuitEnd {
         return sentNanos;
     }
 
-    /** Returns when the circuit was last useful, which decides how long it is kept. */
+    /** Returns when the circuit was last used, which determines how long it is kept open. */
     long usedNanos() {
         return usedNanos;
     }

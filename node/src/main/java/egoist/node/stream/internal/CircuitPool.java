@@ -13,18 +13,33 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The circuits that start at this node. They are created on demand and kept for later streams. */
+/**
+ * The encrypted connections (<em>circuits</em>) that this node opens for streams. They are created on demand and kept
+ * for later streams.
+ */
 final class CircuitPool implements CircuitEnd.Owner {
     private static final long KEEP_DIRECT_NANOS = TimeUnit.MINUTES.toNanos(5);
-    /** Shorter, because each circuit costs its relay two threads. */
+    /**
+     * How long an idle relayed circuit is kept. It is shorter than for a direct circuit, because each circuit costs
+     * its relay two threads.
+     */
     private static final long KEEP_RELAYED_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /** For circuits beyond {@link #MAX_IDLE}. A peer that still delivers data sends a keep-alive within this time. */
+    /**
+     * How long idle circuits beyond {@link #MAX_IDLE} are kept. A peer that is still delivering data sends a
+     * keep-alive within this time.
+     */
     private static final long KEEP_SURPLUS_NANOS = 2 * CircuitEnd.KEEP_ALIVE_NANOS;
-    /** Longer than the interval of route measurements, which are pings too. */
+    /**
+     * The interval between pings on an idle circuit. It is longer than the interval between route measurements, which
+     * also count as pings.
+     */
     private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(25);
 
     private static final int MAX_IDLE = 32;
-    /** Handshakes at a time on one route. By default a node admits 16 unidentified connections from one address. */
+    /**
+     * The maximum number of concurrent handshakes on one route. By default a node admits 16 unidentified connections
+     * from one address.
+     */
     private static final int MAX_DIALS = 12;
 
     private final Overlay overlay;
@@ -45,16 +60,16 @@ final class CircuitPool implements CircuitEnd.Owner {
 
     /** A request for a circuit. */
     interface Waiter {
-        /** Must attach the circuit. It may have broken already. */
+        /** Receives the requested circuit and must attach it to a stream. The circuit may already have broken. */
         void granted(CircuitEnd circuit);
 
         void failed(Way route, Overlay.DialFailure failure);
     }
 
-    /** The idle circuits and the requests of one route to one exit. */
+    /** The idle circuits and the pending requests for one route to one destination node. */
     private final class Lane implements Overlay.Dial {
         private final Key key;
-        /** The most recently used first. */
+        /** The idle circuits, most recently used first. */
         private final Deque<CircuitEnd> idle = new ArrayDeque<>();
 
         private final Deque<Waiter> waiters = new ArrayDeque<>();
@@ -120,9 +135,9 @@ final class CircuitPool implements CircuitEnd.Owner {
     }
 
     /**
-     * Grants an idle circuit at once, or else the next one that becomes available.
+     * Requests a circuit. The waiter gets an idle circuit at once, or else the next one that becomes available.
      *
-     * @param heardAfterNanos if not null, idle circuits that have been silent since then are not used
+     * @param heardAfterNanos if not null, idle circuits that have been silent since this time are not used
      */
     void request(GlobalId exit, Way route, Waiter waiter, @Nullable Long heardAfterNanos) {
         Lane lane = lane(exit, route);
@@ -139,7 +154,10 @@ final class CircuitPool implements CircuitEnd.Owner {
         lane(exit, route).waiters.remove(waiter);
     }
 
-    /** Measures a route. The circuit is kept, because a handshake costs as many bytes as 15 minutes of pings. */
+    /**
+     * Measures the round-trip time of a route with a ping. The circuit used for it is kept open, because a new
+     * handshake costs as many bytes as 15 minutes of pings.
+     */
     void measure(GlobalId exit, Way route) {
         Lane lane = lane(exit, route);
         CircuitEnd newest = lane.idle.peekFirst();
@@ -161,7 +179,7 @@ final class CircuitPool implements CircuitEnd.Owner {
         }
     }
 
-    /** Closes the idle circuits to an exit that is no longer in use. */
+    /** Closes the idle circuits to a node that streams no longer go to. */
     void closeIdle(GlobalId exit) {
         for (CircuitEnd circuit : List.copyOf(circuits)) {
             if (circuit.peer().equals(exit) && !circuit.isInUse()) {

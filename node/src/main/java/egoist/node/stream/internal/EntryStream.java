@@ -9,13 +9,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry's end of a stream. It searches for a circuit when the stream opens, when its route is lost or silent, and when it must
- * leave its route. Several circuits may be asked at once, and the first to answer carries the stream.
+ * The client's end of a stream. It searches for a circuit, an encrypted connection to the service's node, when the
+ * stream opens, when its route is lost or silent, and when it must leave its route. The stream may be requested on
+ * several circuits at once, and the first circuit to answer carries it.
  */
 public final class EntryStream extends StreamEnd {
-    /** As long as Linux tries to establish a TCP connection. */
+    /** The timeout for opening a stream, which equals the time that Linux tries to establish a TCP connection. */
     private static final long OPEN_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(127);
-    /** Time after which a move that is only for speed is abandoned. */
+    /** The timeout for moving a stream to a faster route while its current route still works. */
     private static final long OPTIONAL_MOVE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final EntryStreams table;
@@ -27,16 +28,18 @@ public final class EntryStream extends StreamEnd {
     private long generation;
     private @Nullable Way preferred;
     private long preferredNanos;
-    /** Until this time the exit is known to be connecting to the service, so that other circuits would not help. */
+    /**
+     * Until this time the other node is known to be connecting to the service, so trying other routes would not help.
+     */
     private long connectingUntilNanos;
 
     private @Nullable Refusal refusal;
     private String dialFailure = "no answer";
 
     /**
-     * What an application asks for.
+     * An application's request for a stream.
      *
-     * @param number identifies the stream at the exit; chosen at random
+     * @param number a random number that identifies the stream at the service's node
      * @param directOnly whether relays are forbidden
      */
     public record Request(GlobalId exit, int service, long number, boolean directOnly) {}
@@ -44,11 +47,11 @@ public final class EntryStream extends StreamEnd {
     private enum Purpose {
         NONE,
         OPEN,
-        /** The route is lost or silent. */
+        /** A new route is needed because the current one is lost or silent. */
         RECOVER,
-        /** The relay is leaving or excluded. */
+        /** A new route is needed because the current relay is leaving or was excluded. */
         LEAVE,
-        /** Another route may be faster. */
+        /** The current route works, but another may be faster. */
         PREFER
     }
 
@@ -63,7 +66,7 @@ public final class EntryStream extends StreamEnd {
 
     // The search for a circuit.
 
-    /** Starts, advances or stops the search, according to the state of the stream. */
+    /** Starts, advances or stops the search for a circuit, according to the state of the stream. */
     void updateSearch(long now) {
         Purpose needed = neededSearch(now);
         if (needed != purpose) {
@@ -117,16 +120,19 @@ public final class EntryStream extends StreamEnd {
         candidates().forEach(this::release);
     }
 
-    /** Returns the circuits that were asked and have not answered. */
+    /** Returns the circuits on which the stream was requested and no answer has arrived. */
     List<Attachment> candidates() {
         return attachments.stream().filter(one -> !one.chosen).toList();
     }
 
-    /** Asks the exit for the stream on that circuit. The first data follow the request at once, which saves a round trip. */
+    /**
+     * Asks the service's node to open or resume the stream on that circuit. The first data follow the request at once,
+     * which saves a round trip.
+     */
     void ask(CircuitEnd circuit) {
         Attachment candidate = attach(circuit);
         if (open && !circuit.isResumable()) {
-            circuit.close(); // the exit was restarted with an older version
+            circuit.close(); // the service's node was restarted with an older version that cannot resume streams
             finish(Outcome.LOST);
             return;
         }
@@ -152,14 +158,14 @@ public final class EntryStream extends StreamEnd {
         }
     }
 
-    /** Moves the stream to that route if it answers soon. */
+    /** Moves the stream to that route, provided that the other node answers on it soon. */
     void prefer(Way route, long now) {
         preferred = route;
         preferredNanos = now;
         updateSearch(now);
     }
 
-    // Answers of the exit.
+    // The methods below handle answers from the service's node.
 
     @Override
     boolean negotiate(Attachment from, FrameType type, ByteBuffer body) {
@@ -168,9 +174,9 @@ public final class EntryStream extends StreamEnd {
             return true;
         }
         switch (type) {
-            case OK -> {} // overtaken by the answer on another circuit
+            case OK -> {} // ignored, because the answer on another circuit arrived first
             case START -> {
-                body.getLong(); // the generation, which this end chose
+                body.getLong(); // skip the sequence number of the route change, which this end chose itself
                 started(from, body);
                 checkFormerRoutes();
             }
@@ -190,7 +196,8 @@ public final class EntryStream extends StreamEnd {
         } else if (type == FrameType.ACK && from.circuit.isResumable()) {
             acknowledge(body.getLong());
             if (!open) {
-                attachments.forEach(asked -> asked.chosen = true); // the exit has begun to send on one of them
+                // the service's node has begun to send on one of the other circuits
+                attachments.forEach(asked -> asked.chosen = true);
             }
             choose(from);
             from.receiveFrom(Attachment.UNUSED);
@@ -225,7 +232,10 @@ public final class EntryStream extends StreamEnd {
         markOpen();
     }
 
-    /** The exit has finished the stream or was restarted. Its last frames may still arrive on an older circuit. */
+    /**
+     * Handles the answer that the service's node does not know this stream, because it has finished the stream or was
+     * restarted. The stream's last frames may still arrive on an older circuit.
+     */
     private void unknownToExit() {
         if (!open) {
             finish(Outcome.UNREACHABLE);
@@ -234,7 +244,10 @@ public final class EntryStream extends StreamEnd {
         }
     }
 
-    /** A repeated request is no refusal while the original one may still be answered. */
+    /**
+     * Ends the stream if the service's node refused it. A refusal of a request as a duplicate is ignored while the
+     * original request may still be answered.
+     */
     private void finishIfRefused() {
         if (refusal != null && (refusal.reason() != Refusal.Reason.REPEATED || attachments.isEmpty())) {
             finish(Outcome.REFUSED);

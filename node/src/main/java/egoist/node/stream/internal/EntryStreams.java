@@ -24,7 +24,7 @@ public final class EntryStreams {
         this.rateLimits = new RateLimitWatch(overlay);
     }
 
-    /** Opens a stream. Its application learns the result later. */
+    /** Opens a stream. The client's {@link Application} is told the result later. */
     public EntryStream open(EntryStream.Request request, Application client) {
         EntryStream stream = new EntryStream(this, overlay, memory, request, client);
         streams.add(stream);
@@ -44,7 +44,7 @@ public final class EntryStreams {
         return pool;
     }
 
-    /** Runs the timers. Call it several times a second. */
+    /** Runs the timers of the streams and their connections. Must be called several times a second. */
     public void maintain() {
         long now = overlay.nanos();
         pool.maintain(now);
@@ -56,7 +56,7 @@ public final class EntryStreams {
         selector.maintain(pool, now);
     }
 
-    /** Returns the choice of route for each exit in use. */
+    /** Returns the route selection for each node that streams have recently gone to. */
     public Map<GlobalId, WayChoice> choices() {
         return selector.choices();
     }

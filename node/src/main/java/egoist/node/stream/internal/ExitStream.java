@@ -6,11 +6,18 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The exit's end of a stream. It answers the entry's requests to resume, and follows the entry to a new circuit. */
+/**
+ * The service's end of a stream. It answers requests from the client's node (the entry) to resume the stream, and
+ * switches to the connection that the entry chooses.
+ */
 public final class ExitStream extends StreamEnd {
-    /** Time after the end of a direct circuit at which the exit checks whether the entry still runs. */
+    /** The delay between the loss of a direct connection and the check whether the client's node is still running. */
     private static final long PROBE_DIRECT_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** Longer, because the relay is the likelier cause and the entry may be unable to accept connections. */
+    /**
+     * The delay between the loss of a relayed connection and the check whether the client's node is still running. It
+     * is longer than for a direct connection, because the relay is the likelier cause and the client's node may be
+     * unable to accept connections.
+     */
     private static final long PROBE_RELAYED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final ExitStreams table;
@@ -36,7 +43,7 @@ public final class ExitStream extends StreamEnd {
         incarnation = overlay.incarnation(peer);
     }
 
-    /** Adds a circuit on which the entry asks for this stream again. */
+    /** Adds a circuit on which the client's node has requested this stream again. */
     void offer(CircuitEnd circuit) {
         attach(circuit);
         if (open) {
@@ -45,7 +52,7 @@ public final class ExitStream extends StreamEnd {
         limitAttachments();
     }
 
-    /** The service has accepted the connection. */
+    /** Opens the stream, because the service has accepted the connection. */
     public void accept() {
         if (finished) {
             return;
@@ -59,7 +66,7 @@ public final class ExitStream extends StreamEnd {
 
     /** Refuses the stream instead of accepting it. */
     public void refuse(Refusal refusal) {
-        current = null; // the candidates get the same answer
+        current = null; // so that all circuits on which the stream was requested get the refusal
         finish(Outcome.REFUSED, Output.of(FrameType.REFUSED, refusal.encode()));
     }
 
@@ -74,7 +81,7 @@ public final class ExitStream extends StreamEnd {
         }
         long offered = body.getLong();
         started(from, body);
-        if (offered > generation) { // two quick moves may arrive in reverse order
+        if (offered > generation) { // two route changes in quick succession may arrive in reverse order
             generation = offered;
             moveRequested = false;
             probeDue = false;
@@ -88,7 +95,8 @@ public final class ExitStream extends StreamEnd {
     @Override
     void detached(Attachment closed, boolean wasCurrent) {
         long now = overlay.nanos();
-        // After a silence the entry may have moved, and another machine may refuse connections to its old address.
+        // Check whether the client's node is running only if it was heard recently. After a silence it may have
+        // changed its address, and another machine may refuse connections to the old one.
         if (wasCurrent && now - heardNanos < SILENCE_NANOS) {
             probeDue = true;
             probeNanos = now + (route().isDirect() ? PROBE_DIRECT_NANOS : PROBE_RELAYED_NANOS);
@@ -115,7 +123,7 @@ public final class ExitStream extends StreamEnd {
         }
     }
 
-    /** Ends the stream if it is waiting for an entry that no longer runs. */
+    /** Handles the news that the client's node is no longer running: ends the stream if it has no connection left. */
     void entryStopped() {
         if (attachments.isEmpty()) {
             finish(Outcome.LOST);

@@ -17,11 +17,16 @@ import java.util.function.IntSupplier;
 
 /** The circuits and streams that end at this node. */
 public final class ExitStreams {
-    /** A request that an outage delayed must not start its stream a second time. TCP gives up on it within this time. */
+    /**
+     * How long the numbers of started streams are remembered, so that a request delayed by an outage cannot start its
+     * stream a second time. TCP stops retransmitting such a request within this time.
+     */
     private static final Duration NUMBER_MEMORY = Duration.ofMinutes(20);
-    /** Idle circuits that are always allowed, so that members can measure routes and receive refusals. */
+    /**
+     * The number of idle circuits that are always allowed, so that members can measure routes and receive refusals.
+     */
     private static final int MIN_IDLE = 8;
-    /** One member's idle circuits may take this fraction of the limit on streams. */
+    /** The limit on streams, divided by this number, is the maximum number of idle circuits of one member. */
     private static final int IDLE_SHARE = 4;
 
     private final Overlay overlay;
@@ -34,18 +39,24 @@ public final class ExitStreams {
     private final Set<GlobalId> toProbe = new HashSet<>();
     private final CircuitEnd.Owner owner = new Requests();
 
-    /** The entry's id is proved by TLS, so no other node can resume its streams. */
+    /**
+     * Identifies a stream by the node that opened it and its number. TLS proves that node's id, so no other node can
+     * resume its streams.
+     */
     private record Key(GlobalId entry, long number) {}
 
     /** Connects streams to local services. */
     public interface Services {
-        /** Returns a connection that is not made yet. */
+        /** Creates the object for a connection to a service, without connecting yet. */
         Service create(GlobalId entry, int service);
     }
 
     /** The connection to a service. */
     public interface Service extends Application {
-        /** Starts to connect. {@link ExitStream#accept} or {@link ExitStream#refuse} must follow. */
+        /**
+         * Starts connecting to the service. The implementation must later call {@link ExitStream#accept} or
+         * {@link ExitStream#refuse}.
+         */
         void connect(ExitStream stream);
     }
 
@@ -57,7 +68,7 @@ public final class ExitStreams {
         this.seen = new SeenNumbers(NUMBER_MEMORY, overlay::nanos);
     }
 
-    /** Adds a circuit whose entry has proved its identity. */
+    /** Adds an incoming circuit after the node that opened it has proved its identity. */
     public CircuitEnd add(GlobalId entry, Way route, boolean resumable, CircuitEnd.Io io) {
         CircuitEnd circuit = new CircuitEnd(overlay, entry, route, resumable, io, owner);
         circuits.add(circuit);
@@ -98,12 +109,15 @@ public final class ExitStreams {
         streams.remove(new Key(entry, number));
     }
 
-    /** Checks whether an entry still runs, once for all of its streams. */
+    /**
+     * Schedules one check of whether a node that opened streams is still running. The result applies to all of its
+     * streams.
+     */
     void probe(GlobalId entry) {
         toProbe.add(entry);
     }
 
-    /** Runs the timers. Call it several times a second. */
+    /** Runs the timers of the streams and their connections. Must be called several times a second. */
     public void maintain() {
         long now = overlay.nanos();
         List.copyOf(circuits).forEach(circuit -> circuit.maintain(now));

@@ -7,34 +7,43 @@ import org.jspecify.annotations.Nullable;
  * new types go at the end. Version 1 of the protocol ends with {@link #PONG}.
  */
 public enum FrameType {
-    /** The entry opens a stream. Body: service u16, stream number u64. */
+    /** The client's node opens a stream. Body: the service number (16 bits) and the stream number (64 bits). */
     OPEN,
-    /** The exit has connected to the service. */
+    /** The service's node has connected to the service. */
     OK,
-    /** The exit refuses the stream. Body: reason and text. */
+    /** The service's node refuses the stream. Body: the reason and a text. */
     REFUSED,
     DATA,
     /** The sender's application has sent all its data. Takes one position in the stream, like TCP's FIN. */
     END,
-    /** The stream is aborted. A non-empty body means that it was lost with its route. */
+    /** The stream is aborted. A non-empty body means that the cause was the loss of the stream's route. */
     RESET,
-    /** A keep-alive if empty, otherwise a measurement. Only an idle circuit answers it. */
+    /**
+     * A keep-alive if the body is empty, otherwise a round-trip measurement. The receiver answers only if the circuit
+     * carries no stream.
+     */
     PING,
     PONG,
-    /** The entry offers this circuit to an existing stream. Body: as for {@link #OPEN}. */
+    /** The client's node asks to continue an existing stream on this circuit. Body: as for {@link #OPEN}. */
     RESUME,
-    /** Body: the number of positions received, u64. Also the answer to {@link #RESUME}. */
+    /**
+     * Acknowledges received data, and also answers {@link #RESUME}. Body: the offset in the stream up to which
+     * everything was received (64 bits).
+     */
     ACK,
-    /** The sender's data continue on this circuit. Body: generation, first position and positions received, u64 each. */
+    /**
+     * The sender's data continue on this circuit. Body, 64 bits each: the sequence number of the route change, the
+     * stream offset of the first byte that follows, and the offset up to which the sender has received everything.
+     */
     START,
-    /** The sender has sent and received {@link #END}, and needs nothing more. */
+    /** The sender has both sent and received {@link #END}, so the stream is complete at its end. */
     DONE,
-    /** The exit asks the entry to move the stream off this circuit's relay. */
+    /** The service's node asks the client's node to move the stream to a route without this circuit's relay. */
     MOVE;
 
-    /** Bytes before the body. */
+    /** The length of a frame's header, in bytes. */
     public static final int HEADER = 3;
-    /** The largest body. With the header it fills one TLS record. */
+    /** The maximum length of a frame's body, in bytes. With the header it fills one TLS record. */
     public static final int MAX_BODY = 16_384 - HEADER;
 
     private static final FrameType[] ALL = values();
@@ -44,7 +53,7 @@ public enum FrameType {
         return code < 0 || code >= ALL.length ? null : ALL[code];
     }
 
-    /** Whether this is the last frame of a stream that its sender writes to a circuit. */
+    /** Returns whether a frame of this type is the last that its sender writes to a circuit for a stream. */
     boolean isLast(boolean resumable) {
         return this == RESET || this == REFUSED || this == (resumable ? DONE : END);
     }

@@ -3,12 +3,12 @@ package egoist.node.stream.internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the reader of a circuit must do with the frame that it passed to {@link CircuitEnd#receive}.
+ * Tells the thread that reads a circuit what to do with the frame that it passed to {@link CircuitEnd#receive}.
  *
- * @param blocked whether it must pass the same frame again after {@link CircuitEnd.Io#inputReady}
- * @param deliverTo the stream whose application gets the frame's data or end, or null; the reader then calls {@link
- *     StreamEnd#delivered}
- * @param skip leading bytes of the body that the application already has
+ * @param blocked whether the thread must pass the same frame again after {@link CircuitEnd.Io#inputReady}
+ * @param deliverTo the stream whose application gets the frame's data or end, or null; the thread then calls
+ *     {@link StreamEnd#delivered}
+ * @param skip the number of leading bytes of the body that the application already has
  */
 public record Input(boolean blocked, @Nullable StreamEnd deliverTo, int skip) {
     static final Input CONSUMED = new Input(false, null, 0);

@@ -6,15 +6,15 @@ import java.util.Locale;
 public enum Outcome {
     /** Both applications ended their data normally. */
     CLOSED,
-    /** An application or the other node aborted it. */
+    /** An application or the other node aborted the stream. */
     RESET,
-    /** It lost its route and could not be resumed. */
+    /** The stream lost its route and could not be resumed. */
     LOST,
-    /** The exit refused it. */
+    /** The service's node refused the stream. */
     REFUSED,
-    /** No route to the exit worked when it was opened. */
+    /** No route to the service's node worked when the stream was opened. */
     UNREACHABLE,
-    /** The rule that admitted it was removed. */
+    /** The rule that admitted the stream was removed. */
     RULE_GONE,
     /** The other node was put on the deny list. */
     DENIED,

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The core's view of the node: the clock, the members and the network. No method may block, and callbacks run later, under the
- * core's lock.
+ * The stream protocol's view of the node: the clock, the members and the network. No method may block, and callbacks
+ * run later, under the protocol's lock.
  */
 public interface Overlay {
-    /** Returns monotonic time in nanoseconds. It is the only clock of the core. */
+    /** Returns monotonic time in nanoseconds. The stream protocol uses no other clock. */
     long nanos();
 
     /** Returns how long a stream may wait for a route, in nanoseconds. */
@@ -21,28 +21,34 @@ public interface Overlay {
     /** Returns the members that advertise relaying. */
     List<GlobalId> relays();
 
-    /** Returns the rate limit that a member advertises, in bytes per second; 0 if it does not relay or is leaving. */
+    /**
+     * Returns the relay rate limit that a member advertises, in bytes per second; 0 if the member does not relay or is
+     * leaving.
+     */
     long relayRate(GlobalId member);
 
-    /** Whether that member is on the deny list. */
+    /** Returns whether that member is on the deny list. */
     boolean denies(GlobalId member);
 
-    /** Whether {@code links.exclude} names that member. */
+    /** Returns whether the setting {@code links.exclude} names that member. */
     boolean excludes(GlobalId member);
 
     /** Returns a number that changes when that member restarts. */
     long incarnation(GlobalId member);
 
-    /** Returns the latest round trip to a member, or -1. */
+    /** Returns the latest round-trip time to a member in microseconds, or -1 if it is unknown. */
     long roundTripMicros(GlobalId member);
 
-    /** Asks a member for its round trips to others, in microseconds. It may never answer. */
+    /** Asks a member for its round-trip times to other members, in microseconds. The member may never answer. */
     void askRoundTrips(GlobalId member, List<GlobalId> about, Consumer<Map<GlobalId, Long>> answer);
 
-    /** Reports that new streams to an exit take another route. Unknown round trips are -1. */
+    /** Reports that new streams to the node {@code exit} take another route. Unknown round-trip times are -1. */
     void routeChanged(GlobalId exit, Way route, long roundTripNanos, long directNanos);
 
-    /** Creates a circuit and calls one method of the callback. */
+    /**
+     * Opens an encrypted connection (circuit) to a node on a route, and later reports success or failure to the
+     * callback.
+     */
     void dial(GlobalId exit, Way route, Dial callback);
 
     /** Connects to a member's port, and runs the action if the connection is refused. */
@@ -50,25 +56,29 @@ public interface Overlay {
 
     /** Receives the result of {@link #dial}. */
     interface Dial {
-        /** @param resumable whether the exit speaks version 2 of the protocol */
+        /**
+         * Called when the circuit is established; returns its end.
+         *
+         * @param resumable whether the other node uses version 2 of the protocol, which can resume streams
+         */
         CircuitEnd connected(CircuitEnd.Io io, boolean resumable);
 
         void failed(DialFailure failure);
     }
 
     /**
-     * Why a circuit could not be created.
+     * The reason why a circuit could not be created.
      *
-     * @param relayPause how long to avoid the route's relay, if it has one
+     * @param relayPause determines how long to avoid the route's relay, if the route has one
      */
     record DialFailure(Kind kind, RelayPauses.Cause relayPause, String text) {
-        /** What another attempt can expect. */
+        /** The kind of failure, which indicates whether another attempt can succeed. */
         public enum Kind {
-            /** It may succeed, as after a timeout. */
+            /** Another attempt may succeed, as after a timeout. */
             TRANSIENT,
-            /** The next node rejects the circuit. */
+            /** The first node on the route rejects the connection. */
             REJECTED,
-            /** Nothing listens on the next node's port. */
+            /** Nothing listens on the port of the first node on the route. */
             NOT_LISTENING
         }
     }

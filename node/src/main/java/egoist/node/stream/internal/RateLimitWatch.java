@@ -9,20 +9,23 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Moves bulk streams off relays whose rate limit holds them back. The speed of the direct route is unknown until it is used, so a
- * stream tries it, and returns to its relay unless it is faster there.
+ * Moves bulk streams off relays whose rate limit slows them down. The throughput of the direct route is unknown until
+ * it is used, so a stream tries the direct route, and returns to its relay unless the direct route proves faster.
  */
 final class RateLimitWatch {
     private static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** Time for the move and for TCP's slow start. */
+    /** The time allowed for the route change and for TCP's slow start before throughput is measured. */
     private static final long WARM_UP_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private static final long TRIAL_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long MAX_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(10);
-    /** Share of a relay's limit from which it may be the bottleneck. Other members may use the rest. */
+    /**
+     * The share of a relay's rate limit above which the limit may be the bottleneck. It is well below 1, because other
+     * members may be using the rest.
+     */
     private static final double BUSY_SHARE = 0.4;
-    /** Share of the limit below which a stream is not bulk traffic. */
+    /** The share of a relay's rate limit below which a stream does not count as a bulk transfer. */
     private static final double BULK_SHARE = 0.01;
 
     private static final double REQUIRED_GAIN = 1.1;
@@ -32,12 +35,15 @@ final class RateLimitWatch {
     private final Map<EntryStream, Watched> watched = new LinkedHashMap<>();
     private long sampledNanos;
 
-    /** A stream that has used a relay. Rates are in bytes per second. */
+    /** The throughput measurements of a stream that has used a relay. Rates are in bytes per second. */
     private static final class Watched {
         private long bytes;
         private double rate;
         private boolean wasLimited;
-        /** The route to return to during a trial; otherwise the direct one. */
+        /**
+         * While the stream is trying the direct route, the relayed route to return to. At other times this is the
+         * direct route.
+         */
         private Way origin = Way.DIRECT;
 
         private double relayedRate;
@@ -84,7 +90,8 @@ final class RateLimitWatch {
         GlobalId relay = stream.route().relay();
         long limit = relay == null ? 0 : overlay.relayRate(relay);
         boolean limited = limit > 0 && total >= BUSY_SHARE * limit && state.rate >= BULK_SHARE * limit;
-        // The first sample may cover only part of the transfer, or the relay's initial burst.
+        // Require two consecutive samples in which the rate limit may be the bottleneck, because the first may cover
+        // only part of the transfer, or the initial burst that the relay allows.
         if (limited && state.wasLimited && (state.pauseNanos == 0 || now - state.trialNanos > state.pauseNanos)) {
             state.origin = stream.route();
             state.relayedRate = Math.min((double) limit, state.rate);

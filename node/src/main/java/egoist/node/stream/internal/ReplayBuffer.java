@@ -5,11 +5,11 @@ import java.util.Deque;
 import java.util.Iterator;
 
 /**
- * The last bytes that an application sent, kept so that they can be sent again on another circuit. It is a ring: when memory is
- * short the oldest bytes are dropped, so it never slows the sender.
+ * The last bytes that an application sent, kept so that they can be sent again after a route change. When memory is
+ * short the oldest bytes are dropped, so the buffer never slows the sender.
  */
 final class ReplayBuffer {
-    /** Heap that a chunk takes besides its bytes. */
+    /** The heap bytes that a chunk takes in addition to its data. */
     private static final int CHUNK_OVERHEAD = 64;
 
     private final StreamMemory memory;
@@ -22,7 +22,10 @@ final class ReplayBuffer {
         private final byte[] bytes;
         private final long start;
         private final int length;
-        /** Writes in progress, which run outside the lock. The array must not be reused during one. */
+        /**
+         * The number of writes of this chunk that are in progress outside the lock. The chunk's array must not be
+         * reused until they finish.
+         */
         private int writers;
 
         private Chunk(byte[] bytes, long start, int length) {
@@ -86,7 +89,9 @@ final class ReplayBuffer {
         }
     }
 
-    /** Drops chunks before that position while the memory budget is exceeded. */
+    /**
+     * Drops the oldest chunks while the memory budget is exceeded, but only those before the given stream position.
+     */
     void shrink(long position) {
         while (startsBefore(position) && !memory.allows(heldBytes)) {
             dropOldest();

@@ -8,8 +8,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order in which one stream tries the routes to its exit. If a route does not answer in time, the next is tried in parallel.
- * Then each is tried again with growing pauses, because a first handshake may fail on a busy machine.
+ * The order in which one stream tries the routes to its destination. If a route does not answer in time, the next is
+ * tried in parallel. After that, each route is retried with growing pauses, because a first handshake may fail on a
+ * busy machine.
  */
 final class RouteAttempts {
     /** Shortest time before a route is tried again. */
@@ -27,7 +28,11 @@ final class RouteAttempts {
      */
     record Try(Way route, long timeoutNanos) {}
 
-    /** @param routes the best first */
+    /**
+     * Creates the schedule of attempts.
+     *
+     * @param routes the routes to try, best first
+     */
     RouteAttempts(List<Try> routes, long nowNanos) {
         this.fresh = new ArrayDeque<>(routes);
         this.nextNanos = nowNanos;
@@ -36,7 +41,7 @@ final class RouteAttempts {
     /**
      * Returns the route to try now, or null.
      *
-     * @param idle whether all former ones have failed, so that a new one need not wait
+     * @param idle whether all earlier attempts have failed, so that a new attempt need not wait
      */
     @Nullable
     Way next(long nowNanos, boolean idle) {
@@ -54,12 +59,15 @@ final class RouteAttempts {
         return next.route;
     }
 
-    /** Gives the latest attempt its full time again, because it has only now got a circuit. */
+    /** Restarts the timeout of the latest attempt, because its connection has only now been established. */
     void restartTimeout(long nowNanos) {
         nextNanos = nowNanos + timeoutNanos;
     }
 
-    /** Makes a route the next one to try, because only one of its circuits broke. */
+    /**
+     * Makes a route the next one to try. Used when a single connection on the route broke, which does not show that
+     * the route is down.
+     */
     void atOnce(Way route) {
         exclude(route);
         fresh.addFirst(new Try(route, AGAIN_NANOS));

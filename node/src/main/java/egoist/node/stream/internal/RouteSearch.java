@@ -10,11 +10,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One stream's search for a circuit. It requests circuits from the pool in the order and at the times of {@link RouteAttempts}. */
+/**
+ * One stream's search for a circuit, an encrypted connection to the service's node. It requests circuits from the
+ * {@link CircuitPool} in the order and at the times that {@link RouteAttempts} sets.
+ */
 final class RouteSearch implements CircuitPool.Waiter {
     /** Time after which the list of routes is renewed, which also bounds the pauses between attempts. */
     private static final long RENEW_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /** The same when all routes have been rejected. */
+    /** The time after which the list of routes is renewed if all routes have been rejected. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int MAX_IMMEDIATE_RETRIES = 4;
@@ -23,7 +26,10 @@ final class RouteSearch implements CircuitPool.Waiter {
     private final CircuitPool pool;
     private final Supplier<List<RouteAttempts.Try>> routes;
     private final Set<Way> requested = new HashSet<>();
-    /** When each route came under suspicion. Idle circuits that have been silent since then are probably dead too. */
+    /**
+     * The time at which each route failed or did not answer. Idle circuits on that route that have been silent since
+     * then are probably dead too.
+     */
     private final Map<Way, Long> suspectNanos = new HashMap<>();
 
     private final Set<Way> unanswered = new HashSet<>();
@@ -33,7 +39,11 @@ final class RouteSearch implements CircuitPool.Waiter {
     private int immediateRetries;
     private boolean cancelled;
 
-    /** @param failed a route that has just been lost, or null */
+    /**
+     * Starts a search for a circuit.
+     *
+     * @param failed a route that has just been lost, or null
+     */
     RouteSearch(
             EntryStream stream,
             CircuitPool pool,
@@ -72,7 +82,7 @@ final class RouteSearch implements CircuitPool.Waiter {
         return requested.isEmpty() && stream.candidates().isEmpty();
     }
 
-    /** Whether every route has been rejected. */
+    /** Returns whether every route has been rejected. */
     boolean isExhausted() {
         return attempts.isEmpty() && requested.isEmpty();
     }
@@ -95,14 +105,20 @@ final class RouteSearch implements CircuitPool.Waiter {
         }
     }
 
-    /** A circuit closed before it answered. It may just have been old, so its route gets another chance at once. */
+    /**
+     * Handles a circuit that closed before the other node answered on it. The circuit may only have been stale, so its
+     * route is retried at once.
+     */
     void circuitBroke(Way route) {
         if (immediateRetries++ < MAX_IMMEDIATE_RETRIES) {
             attempts.atOnce(route);
         }
     }
 
-    /** Lets later streams avoid the route and the idle circuits that delayed this one. */
+    /**
+     * Records that the search succeeded, and makes later streams avoid the route and the idle circuits that failed to
+     * answer during it.
+     */
     void succeeded(Way winner, RouteSelector selector) {
         if (first != null && !first.equals(winner)) {
             selector.wasSlow(stream.peer, first);

@@ -15,44 +15,53 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ranks the routes to each exit in use. It measures three of them: the one that new streams take, the direct one, and the most
- * promising other relay.
+ * Ranks the routes to each node that streams currently go to (an <em>exit</em>). It measures three routes per exit:
+ * the one that new streams take, the direct one, and the one through the most promising other relay.
  */
 final class RouteSelector implements CircuitPool.Listener {
     private static final long IN_USE_NANOS = TimeUnit.MINUTES.toNanos(5);
-    /** First interval between requests for the exit's round trips. It doubles, because a request may need a new connection. */
+    /**
+     * The initial interval between requests for a destination's round-trip times to relays. The interval doubles,
+     * because each request may need a new connection.
+     */
     private static final long ASK_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final long MAX_ASK_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final long ASK_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(20);
-    /** Interval of pings while a relay may prove to be better. */
+    /** The interval between pings through a relay while it is being tested as a better route. */
     private static final long TRIAL_PING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long HEAD_START_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long UNKNOWN_ROUND_TRIPS_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** Round trips until a new circuit answers: TCP, TLS and the service. */
+    /**
+     * The number of round trips until a stream on a new connection is answered, for the TCP handshake, the TLS
+     * handshake and the request for the service.
+     */
     private static final int SETUP_ROUND_TRIPS = 4;
 
     private static final int MAX_ASKED = 256;
     private static final int MAX_MEASURED_RELAYS = 3;
-    /** Unmeasured relays that are tried when the other routes fail. */
+    /** The number of unmeasured relays that are tried when the other routes fail. */
     private static final int FALLBACK_RELAYS = 2;
 
     private final Overlay overlay;
     private final RelayPauses pauses = new RelayPauses();
-    /** When each relayed route last failed, for as long as its relay is paused. */
+    /** The time of each relayed route's last failure, kept for as long as its relay is being avoided. */
     private final Map<Way, Long> failedNanos = new HashMap<>();
 
     private final Map<GlobalId, Exit> exits = new TreeMap<>();
 
-    /** An exit in use. */
+    /** The route measurements for one node that streams currently go to. */
     private static final class Exit {
         private final WayChoice choice = new WayChoice();
         private final Map<Way, Long> pingedNanos = new HashMap<>();
-        /** Relays whose route is longer than promised. The exit may be at fault, so they remain candidates for other exits. */
+        /**
+         * The relays whose measured route to this destination is longer than the reported round-trip times predict.
+         * The destination may have reported wrong times, so these relays remain candidates for other destinations.
+         */
         private final RelayPauses longer = new RelayPauses();
-        /** Relays that the exit has excluded. */
+        /** The relays that the destination's operator has excluded. */
         private final RelayPauses excluded = new RelayPauses();
 
         private long usedNanos;
@@ -80,8 +89,9 @@ final class RouteSelector implements CircuitPool.Listener {
     }
 
     /**
-     * Returns the routes to try, the best first. The direct route is always among them. Relays that failed recently come last, and
-     * are tried only because a stream would otherwise fail. They take turns, so that a live one is found among many dead ones.
+     * Returns the routes to try, best first. The direct route is always among them. Relays that failed recently come
+     * last, and are tried only because the stream would otherwise fail. Their order rotates, so that a live relay is
+     * eventually found among many dead ones.
      */
     List<RouteAttempts.Try> routes(GlobalId id) {
         long now = overlay.nanos();
@@ -109,7 +119,7 @@ final class RouteSelector implements CircuitPool.Listener {
         return order.stream().map(route -> attempt(id, route)).toList();
     }
 
-    /** Returns a route with the time that it gets before the next one is tried too. */
+    /** Returns a route with its timeout, after which the next route is tried in parallel. */
     RouteAttempts.Try attempt(GlobalId id, Way route) {
         long nanos = exit(id).choice.roundTripNanos(route);
         if (nanos < 0) {
@@ -119,7 +129,7 @@ final class RouteSelector implements CircuitPool.Listener {
         return new RouteAttempts.Try(route, HEAD_START_NANOS + nanos);
     }
 
-    /** Whether the operators of all three nodes allow that route. */
+    /** Returns whether the operators of this node, the relay and the destination all allow that route. */
     boolean isAllowed(GlobalId id, Way route) {
         GlobalId relay = route.relay();
         return relay == null
@@ -150,26 +160,29 @@ final class RouteSelector implements CircuitPool.Listener {
         return relays;
     }
 
-    /** Whether a direct circuit to that exit has worked, so that a refused connection means that it has stopped. */
+    /**
+     * Returns whether a direct connection to that node has worked before. If so, a refused connection means that the
+     * node has stopped.
+     */
     boolean wasReachedDirectly(GlobalId id) {
         return exit(id).reachedDirectly;
     }
 
     // Reports from streams and circuits.
 
-    /** The exit has excluded that route's relay. */
+    /** Avoids a route's relay for one destination, because that destination has excluded the relay. */
     void avoid(GlobalId id, Way route) {
         if (route.relay() != null) {
             exit(id).excluded.pause(route.relay(), RelayPauses.Cause.NOT_RELAYING, overlay.nanos());
         }
     }
 
-    /** A route that was tried later answered first. */
+    /** Demotes a route because another route, which was tried later, answered first. */
     void wasSlow(GlobalId id, Way route) {
         pauseAndDemote(id, route, RelayPauses.Cause.NO_WAY);
     }
 
-    /** A circuit broke while it carried a stream. */
+    /** Demotes a route because a connection on it broke while carrying a stream. */
     void broke(GlobalId id, Way route) {
         if (route.relay() != null) {
             pauses.broke(route.relay(), overlay.nanos());
@@ -224,7 +237,7 @@ final class RouteSelector implements CircuitPool.Listener {
 
     // Periodic work.
 
-    /** Forgets unused exits, and measures the routes to the others. */
+    /** Forgets destinations that streams no longer go to, and measures the routes to the others. */
     void maintain(CircuitPool pool, long now) {
         failedNanos.keySet().removeIf(route -> !isPaused(route, now));
         new TreeMap<>(exits).forEach((id, exit) -> {
@@ -250,7 +263,9 @@ final class RouteSelector implements CircuitPool.Listener {
         });
     }
 
-    /** Asks the exit for its round trips to the relays that are nearer to this node than the exit is. */
+    /**
+     * Asks a destination for its round-trip times to the relays that are nearer to this node than the destination is.
+     */
     private void askRoundTrips(GlobalId id, Exit exit, long now) {
         if (now - exit.askedNanos < (exit.answered ? exit.askIntervalNanos : ASK_AGAIN_NANOS)) {
             return;

@@ -9,11 +9,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of a stream: the data path that entry and exit have in common.
+ * One end of a stream: the data path that the client's node and the service's node have in common.
  *
- * <p>Every byte has a position. When the stream changes circuits, each end continues at the oldest position that it still has and
- * that is not acknowledged. The receiver discards duplicates, and takes any bytes before that position from the older circuits. If
- * none of those is left, the stream is lost. Planned moves and recoveries thus work in the same way.
+ * <p>Every byte has a <em>position</em>, its offset in the stream. When the stream moves to another connection
+ * (<em>circuit</em>), each end continues sending at the oldest unacknowledged position that it still has buffered. The
+ * receiver discards duplicates, and takes any bytes before that position from the older circuits. If no older circuit
+ * is left to supply them, the stream is lost. Planned moves and recoveries thus work in the same way.
  */
 public abstract class StreamEnd {
     /** Silence after which the route counts as lost. It exceeds the keep-alive interval. */
@@ -21,14 +22,20 @@ public abstract class StreamEnd {
 
     private static final long ACK_BYTES = 1 << 20;
     private static final long ACK_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** Version 1 has no reset after an end. Closing the circuit replaces it, after this time for a last answer to arrive. */
+    /**
+     * The delay before the circuit is closed to signal an abort to a peer with protocol version 1, which accepts no
+     * reset after the end of the data. The delay lets a last answer arrive.
+     */
     private static final long LATE_RESET_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final int MAX_ATTACHMENTS = 8;
 
     final Overlay overlay;
     final GlobalId peer;
-    /** The oldest first. Those before {@link #current} are former routes, those after it are candidates. */
+    /**
+     * The circuits that this stream uses, oldest first. Those before {@link #current} are former routes, and those
+     * after it are candidates for a new route.
+     */
     final List<Attachment> attachments = new ArrayList<>();
 
     private final Application application;
@@ -72,19 +79,22 @@ public abstract class StreamEnd {
     /** Called after a circuit of the unfinished stream has closed and was removed. */
     abstract void detached(Attachment closed, boolean wasCurrent);
 
-    /** Removes the finished stream from its table. */
+    /** Removes the finished stream from the node's set of streams. */
     abstract void forget();
 
-    // From the application.
+    // The methods below handle data from the application.
 
-    /** Whether the application's next data should be read: everything before has been written to a circuit. */
+    /**
+     * Returns whether the application's next data should be read, which is the case once all earlier data have been
+     * written to the network.
+     */
     public boolean wantsData() {
         Attachment out = current;
         boolean written = out != null && out.outPosition == replay.end() && !out.circuit.isWritingData();
         return isSending() && (open ? written : replay.end() == 0);
     }
 
-    /** Whether more data will be wanted. */
+    /** Returns whether the stream still accepts data from the application, now or later. */
     public boolean isSending() {
         return !ended && !applicationClosed;
     }
@@ -99,7 +109,7 @@ public abstract class StreamEnd {
         }
     }
 
-    /** The application has sent all its data. */
+    /** Records that the application has sent all its data, and passes the end on to the other node. */
     public void sendEnd() {
         if (isSending()) {
             ended = true;
@@ -108,7 +118,10 @@ public abstract class StreamEnd {
         }
     }
 
-    /** Resets the application's connection at once, and the other application's after the data sent so far. */
+    /**
+     * Resets the local application's connection at once. The remote application's connection is reset after it has
+     * received the data sent so far.
+     */
     public void abort(Outcome reason) {
         if (applicationClosed) {
             return;
@@ -165,14 +178,17 @@ public abstract class StreamEnd {
         return null;
     }
 
-    /** Version 1 has no acknowledgements, so its streams finish when their last frame is written. */
+    /**
+     * Called when the stream's last frame has been written. With protocol version 1, which has no acknowledgements,
+     * this finishes the stream.
+     */
     void sentLast(FrameType type) {
         if (!resumable && applicationClosed && (type == FrameType.RESET || endReceived)) {
             finish(Outcome.CLOSED);
         }
     }
 
-    // To the application.
+    // The methods below handle data for the application.
 
     Input receive(Attachment from, FrameType type, ByteBuffer body) {
         keepAlive(from, false);
@@ -185,7 +201,8 @@ public abstract class StreamEnd {
         }
         if (from.inPosition == Attachment.UNUSED) {
             if (type.isLast(resumable) && from == current) {
-                finish(isComplete() ? Outcome.CLOSED : Outcome.LOST); // the exit finished before it could follow
+                // the service's node finished the stream before it could switch to this circuit
+                finish(isComplete() ? Outcome.CLOSED : Outcome.LOST);
             } else if (type.isLast(resumable)) {
                 release(from);
             }
@@ -222,8 +239,8 @@ public abstract class StreamEnd {
     }
 
     /**
-     * Completes a delivery. After a failure, further input is discarded, but the application's remaining output is still sent: it
-     * may be the answer that explains the failure.
+     * Completes a write to the application. If the write failed, further data for the application are discarded. The
+     * application's remaining output is still sent, because it may be the response that explains the failure.
      */
     public void delivered(boolean written) {
         delivering = false;
@@ -253,7 +270,7 @@ public abstract class StreamEnd {
         }
     }
 
-    /** Whether both directions have ended normally at this end. */
+    /** Returns whether both directions have ended normally at this end. */
     boolean isComplete() {
         return applicationClosed && aborted == null;
     }
@@ -293,14 +310,21 @@ public abstract class StreamEnd {
 
     // Circuits.
 
-    /** @param explicit whether the frame was a keep-alive, which the peer sends only while it knows the stream */
+    /**
+     * Records that the other node was heard on a circuit, which counts only for the current circuit and while no data
+     * are missing.
+     *
+     * @param explicit whether the frame was a keep-alive, which the peer sends only while it knows the stream
+     */
     void keepAlive(Attachment from, boolean explicit) {
         if (from == current && !hasGap()) {
             heardNanos = from.circuit.heardNanos();
         }
     }
 
-    /** Whether bytes that precede the current circuit's are still missing. */
+    /**
+     * Returns whether bytes that precede the first byte on the current circuit have yet to arrive on an older circuit.
+     */
     boolean hasGap() {
         return current != null && current.inStart > received && !discarding;
     }
@@ -311,14 +335,14 @@ public abstract class StreamEnd {
         return attachment;
     }
 
-    /** Closes the oldest circuit that is not current if the stream has too many. */
+    /** Closes the oldest circuit other than the current one if the stream uses too many circuits. */
     void limitAttachments() {
         if (attachments.size() > MAX_ATTACHMENTS) {
             attachments.get(attachments.get(0) == current ? 1 : 0).circuit.close();
         }
     }
 
-    /** Gives up a candidate, whose circuit can then be reused. */
+    /** Detaches a circuit that was a candidate for this stream, so that other streams can use it. */
     void release(Attachment candidate) {
         attachments.remove(candidate);
         candidate.circuit.release(Output.RESET);
@@ -342,7 +366,10 @@ public abstract class StreamEnd {
         next.circuit.send(Output.of(FrameType.START, generation, next.outStart, received));
     }
 
-    /** Reads the positions in a {@link FrameType#START} frame. */
+    /**
+     * Reads from a {@link FrameType#START} frame the stream offset at which the peer's data continue, and the peer's
+     * acknowledgement.
+     */
     void started(Attachment from, ByteBuffer body) {
         long start = body.getLong();
         acknowledge(body.getLong());
@@ -375,7 +402,10 @@ public abstract class StreamEnd {
         }
     }
 
-    /** Closes the former circuits once neither end needs them, and gives up if needed ones are gone. */
+    /**
+     * Closes the stream's former circuits once neither end needs them. Ends the stream as lost if missing data could
+     * only have come from a circuit that has closed.
+     */
     void checkFormerRoutes() {
         Attachment now = current;
         if (now == null || now.inStart == Attachment.UNUSED || finished) {
@@ -391,7 +421,7 @@ public abstract class StreamEnd {
         }
     }
 
-    /** Runs the timers. Only the wait for a route can end a stream. */
+    /** Runs the stream's timers. The only timeout that ends an open stream is the wait for a route. */
     void maintain(long now) {
         if (application.isClosed()) {
             abort(Outcome.RESET);
@@ -403,7 +433,8 @@ public abstract class StreamEnd {
             return;
         }
         if (delivering && current != null) {
-            heardNanos = now; // the reader waits for the application and cannot hear the peer
+            // not silence: the reading thread is waiting for the application and cannot hear the peer
+            heardNanos = now;
         }
         if (received > ackSent && now - ackSentNanos >= ACK_DELAY_NANOS) {
             sendAck();
@@ -428,7 +459,11 @@ public abstract class StreamEnd {
                 });
     }
 
-    /** @param last the frame that informs the peer */
+    /**
+     * Ends the stream without waiting for the peer.
+     *
+     * @param last the frame that tells the peer how the stream ended
+     */
     void finish(Outcome reason, Output last) {
         if (finished) {
             return;
@@ -443,7 +478,8 @@ public abstract class StreamEnd {
         current = null;
         for (int i = 0; i < all.size(); i++) {
             CircuitEnd circuit = all.get(i).circuit;
-            // A former circuit may be blocked for good, and one of version 1 cannot be reset after its end.
+            // Close the circuits that cannot be reused. A former circuit may be blocked forever, and protocol version
+            // 1 cannot reset a stream after the end of its data.
             boolean unusable =
                     i < firstInUse || (!resumable && ended && open && !endReceived && reason != Outcome.RESET);
             if (unusable) {

@@ -4,27 +4,41 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Divides the heap among streams. Every circuit has a fixed share for its buffers, which bounds the number of streams. Replay
- * buffers grow into what is left, and a limited number of streams may use large buffers for bulk transfers.
+ * Divides the heap among streams. Every connection has a fixed share for its buffers, which bounds the number of
+ * streams. Replay buffers, which keep sent data for retransmission, grow into what is left. A limited number of
+ * streams may use large buffers for bulk transfers.
  */
 public final class StreamMemory {
     /** Size of a bulk stream's read buffer: four frames. */
     public static final int LARGE_BUFFER = 4 * FrameType.MAX_BODY;
 
     private static final long MIB = 1 << 20;
-    /** Frame, TLS and read buffers of a circuit that is stalled in both directions. */
+    /**
+     * The heap reserved for each connection: its frame, TLS and read buffers when it is stalled in both directions.
+     */
     private static final long CIRCUIT_BYTES = 128 * 1024;
-    /** The rest of the node, relayed circuits and large buffers. */
+    /**
+     * The heap reserved for the rest of the node, for relayed connections and for the large buffers of bulk transfers.
+     */
     private static final long RESERVED_BYTES = 48 * MIB;
 
     private static final long MIN_REPLAY_BYTES = 4 * MIB;
-    /** More than the socket buffers of a relayed circuit can hold. */
+    /**
+     * The maximum number of sent bytes that one stream keeps for retransmission. It exceeds what the socket buffers
+     * along a relayed route can hold.
+     */
     private static final long MAX_REPLAY_PER_STREAM = 96 * MIB;
-    /** Streams below this size may use the last quarter of the budget, so that downloads cannot crowd out ssh. */
+    /**
+     * Only streams that keep at most this many bytes for retransmission may use the last quarter of the memory budget,
+     * so that downloads cannot crowd out interactive streams such as ssh.
+     */
     private static final long SMALL_REPLAY = 256 * 1024;
 
     private static final int MAX_BULK_STREAMS = 32;
-    /** Calls of {@link #maintain} without a bulk stream after which spare buffers are dropped; about a minute. */
+    /**
+     * The number of calls of {@link #maintain} without a bulk stream after which spare buffers are dropped; about a
+     * minute.
+     */
     private static final int SPARE_TICKS = 240;
 
     private final long heapBytes;
@@ -48,7 +62,7 @@ public final class StreamMemory {
         return (int) Math.min(Integer.MAX_VALUE, Math.max(1, (availableBytes() - MIN_REPLAY_BYTES) / CIRCUIT_BYTES));
     }
 
-    /** Adapts the replay budget to the number of circuits, and drops unused buffers. */
+    /** Adapts the memory budget for retransmission data to the number of connections, and drops unused buffers. */
     public void maintain(int circuits) {
         replayLimit = Math.max(0, Math.min(heapBytes / 4, availableBytes() - circuits * CIRCUIT_BYTES));
         ticksWithoutBulk = bulkStreams > 0 ? 0 : Math.min(SPARE_TICKS, ticksWithoutBulk + 1);
@@ -57,19 +71,26 @@ public final class StreamMemory {
         }
     }
 
-    /** Spare buffers count against the replay budget, but give way to bytes that streams hold. */
+    /**
+     * Returns whether that many more spare buffers fit into the memory budget. Spare buffers may use only the part of
+     * the budget that streams do not need for retransmission data.
+     */
     private boolean spareFits(int more) {
         return replayBytes + (long) (spare.size() + more) * LARGE_BUFFER <= replayLimit;
     }
 
-    /** Whether a replay buffer that holds that many bytes may keep them. */
+    /** Returns whether a stream that holds that many bytes for retransmission may keep them. */
     boolean allows(long heldBytes) {
         return heldBytes <= SMALL_REPLAY
                 ? replayBytes <= replayLimit
                 : replayBytes <= replayLimit / 4 * 3 && heldBytes <= MAX_REPLAY_PER_STREAM;
     }
 
-    /** @param bytes negative to release them */
+    /**
+     * Adds to the total of bytes that streams keep for retransmission.
+     *
+     * @param bytes the number of bytes; negative to release them
+     */
     void charge(long bytes) {
         replayBytes += bytes;
     }
@@ -89,7 +110,10 @@ public final class StreamMemory {
         bulkStreams--;
     }
 
-    /** Returns a large buffer. They are reused because they live long enough to reach the old generation. */
+    /**
+     * Returns a large buffer. Large buffers are reused, because they live long enough to reach the garbage collector's
+     * old generation.
+     */
     public byte[] largeBuffer() {
         return spare.isEmpty() ? new byte[LARGE_BUFFER] : spare.pop();
     }

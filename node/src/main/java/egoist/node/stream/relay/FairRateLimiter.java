@@ -21,7 +21,7 @@ final class FairRateLimiter<K> {
     private double tokens;
     private long lastNanos;
 
-    /** Bytes that wait for tokens, or have received them. */
+    /** A sender's request to send a number of bytes, which either waits for tokens or has been granted. */
     static final class Piece {
         private final int bytes;
         private boolean served;
@@ -35,7 +35,11 @@ final class FairRateLimiter<K> {
         }
     }
 
-    /** @param burst size of the bucket in bytes */
+    /**
+     * Creates a limiter with a full bucket.
+     *
+     * @param burst the size of the bucket in bytes
+     */
     FairRateLimiter(double bytesPerSecond, double burst, long nowNanos) {
         this.lastNanos = nowNanos;
         rate(bytesPerSecond, burst);
@@ -54,7 +58,10 @@ final class FairRateLimiter<K> {
         return piece;
     }
 
-    /** Serves the pieces for which there are tokens. Returns the nanoseconds until the next one, or 0 if none waits. */
+    /**
+     * Grants the waiting requests for which there are tokens. Returns the nanoseconds until the next request can be
+     * granted, or 0 if none is waiting.
+     */
     long serve(long nowNanos) {
         tokens = Math.min(burst, tokens + (nowNanos - lastNanos) / NANOS * bytesPerSecond);
         lastNanos = nowNanos;
@@ -68,7 +75,7 @@ final class FairRateLimiter<K> {
             piece.served = true;
             tokens -= piece.bytes;
             if (!pieces.isEmpty()) {
-                waiting.put(next, pieces); // behind all others
+                waiting.put(next, pieces); // the sender moves to the back of the queue
             }
         }
         return waiting.isEmpty() ? 0 : (long) Math.ceil((1 - tokens) / bytesPerSecond * NANOS);

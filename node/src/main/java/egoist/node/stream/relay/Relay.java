@@ -19,24 +19,28 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
 /**
- * Copies circuits between entries and exits. It connects to members only, and sees nothing but ciphertext.
+ * Forwards the encrypted connections (circuits) of other members' streams. A relay connects only to members, and sees
+ * nothing but ciphertext.
  *
  * @hidden
  */
 @Internal
 public final class Relay {
-    /** Initial buffer size; doubles when filled. */
+    /** The initial size of a copy buffer. The buffer doubles whenever a read fills it. */
     private static final int MIN_BUFFER = 16 * 1024;
-    /** Larger buffers save no CPU time. */
+    /** The maximum size of a copy buffer. Larger buffers save no CPU time. */
     private static final int MAX_BUFFER = 64 * 1024;
-    /** A read of fewer bytes shrinks the buffer. */
+    /** A read of fewer bytes than this shrinks the copy buffer. */
     private static final int SMALL = 512;
-    /** Read timeout. The ends send keep-alives, so only an outage longer than TCP survives reaches it. */
+    /**
+     * The read timeout of relayed connections. Both ends send keep-alives, so it expires only in an outage that TCP
+     * itself would not survive.
+     */
     private static final int SILENT_MILLIS = 16 * 60_000;
 
     private static final double BITS = 8;
     private static final long KILO = 1000;
-    /** Burst of the rate limit, in seconds of the full rate. */
+    /** The burst size of the rate limit, as the number of seconds of traffic at the full rate. */
     private static final double BURST_SECONDS = 0.25;
 
     private final Legs legs;
@@ -57,10 +61,13 @@ public final class Relay {
     public interface Permission {
         boolean relaysFor(GlobalId entry);
 
-        /** Whether that exit is on the deny list. */
+        /** Returns whether the requested destination is on the deny list. */
         boolean denies(GlobalId exit);
 
-        /** Whether the node is draining: it keeps its relayed circuits, but accepts no new ones. */
+        /**
+         * Returns whether the node is about to leave, in which case it keeps relaying existing connections but accepts
+         * no new ones.
+         */
         default boolean isLeaving() {
             return false;
         }
@@ -70,12 +77,12 @@ public final class Relay {
     }
 
     /**
-     * A relayed circuit.
+     * A connection that this node relays.
      *
-     * @param entry where it begins
-     * @param exit where it ends
-     * @param there bytes towards the exit
-     * @param back bytes from it
+     * @param entry the node that opened the connection
+     * @param exit the destination node
+     * @param there the bytes relayed towards the destination
+     * @param back the bytes relayed from the destination
      */
     public record Joint(
             long number,
@@ -92,7 +99,11 @@ public final class Relay {
         }
     }
 
-    /** @param numbers numbers the relayed circuits */
+    /**
+     * Creates a relay.
+     *
+     * @param numbers supplies a serial number for each relayed connection
+     */
     public Relay(Legs legs, NodeThreads threads, Permission permission, LongSupplier numbers) {
         this.numbers = numbers;
         this.legs = legs;
@@ -182,7 +193,7 @@ public final class Relay {
                 buffer = fit(buffer, read);
             }
         } catch (IOException e) {
-            // One end is gone. Closing both connections informs the other.
+            // One end has disconnected. Closing both connections informs the other end.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits the number of relayed circuits. One entry may use a quarter of the limit.
+ * Limits the number of relayed connections. One requesting node may use at most a quarter of the limit.
  *
- * @param <K> an entry
+ * @param <K> identifies a requesting node
  */
 final class RelayPermits<K> {
     private static final int SHARE = 4;
@@ -18,7 +18,7 @@ final class RelayPermits<K> {
     @GuardedBy("this")
     private int all;
 
-    /** Takes a permit. Returns false if the total limit or the entry's share is reached. */
+    /** Takes a permit. Returns false if the total limit or the requesting node's share is reached. */
     synchronized boolean take(K entry, int limit) {
         int own = taken.getOrDefault(entry, 0);
         if (all >= limit || own >= Math.max(1, limit / SHARE)) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The relays that are avoided for a while.
+ * Remembers the relays that new streams avoid for a while after a failure.
  *
  * @hidden
  */
@@ -28,7 +28,7 @@ public final class RelayPauses {
     public enum Cause {
         /** The relay has reached its limit. */
         BUSY(30),
-        /** The relay is unreachable, or cannot reach the exit. */
+        /** The relay is unreachable, or cannot reach the destination. */
         NO_WAY(30),
         /** The member does not relay for this node. */
         NOT_RELAYING(600),

@@ -5,9 +5,9 @@ import egoist.protocol.annotation.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The route of a circuit from entry to exit: direct, or over one relay.
+ * The route of a stream from the client's node to the service's node: direct, or through one relay.
  *
- * @param relay the member between them, or null
+ * @param relay the relaying member, or null for the direct route
  * @hidden
  */
 @Internal

@@ -17,8 +17,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the route to one exit. A relay is measured if the reported round trips promise a gain of 10 % and 5 ms, and is chosen
- * when three measurements in a row confirm that. The direct route is always a candidate.
+ * Chooses the route of streams to one destination node. A relay is measured if the reported round-trip times predict a
+ * gain of at least 10% and 5 ms, and is chosen when three consecutive measurements confirm the gain. The direct route
+ * is always a candidate.
  *
  * @hidden
  */
@@ -37,7 +38,10 @@ public final class WayChoice {
 
     @GuardedBy("this")
     private final Map<Way, Long> measured = new HashMap<>();
-    /** Recent round trips of the current route. Load on this machine only lengthens them, so the minimum counts. */
+    /**
+     * Recent round-trip times of the current route. Their minimum is used, because load on this machine can only
+     * lengthen them.
+     */
     @GuardedBy("this")
     private final Deque<Long> inUse = new ArrayDeque<>();
 
@@ -68,19 +72,23 @@ public final class WayChoice {
     @GuardedBy("this")
     private int idle;
 
-    /** Whether one round trip is so much shorter than another that it is worth a change. */
+    /** Returns whether the first round-trip time is enough shorter than the second to justify a route change. */
     public static boolean isWorthIt(long nanos, long thanNanos) {
         return nanos <= SHARE * thanNanos && thanNanos - nanos >= MIN_GAIN_NANOS;
     }
 
-    /** Sets the predicted round trip over each relay: from here to the relay plus from the relay to the exit. */
+    /**
+     * Sets the predicted round-trip time through each relay: from this node to the relay, plus from the relay to the
+     * destination.
+     */
     public synchronized void promise(Map<GlobalId, Long> roundTripNanos) {
         promised = Map.copyOf(roundTripNanos);
     }
 
     /**
-     * Returns the relay to measure besides the current route, or null: the permitted one with the best prediction. The previous
-     * candidate stays unless another is clearly better, because a change needs a new circuit.
+     * Returns the relay to measure in addition to the current route, or null: the permitted relay with the best
+     * predicted round-trip time. The previous candidate is kept unless another is clearly better, because measuring
+     * another relay needs a new connection.
      */
     public synchronized @Nullable GlobalId candidate(Predicate<GlobalId> permitted) {
         Map<GlobalId, Long> offered = new HashMap<>(promised);
@@ -109,7 +117,10 @@ public final class WayChoice {
         minOfTried = Long.MAX_VALUE;
     }
 
-    /** Whether the candidate may prove better than the current route, and should be measured often. */
+    /**
+     * Returns whether the candidate relay may prove better than the current route, and should therefore be measured
+     * often.
+     */
     public synchronized boolean isProving() {
         Long promise = tried == null ? null : promised.get(tried);
         return promise != null && misses < PROOFS && isPromising(promise);
@@ -160,7 +171,7 @@ public final class WayChoice {
         proofs = 0;
         misses++;
         if (misses == PROOFS && isWorthIt(minOfTried, minInUse)) {
-            misses = 0; // one measurement was good, so the others may be due to load
+            misses = 0; // one measurement of this relay was good, so the slow ones may be due to load
             minOfTried = Long.MAX_VALUE;
             return Outcome.NOTHING;
         }
@@ -185,7 +196,7 @@ public final class WayChoice {
         return Outcome.CHANGED;
     }
 
-    /** Records that a route does not answer. If it was the current one, the best other route replaces it. */
+    /** Records that a route does not answer. If that route was the current one, the best other route replaces it. */
     public synchronized Outcome failed(Way way, long nowNanos) {
         measured.remove(way);
         if (!way.equals(current)) {

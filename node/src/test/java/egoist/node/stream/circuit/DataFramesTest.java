@@ -10,7 +10,7 @@ import java.io.InputStream;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** An application's data arrive as they were, in frames of one TLS record each. */
+/** Checks that an application's data arrive unchanged, in frames that each fit in one TLS record. */
 class DataFramesTest {
     @Test
     void everyLengthArrives() throws IOException {

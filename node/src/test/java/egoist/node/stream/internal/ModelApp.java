@@ -27,7 +27,7 @@ final class ModelApp {
         RESET
     }
 
-    /** When an application starts to write. */
+    /** The event after which an application starts to write. */
     enum Start {
         AT_ONCE,
         AFTER_FIRST_DATA,
@@ -35,10 +35,10 @@ final class ModelApp {
     }
 
     /**
-     * What an application does.
+     * The behaviour of a simulated application.
      *
-     * @param writePauses seconds to pause before the piece with that number
-     * @param readPauses the same for reads
+     * @param writePauses the seconds to pause before each write, by the number of the write
+     * @param readPauses the seconds to pause before each read, by the number of the read
      */
     record Plan(
             Start start,
@@ -59,7 +59,7 @@ final class ModelApp {
         }
     }
 
-    /** What an application has observed. */
+    /** The number of bytes that an application has read, and how its input ended. */
     record Observed(long bytes, Ending ending) {}
 
     ModelApp(Plan plan) {

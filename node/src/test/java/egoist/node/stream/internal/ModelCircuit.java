@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 
-/** The reader and the writer of one end of a circuit, as steps instead of threads. */
+/** Simulates the reading and the writing thread of one end of a connection between nodes, as steps in virtual time. */
 final class ModelCircuit implements CircuitEnd.Io {
     CircuitEnd end;
 
@@ -75,7 +75,7 @@ final class ModelCircuit implements CircuitEnd.Io {
                 if (frame == null) {
                     return;
                 }
-                if (frame.equals(ModelTcp.Packet.END)) { // of the connection, not of a stream
+                if (frame.equals(ModelTcp.Packet.END)) { // the end of the TCP connection, not of a stream on it
                     throw new ModelTcp.Reset();
                 }
                 Input input = end.receive(frame.type(), frame.bytes(), frame.bytes().length);
@@ -89,7 +89,7 @@ final class ModelCircuit implements CircuitEnd.Io {
         }
     }
 
-    /** Returns false while the application does not take the frame. */
+    /** Delivers the pending frame to the application. Returns false if the application cannot accept it yet. */
     private boolean deliver() {
         if (delivery == null) {
             return true;

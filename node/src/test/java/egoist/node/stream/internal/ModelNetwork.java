@@ -19,7 +19,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** An entry, an exit and two relays in virtual time. The real stream core runs in the entry and the exit. */
+/**
+ * Simulates a client's node (entry), a service's node (exit) and two relays in virtual time. The entry and the exit
+ * run the real stream protocol.
+ */
 final class ModelNetwork {
     static final GlobalId ENTRY = new GlobalId(1, 1);
     static final GlobalId EXIT = new GlobalId(2, 2);
@@ -27,14 +30,14 @@ final class ModelNetwork {
     static final Way FAR = new Way(new GlobalId(4, 4));
     static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     static final long AMPLE_HEAP = 1L << 30;
-    /** Leaves nothing for replay buffers. */
+    /** A heap size so small that streams can keep no sent data for retransmission. */
     static final long NO_HEAP = 1;
 
     private static final int STEPS_PER_TICK = 5;
     private static final int STEPS_PER_SECOND = 20;
     private static final int APP_BUFFER = 64_000;
     private static final int CIRCUIT_BUFFER = 200_000;
-    /** One way, in steps. */
+    /** The one-way delay of each route, in simulation steps. */
     private static final Map<Way, Integer> DELAYS = Map.of(Way.DIRECT, 3, NEAR, 1, FAR, 2);
 
     final Node entry;
@@ -44,14 +47,16 @@ final class ModelNetwork {
     final List<Way> relays = new ArrayList<>(List.of(NEAR, FAR));
     /** Routes on which packets are dropped. */
     final Set<Way> down = new HashSet<>();
-    /** Relays that do not run. */
+    /** The routes whose relay is not running. */
     final Set<Way> dead = new HashSet<>();
-    /** Relays that have withdrawn their offer. */
+    /** The routes whose relay is leaving and no longer offers to relay. */
     final Set<Way> leaving = new HashSet<>();
-    /** Bytes per second of routes that are limited. */
+    /** The rate limit of each limited route, in bytes per second. */
     final Map<Way, Integer> rates = new HashMap<>();
 
-    /** If set, it makes readers and pumps miss steps, as threads on a busy machine do. */
+    /**
+     * If set, randomly makes the simulated reading threads skip steps, as real threads fall behind on a busy machine.
+     */
     Random scheduler;
 
     boolean resumable = true;
@@ -180,7 +185,10 @@ final class ModelNetwork {
         });
     }
 
-    /** Drops the packets of all existing circuits for good. New ones work. */
+    /**
+     * Simulates a change of address: all packets of existing connections are dropped forever, while new connections
+     * work.
+     */
     void changeAddress() {
         circuits.keySet().forEach(ModelTcp::blackHole);
     }
@@ -207,7 +215,7 @@ final class ModelNetwork {
         }
     }
 
-    /** Runs until the condition holds, and fails if that takes longer. */
+    /** Runs the simulation until the condition holds, and fails if that takes longer than the given seconds. */
     void await(String what, int seconds, BooleanSupplier condition) {
         for (int i = 0; i < seconds * STEPS_PER_SECOND && !condition.getAsBoolean(); i++) {
             step();
@@ -259,7 +267,7 @@ final class ModelNetwork {
         return !outage && !down.contains(route);
     }
 
-    /** Adds the exit's end of a circuit, and returns the connection. */
+    /** Opens a simulated connection to the service's node, registers it there, and returns the connection. */
     ModelTcp connect(GlobalId from, Way route) {
         ModelTcp tcp = connection(delaySteps(route), CIRCUIT_BUFFER, () -> isUp(route));
         if (rates.containsKey(route)) {
@@ -292,7 +300,7 @@ final class ModelNetwork {
         }
     }
 
-    /** What the core of the entry or the exit sees. */
+    /** A simulated node, as the stream protocol sees it. */
     final class Node implements Overlay {
         final StreamMemory memory;
         final Set<GlobalId> excluded = new HashSet<>();

@@ -2,7 +2,10 @@ package egoist.node.stream.internal;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-/** A node's socket to an application, with the pump that reads it. Like the real pump, it sleeps until it is woken. */
+/**
+ * A node's simulated socket to an application, with the simulated thread that reads it. Like the real thread, the
+ * simulated one sleeps until the stream wakes it.
+ */
 class ModelSocket implements Application {
     final ModelTcp.End socket;
     StreamEnd stream;

@@ -19,7 +19,10 @@ final class ModelTcp {
     private boolean blackHoled;
     private long now;
 
-    /** Between applications the type is {@code DATA} or {@code END}; on a circuit it is any frame. */
+    /**
+     * The unit of data on a simulated connection. Between applications the type is {@code DATA} or {@code END};
+     * between nodes it can be any frame type.
+     */
     record Packet(FrameType type, byte[] bytes) {
         static final Packet END = new Packet(FrameType.END, new byte[0]);
     }
@@ -40,7 +43,7 @@ final class ModelTcp {
         this.pathIsUp = pathIsUp;
     }
 
-    /** A socket. */
+    /** One end of the simulated connection. */
     final class End {
         private final Deque<InFlight> unsent = new ArrayDeque<>();
         private final Deque<Packet> unread = new ArrayDeque<>();
@@ -73,7 +76,9 @@ final class ModelTcp {
             return unsent.isEmpty() || reset;
         }
 
-        /** Returns null if nothing has arrived. Data that arrived before a reset can still be read. */
+        /**
+         * Returns the next packet, or null if nothing has arrived. Data that arrived before a reset can still be read.
+         */
         Packet read() throws Reset {
             if (closed || (reset && unread.isEmpty())) {
                 throw new Reset();
@@ -83,7 +88,9 @@ final class ModelTcp {
             return packet;
         }
 
-        /** Sends the remaining data and an end, unless input is unread. */
+        /**
+         * Closes this end after the remaining data are sent. If input is still unread, resets the connection instead.
+         */
         void close() {
             if (unreadBytes > 0) {
                 abort();

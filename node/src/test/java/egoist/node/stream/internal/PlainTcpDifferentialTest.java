@@ -20,24 +20,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs the same random applications over a model of plain TCP and over a forward, in virtual time. Whatever they observe through
- * the forward, plain TCP could have shown too, and nothing fails that plain TCP survives. Repeat one seed with {@code
- * -Degoist.streams.seed=N}.
+ * Runs the same random applications over a model of plain TCP and over a forwarded port, in virtual time. Everything
+ * that they observe through the forwarded port must also be possible with plain TCP, and no connection may fail that
+ * plain TCP would keep alive. Repeat one seed with {@code -Degoist.streams.seed=N}.
  */
 class PlainTcpDifferentialTest {
     private static final int STREAMS = 6;
     private static final int FAULTS = 8;
-    /** Longer than every timer of a circuit. */
+    /** The lengths of the applications' pauses. The longest exceeds every timeout of the connections between nodes. */
     private static final int[] PAUSE_SECONDS = {1, 1, 2, 3, 7, 18, 18, 25, 70, 345};
 
     enum Conditions {
-        /** Relays die, drain and are excluded, and the client changes its address. */
+        /** Relays are killed, leave gracefully and are excluded, and the client's node changes its address. */
         ALL_FAULTS,
-        /** Without replay buffers, streams must still survive outages and planned moves. */
+        /** Without buffers for retransmission, streams must still survive outages and planned route changes. */
         NO_BUFFERS,
-        /** Without replay buffers a lost circuit may reset a stream, but must not corrupt or truncate it silently. */
+        /**
+         * Without buffers for retransmission, a lost connection may reset a stream, but must not corrupt or silently
+         * truncate it.
+         */
         NO_BUFFERS_ALL_FAULTS,
-        /** A peer of version 1, under outages. */
+        /** The other node uses version 1 of the stream protocol, and the network has outages. */
         VERSION_1
     }
 
@@ -142,7 +145,7 @@ class PlainTcpDifferentialTest {
                     Plan.sending(5_000_000), new Plan(Start.AFTER_FIRST_DATA, 300, Ending.RESET, Map.of(), Map.of())
                 };
             case 1 -> new Plan[] {client, plan(random, Start.AT_ONCE, Ending.RESET)};
-            case 2 -> // after a pause, so that the service is connected
+            case 2 -> // the abort follows a pause, so that the service is connected by then
                 new Plan[] {
                     new Plan(Start.AFTER_END, size(random), Ending.RESET, pauses(random), pauses(random)), client
                 };
@@ -179,7 +182,7 @@ class PlainTcpDifferentialTest {
                     network.after(seconds, () -> network.outage = false);
                 };
             case 1 -> temporarily(network, network.leaving, relay, seconds);
-            case 2 -> // a reload at either end
+            case 2 -> // the operator of one end excludes the relay
                 temporarily(
                         network,
                         (random.nextBoolean() ? network.entry : network.exit).excluded,

@@ -15,7 +15,7 @@ class RouteAttemptsTest {
     private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
     private static final Way RELAYED = new Way(new GlobalId(1, 2));
 
-    /** When which path is tried within that time, if all of them are silent. */
+    /** Returns which route is tried at which time during the given seconds, if no route answers. */
     private static List<String> silent(RouteAttempts tries, int seconds) {
         List<String> tried = new ArrayList<>();
         for (long millis = 0; millis <= 1000L * seconds; millis += 50) {

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The timers, limits and routes of streams, in virtual time. */
+/** Tests the timers, limits and routes of streams, in virtual time. */
 class StreamScenariosTest {
-    /** Sends a little and then stays silent for a day. */
+    /** An application that sends a few bytes and then stays silent for a day. */
     private static final Plan IDLE = Plan.sending(100).pausingWrites(1, 86_400);
 
     private ModelNetwork network = new ModelNetwork(ModelNetwork.AMPLE_HEAP);
@@ -265,7 +265,8 @@ class StreamScenariosTest {
     void anotherMemberCannotResumeAStream() throws ModelTcp.Reset {
         Pair pair = idle();
         ModelTcp.End other = network.connect(new GlobalId(9, 9), FAR).left;
-        other.write(new ModelTcp.Packet(FrameType.RESUME, new byte[10])); // service 0 and number 0, like the stream's
+        // names service 0 and stream number 0, like the existing stream
+        other.write(new ModelTcp.Packet(FrameType.RESUME, new byte[10]));
         other.write(new ModelTcp.Packet(
                 FrameType.START, ByteBuffer.allocate(24).putLong(5).array()));
         network.run(1);

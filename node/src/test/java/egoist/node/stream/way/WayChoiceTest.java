@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A relay must promise a tenth and 5 ms, and keep it three times in a row. */
+/**
+ * Checks that a relay is chosen only if it is predicted to save 10% and 5 ms, and three consecutive measurements
+ * confirm that.
+ */
 class WayChoiceTest {
     private static final GlobalId NEAR = new GlobalId(1, 1);
     private static final GlobalId FAR = new GlobalId(2, 2);
@@ -87,7 +90,10 @@ class WayChoiceTest {
         assertEquals(NEAR, choice.candidate(relay -> !pauses.isPaused(relay, almost + TimeUnit.SECONDS.toNanos(1))));
     }
 
-    /** Round trips of a busy machine are too long, and never too short. */
+    /**
+     * Load on the machine can lengthen measured round trips but never shorten them, so slow measurements must not
+     * cause a route change or a penalty for a relay.
+     */
     @Test
     void aBusyMachineNeitherTakesNorBlamesARelay() {
         measured(Way.DIRECT, 100);
@@ -186,7 +192,7 @@ class WayChoiceTest {
         assertTrue(pauses.isPaused(NEAR, now + TimeUnit.SECONDS.toNanos(29)));
         assertFalse(pauses.isPaused(NEAR, now + TimeUnit.SECONDS.toNanos(30)));
         pauses.broke(FAR, now);
-        pauses.broke(FAR, now + TimeUnit.SECONDS.toNanos(1)); // another stream of the same relay
+        pauses.broke(FAR, now + TimeUnit.SECONDS.toNanos(1)); // a second stream broken by the same relay failure
         assertFalse(pauses.isPaused(FAR, now + TimeUnit.MINUTES.toNanos(1)));
         pauses.broke(FAR, now + TimeUnit.MINUTES.toNanos(9));
         assertTrue(pauses.isPaused(FAR, now + TimeUnit.MINUTES.toNanos(60)), "twice in ten minutes");
