@@ -7,9 +7,10 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 
 /**
- * A baseline from the literature: all-pairs paths of the residual graph by Dijkstra's algorithm with a bucket queue on flat arrays,
- * then FastPAM1 (Schubert and Rousseeuw, 2019), which finds the best swap in one pass over the matrix. It gives the wirings of best
- * response, for delay, uniform preferences and full wirings only.
+ * A baseline from the literature: all-pairs paths of the residual graph (the overlay without the deciding peer's
+ * links) by Dijkstra's algorithm with a bucket queue on flat arrays, then FastPAM1 (Schubert and Rousseeuw, 2019),
+ * which finds the best swap in one pass over the matrix. It chooses the same links as best response, but supports only
+ * the delay metric, equal target weights and peers that already have all k links.
  */
 final class AllPairsSwapSearch implements WiringPolicy {
     /** The length used for an unreachable target. It exceeds every sum of path lengths in the benchmarks' overlays. */
@@ -69,7 +70,10 @@ final class AllPairsSwapSearch implements WiringPolicy {
         }
     }
 
-    /** Makes the best swap. Returns false if no swap lowers the cost. */
+    /**
+     * Makes the exchange of one link for one candidate that lowers the cost most. Returns false if no such swap lowers
+     * the cost.
+     */
     private boolean swap(WiringProblem problem, int[] links) {
         rank(links);
         long[] losses = new long[links.length];

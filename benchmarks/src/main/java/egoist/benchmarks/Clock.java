@@ -41,7 +41,10 @@ final class Clock {
         }
     }
 
-    /** Measures a decision; throws if it differs from the expected one. */
+    /**
+     * Records the CPU time that the policy takes to choose a wiring. Throws an exception if that wiring is not the
+     * expected one.
+     */
     void time(int round, WiringPolicy policy, WiringProblem problem, Wiring expected) {
         long start = now();
         Wiring chosen = policy.choose(problem);
@@ -51,7 +54,7 @@ final class Clock {
         }
     }
 
-    /** Measures a decision and returns its cost. */
+    /** Records the CPU time that the policy takes to choose a wiring, and returns the cost of that wiring. */
     WiringCost timeCost(WiringPolicy policy, WiringProblem problem) {
         long start = now();
         Wiring chosen = policy.choose(problem);

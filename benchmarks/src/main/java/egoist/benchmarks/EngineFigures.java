@@ -32,7 +32,10 @@ public final class EngineFigures {
     private static final int WARM_TURNS = 50;
     private static final int SAMPLED_TURNS = 200;
 
-    /** Above this number of peers, the plain definition would take half a minute per decision. */
+    /**
+     * Maximum number of peers for which the slow reference search is timed. Above this number, it would take half a
+     * minute per decision.
+     */
     private static final int MAX_PEERS_FOR_DEFINITION = 2000;
 
     private static final WiringPolicy ENGINE = new BestResponse();
@@ -62,7 +65,10 @@ public final class EngineFigures {
         }
     }
 
-    /** Times the engine's decisions, and the other contenders on a subset of them. */
+    /**
+     * Times the swap engine's wiring decisions, and times the competing implementations on a subset of those
+     * decisions.
+     */
     private static void turns(int peers) {
         Overlays game = SettledOverlays.of("delay", peers, LINKS);
         WiringPolicy definition = BestResponse.byDefinition(JGraphTDijkstra::new);
@@ -144,7 +150,10 @@ public final class EngineFigures {
                 SAMPLED_TURNS);
     }
 
-    /** Times whole epochs of a settled game. */
+    /**
+     * Times whole epochs, in each of which every peer rewires once, in an overlay that has already been rewired for
+     * several epochs.
+     */
     private static void epochs(String metric, int peers, int epochs) {
         Overlays game = SettledOverlays.of(metric, peers, LINKS);
         Clock clock = new Clock();
@@ -161,7 +170,10 @@ public final class EngineFigures {
                 Locale.ROOT, "epoch, %s, n=%d, settled: %s; median %.3f s%n", metric, peers, clock, clock.median());
     }
 
-    /** Times the first epochs from one of the three kinds of start, and prints the cost of the overlay after each. */
+    /**
+     * Times the first epochs of rewiring from the given start ({@code steepest}, {@code block} or {@code joins}), and
+     * prints the cost of the overlay after each epoch.
+     */
     private static void firstEpochs(String metric, int peers, String startKind) {
         Overlays game = Overlays.of(metric, peers, LINKS, 1);
         for (int epoch = 0; epoch < FIRST_EPOCHS; epoch++) {

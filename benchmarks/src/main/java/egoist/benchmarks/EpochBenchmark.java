@@ -17,9 +17,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * One epoch, that is one turn of every peer, with five links each. {@code steady} is an epoch of a settled overlay, the others are
- * first epochs: {@code firstSteepest} and {@code firstBlock} search from random links, in {@code firstJoins} peers join one after
- * another.
+ * Measures one epoch, in which every peer chooses its five links once. {@code steady} is an epoch of a settled
+ * overlay. The other benchmarks measure an overlay's first epoch: {@code firstSteepest} and {@code firstBlock} search
+ * from random links, and in {@code firstJoins} peers join one after another.
  *
  * <p>Run: {@code java -jar benchmarks/target/egoist-benchmarks.jar EpochBenchmark -prof egoist.benchmarks.CpuTime}
  */

@@ -19,8 +19,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The time of one event in the queue by the hold model: pop the first event, push one 1 to 201 ms later. It compares the simulator's
- * wheel, a binary heap of packed longs, and a {@link PriorityQueue} of objects. A flood among 3,000 peers has 226,000 pending events.
+ * Measures the time per event of an event queue with the hold model: each operation removes the first event and adds
+ * one that is due 1 to 201 ms later. It compares the simulator's timing wheel, a binary heap of packed longs, and a
+ * {@link PriorityQueue} of objects. A flood among 3,000 peers has 226,000 pending events.
  *
  * <p>Run: {@code java -jar benchmarks/target/egoist-benchmarks.jar EventQueueBenchmark}
  */
@@ -85,7 +86,10 @@ public class EventQueueBenchmark {
         return event.payload;
     }
 
-    /** A binary heap in arrays: time and sequence packed into one key, and the payload. */
+    /**
+     * A binary heap in parallel arrays: one holds keys that pack an event's time and sequence number, and one holds
+     * the payloads.
+     */
     private static final class LongHeap {
         private static final int SEQUENCE_BITS = 24;
 

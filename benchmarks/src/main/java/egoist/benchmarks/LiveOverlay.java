@@ -42,7 +42,7 @@ final class LiveOverlay {
         return new Simulator(setting(peers, seconds, threads, changes));
     }
 
-    /** Returns the setting of such a simulation. */
+    /** Returns the simulator's settings for this overlay, without creating the simulation. */
     static Setting setting(int peers, long seconds, int threads, Map<String, String> changes) {
         Map<String, String> protocol = new HashMap<>(changes);
         protocol.keySet().removeAll(List.of("swaps", "epsilon", "sample"));

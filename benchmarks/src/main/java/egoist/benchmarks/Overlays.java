@@ -114,7 +114,7 @@ public final class Overlays {
         return this;
     }
 
-    /** Removes all links and returns this game. */
+    /** Removes all links of all peers and returns this object. */
     public Overlays unwired() {
         for (int peer : members) {
             install(peer, Wiring.EMPTY);
@@ -122,7 +122,10 @@ public final class Overlays {
         return this;
     }
 
-    /** Adds the peers in the order of their ids. Each chooses its best response to those already present. */
+    /**
+     * Adds the peers in the order of their ids. Each peer chooses its best links to the peers that are already
+     * present.
+     */
     public Overlays join(WiringPolicy policy) {
         PathSums paths = new PathSums(members.length);
         for (int peer : members) {

@@ -24,7 +24,10 @@ import java.util.Map;
 public final class ResultsTable {
     static final String HEADER = "benchmark,with,method,cpu_us,times_the_products";
 
-    /** Egoist's own method in each suite that compares several; the ratios are relative to it. */
+    /**
+     * For each benchmark suite that compares several implementations, the method that runs Egoist's own. The table's
+     * ratios are relative to that method.
+     */
     private static final Map<String, String> OWN =
             Map.of("Definition", "engine", "Paths", "primitive", "Medoids", "block", "Epoch", "steady");
 

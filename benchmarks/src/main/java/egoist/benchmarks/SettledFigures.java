@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * The CPU time of a virtual second of a settled {@link LiveOverlay}, of all threads and of the main one. The overlay is simulated up
- * to its {@value #SETTLED}th second once and saved, so that each run begins with the same state.
+ * Measures the CPU time needed to simulate one virtual second of a settled {@link LiveOverlay}, both for all threads
+ * and for the main thread. The overlay is simulated up to its {@value #SETTLED}th second once and saved, so that each
+ * run begins with the same state.
  *
- * <p>Run: {@code java -XX:+UseSerialGC -cp benchmarks/target/egoist-benchmarks.jar egoist.benchmarks.SettledFigures FILE 3000 2 20 3
- * defaults} (file of the state, peers, threads, virtual seconds, runs, changes as for {@link LiveFigures}).
+ * <p>Run: {@code java -XX:+UseSerialGC -cp benchmarks/target/egoist-benchmarks.jar egoist.benchmarks.SettledFigures
+ * FILE 3000 2 20 3 defaults} (file of the state, peers, threads, virtual seconds, runs, changes as for
+ * {@link LiveFigures}).
  */
 public final class SettledFigures {
     private static final long SETTLED = 290;
@@ -38,7 +40,8 @@ public final class SettledFigures {
                 SECONDS,
                 Integer.parseInt(arguments[2]),
                 LiveFigures.changes(arguments[5]));
-        // A snapshot must hold an observer's state. There is none, so a random generator stands in for it.
+        // The snapshot format requires the state of an observer. This benchmark has no observer, so it saves a random
+        // generator as a placeholder.
         Snapshot<SplitMix64> snapshot = new Snapshot<>(setting, SplitMix64.class);
         if (!Files.exists(file)) {
             try (Simulator simulator = new Simulator(setting);

@@ -51,7 +51,10 @@ public class SimulatorBenchmark {
     public static class Delivered {
         private long messages;
 
-        /** JMH reads this after each iteration and divides it by the iteration's time. */
+        /**
+         * The number of delivered messages. JMH reads this counter after each iteration and divides it by the
+         * iteration's time.
+         */
         public long messages() {
             return messages;
         }

@@ -15,8 +15,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * One whole turn of best response with five links a peer: path costs of the residual graph, swaps to the local optimum, and the
- * change of links. Each operation takes the next peer of a settled overlay; about nine turns in ten change links.
+ * Measures one peer's whole best-response decision (a turn), with five links per peer: path costs in the overlay
+ * without that peer's links, swaps to the local optimum, and the change of links. Each operation takes the next peer
+ * of a settled overlay; about nine turns in ten change links.
  *
  * <p>Run: {@code java -jar benchmarks/target/egoist-benchmarks.jar TurnBenchmark -prof egoist.benchmarks.CpuTime}
  */

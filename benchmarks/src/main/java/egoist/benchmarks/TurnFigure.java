@@ -20,7 +20,10 @@ final class TurnFigure {
 
     private TurnFigure() {}
 
-    /** Draws the results of the suites {@code Turn} and {@code Definition}; without any it writes no file. */
+    /**
+     * Plots the results of {@code TurnBenchmark} and {@code DefinitionBenchmark}. Writes no file if there are no such
+     * results.
+     */
     static void write(List<JmhResult> results, Path file) throws IOException {
         Map<String, String> names = new LinkedHashMap<>();
         names.put("jgrapht", "definition on JGraphT");

@@ -18,9 +18,11 @@ import java.util.random.RandomGenerator;
  * machine with its own {@link Environment}, but it never calls {@code solve}. Members repeat their join request to
  * stay on the list. A member is removed at once if it leaves, and after two to four minutes if it goes silent.
  */
-@SuppressWarnings("deprecation") // Code written against released versions assigns it to a Machine.
+// Implements the deprecated Machine interface, because code written for released versions uses this class as a
+// Machine.
+@SuppressWarnings("deprecation")
 public final class Bootstrap implements Machine {
-    /** The id under which peers address the roster. */
+    /** The id under which peers address the roster (the bootstrap server). */
     public static final int ID = -1;
 
     /** Default port of a node that runs the roster. */
@@ -84,7 +86,10 @@ public final class Bootstrap implements Machine {
         throw new IllegalStateException("a roster never asks for a wiring");
     }
 
-    /** Stops at once, because the roster has no links to drain. Joining peers then try their next contact. */
+    /**
+     * Stops at once, because a bootstrap server has no links whose traffic would need new paths. Joining peers then
+     * try their next contact address.
+     */
     @Override
     public void leave(boolean restarts) {
         gone = true;

@@ -18,7 +18,8 @@ final class Counters {
     long joins;
 
     /**
-     * @param renewals number of announcements that the driver forwarded on this peer's behalf
+     * @param renewals number of announcements that the driver (the simulator) stored and forwarded on this peer's
+     *     behalf
      */
     PeerStatus.Counts snapshot(long renewals) {
         return new PeerStatus.Counts(

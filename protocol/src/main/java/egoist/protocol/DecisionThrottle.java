@@ -24,7 +24,8 @@ final class DecisionThrottle {
     }
 
     /**
-     * Returns whether a decision may be made now, and counts it if so. Otherwise it is postponed until {@link #isDue}.
+     * Returns whether a rewiring decision may be made now, and counts the decision if so. Otherwise the decision is
+     * postponed until {@link #isDue} returns true.
      */
     boolean take(long now) {
         if (pauseMicros == 0) {

@@ -28,7 +28,10 @@ final class Departure {
         this.news = news;
     }
 
-    /** Starts draining. A second call ends the drain immediately. */
+    /**
+     * Starts draining: the peer announces that it will leave, but still forwards traffic for a while. A second call
+     * makes the peer leave immediately.
+     */
     void begin(boolean restarts) {
         boolean again = own.draining();
         long drainMicros = config.drainMicros();
@@ -46,14 +49,17 @@ final class Departure {
         }
     }
 
-    /** Called when the PROBE timer fires. */
+    /** Checks whether the departing peer can leave now. Called when the periodic PROBE timer fires. */
     void tick() {
         if (own.draining()) {
             endIfDue();
         }
     }
 
-    /** Leaves if the drain time is over, or if there are no partners whose traffic this peer could forward. */
+    /**
+     * Leaves the overlay if the time allowed for others to find new paths is over, or if no linked peers remain whose
+     * traffic this peer could forward.
+     */
     private void endIfDue() {
         if (environment.nowMicros() >= endMicros || links.all().isEmpty()) {
             end();

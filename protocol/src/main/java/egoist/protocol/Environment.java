@@ -26,7 +26,10 @@ public interface Environment {
      */
     long nowMicros();
 
-    /** Sends a message, which may be lost, duplicated or reordered. {@link Bootstrap#ID} addresses the roster. */
+    /**
+     * Sends a message, which may be lost, duplicated or reordered. {@link Bootstrap#ID} addresses the bootstrap
+     * server.
+     */
     void send(int to, Message message);
 
     /**
@@ -66,8 +69,9 @@ public interface Environment {
     default void regular(int member) {}
 
     /**
-     * Reports that a member is no longer {@linkplain #regular regular}. Predicted pings and pongs in flight to or from
-     * it must now be delivered as messages.
+     * Reports that a member is no longer {@linkplain #regular regular}, so the simulator may no longer predict its
+     * replies instead of delivering them. Predicted pings and pongs in flight to or from that member must now be
+     * delivered as messages.
      */
     default void irregular(int member) {}
 

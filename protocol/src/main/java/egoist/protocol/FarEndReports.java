@@ -19,8 +19,8 @@ import java.util.Arrays;
  */
 final class FarEndReports {
     /**
-     * Two costs conflict if they differ by more than this fraction of the larger one, and by more than twice the
-     * noticeable change.
+     * The announced and the measured cost of a link conflict if they differ by more than this fraction of the larger
+     * one, and by more than twice the smallest cost change worth announcing.
      */
     private static final double SHARE = 0.2;
 
@@ -61,14 +61,20 @@ final class FarEndReports {
         }
     }
 
-    /** Marks an in-link that this peer has dropped. Its owner may still be announcing it. */
+    /**
+     * Marks an in-link that this peer has dropped for the next {@link #review}, because the peer that opened the link
+     * may still be announcing it.
+     */
     void gaveUp(int owner) {
         if (enabled) {
             doubtful.set(owner);
         }
     }
 
-    /** Rechecks all marked links, and returns whether the objections changed. */
+    /**
+     * Rechecks the in-links that were marked as doubtful, and returns whether this peer's objections to its in-links
+     * changed.
+     */
     boolean review() {
         if (!enabled) {
             return false;

@@ -12,9 +12,15 @@ public final class ForeseenPings {
     private int end;
     private long sentMicros;
     private final long mostMicros;
-    /** One bit per id, set if its ping is predicted. Starts at the 64-bit word that contains {@link #first}. */
+    /**
+     * A bitmap with one bit per peer id, set if the ping to that peer is predicted instead of sent. The bitmap starts
+     * at the 64-bit word that contains the bit of {@link #first}.
+     */
     private long[] foreseen = {};
-    /** Whether {@link #roundTrips} holds this round's samples. If not, the predicted pings change no cost. */
+    /**
+     * Whether {@link #roundTrips} holds the predicted round-trip times of this round of pings. If not, the predicted
+     * pings change no link cost.
+     */
     private boolean measures;
 
     private int[] roundTrips = {};
@@ -106,7 +112,7 @@ public final class ForeseenPings {
         return id + Long.numberOfTrailingZeros(others);
     }
 
-    /** Returns whether this round has samples that may change a cost. */
+    /** Returns whether this round of pings has predicted round-trip times that may change a link cost. */
     boolean measures() {
         return measures;
     }
@@ -133,7 +139,10 @@ public final class ForeseenPings {
         }
     }
 
-    /** Clears the prediction for {@code id}, because it has been applied or the ping has become a real message. */
+    /**
+     * Clears the predicted ping to {@code id}, because its round-trip time has been applied to the link cost or the
+     * ping has been sent as a real message.
+     */
     public void forget(int id) {
         foreseen[word(id)] &= ~(1L << id);
     }

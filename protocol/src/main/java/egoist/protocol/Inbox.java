@@ -125,7 +125,10 @@ final class Inbox implements MessageHandler {
         linkState.onSync(from, message);
     }
 
-    /** Ignored: only the roster handles this message. Members learn of a departure from an announcement. */
+    /**
+     * Ignores the message, which is meant only for the bootstrap server. Members learn of a departure from an
+     * announcement.
+     */
     @Override
     public void onLeave(int from, Leave message) {}
 
@@ -154,7 +157,10 @@ final class Inbox implements MessageHandler {
         environment.send(from, new RttVector(Arrays.copyOf(targets, count), Arrays.copyOf(costs, count)));
     }
 
-    /** Ignored: the driver sends such requests for applications and intercepts the replies. */
+    /**
+     * Ignores the message. Only the node or simulator that runs this peer requests other peers' link costs, on behalf
+     * of applications, and it intercepts the replies.
+     */
     @Override
     public void onRttVector(int from, RttVector message) {}
 

@@ -9,12 +9,12 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * Joins the overlay through the roster or any member, and retries indefinitely while this peer has no links. Also
- * answers other peers' join requests.
+ * Joins the overlay through the roster (the bootstrap server) or any member, and retries indefinitely while this peer
+ * has no links. Also answers other peers' join requests.
  */
 final class Joining {
     private static final long MIN_TICK_MICROS = 10_000;
-    /** Longest pause after a refusal. */
+    /** The longest pause before the next join request after one was refused. */
     private static final long LONGEST_REFUSAL_MICROS = 300_000_000;
 
     private final int self;
@@ -33,7 +33,7 @@ final class Joining {
     private int asked;
     private long pauseMicros;
     private long nextAskMicros;
-    /** The pause after the last refusal; 0 before the first. */
+    /** The pause that followed the last refused join request; 0 if none has been refused. */
     private long refusalMicros;
 
     Joining(PeerContext context, Links links, Membership membership, LinkProber prober, View view, Rewirer rewirer) {
@@ -92,7 +92,7 @@ final class Joining {
 
     /**
      * Called when the JOIN timer fires. A peer without links opens its first ones, or repeats its join request if it
-     * knows no member. A peer with links renews its entry on the roster.
+     * knows no member. A peer with links renews its entry in the bootstrap server's member list.
      */
     void tick() {
         long now = environment.nowMicros();
@@ -138,7 +138,7 @@ final class Joining {
         }
     }
 
-    /** Answers a join request that was sent to this peer instead of the roster. */
+    /** Answers a join request that was sent to this peer instead of the bootstrap server. */
     void onJoinRequest(int from, JoinRequest request) {
         if (request.newcomer()) {
             int[] others =
@@ -152,7 +152,10 @@ final class Joining {
         membership.heardFrom(from);
     }
 
-    /** Records the first contact with another peer, which starts the boot delay. */
+    /**
+     * Records the first contact with another peer. This starts the boot delay, during which this peer measures members
+     * before it opens its first links.
+     */
     void contacted() {
         if (!answered) {
             answered = true;

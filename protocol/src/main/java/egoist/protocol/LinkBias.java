@@ -12,7 +12,7 @@ import egoist.protocol.metric.PathAlgebra;
 public record LinkBias(boolean excluded, int addedCost, int factorThousandths) {
     private static final int THOUSAND = 1000;
 
-    /** No preference. */
+    /** The neutral bias, which leaves the cost of a link unchanged. */
     public static final LinkBias NONE = new LinkBias(false, 0, THOUSAND);
 
     /** Forbids links to the peer. */

@@ -46,7 +46,8 @@ final class LinkCheck {
     }
 
     private Overlay applyObjections(Overlay announced, AnnouncementColumns announcements, IntUnaryOperator measured) {
-        // Objections are rare, so examine only the links of owners that some objection names.
+        // Objections by the receiving end of a link are rare, so examine only the links of peers that some objection
+        // names.
         BitSet owners = new BitSet();
         for (int id = 0; id < announced.peers(); id++) {
             Announcement farEnd = announcements.objecting(id);
@@ -66,8 +67,9 @@ final class LinkCheck {
     }
 
     /**
-     * Returns the objection to apply. Denials always apply; disputes about the cost are left to the far-end audit if
-     * that is on.
+     * Returns the objection of a link's receiving end if that objection applies here, and otherwise {@code NO_LINK}. A
+     * denial that the link exists always applies. A report of a worse cost applies only if the far-end audit, which
+     * resolves such disputes itself, is off.
      */
     private int objection(int from, int to, int cost, AnnouncementColumns announcements) {
         int reported = reported(from, to, announcements);

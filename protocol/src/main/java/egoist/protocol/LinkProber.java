@@ -123,12 +123,18 @@ final class LinkProber {
         return load.thousandths();
     }
 
-    /** Schedules an extra ping, to be sent as soon as the burst limit allows. */
+    /**
+     * Schedules a ping outside the regular schedule, to be sent as soon as the limit on such extra pings per second
+     * allows.
+     */
     void pingSoon(int id) {
         extraDue.set(id);
     }
 
-    /** Schedules an extra ping to an unresponsive partner. Losing this one ping is enough to suspect the partner. */
+    /**
+     * Schedules an extra ping to a linked peer that has stopped responding. If this one ping is lost, that peer is
+     * suspected of having failed.
+     */
     void verify(int id) {
         if (membership.alive(id) && !restarts.awaited(id)) {
             environment.irregular(id);
@@ -178,7 +184,7 @@ final class LinkProber {
         health.woke(now - tickDueMicros, now);
         noise.woke(now - tickDueMicros);
         if (now - tickDueMicros > config.timeoutMicros()) {
-            // This peer was suspended. Answers may have arrived meanwhile, so no ping counts as lost.
+            // This peer's process was suspended. Replies may have arrived in the meantime, so no ping counts as lost.
             unanswered.clear();
             unansweredAgain.clear();
         }
@@ -217,8 +223,8 @@ final class LinkProber {
                 lost(id);
             }
             if (to == schedule.ids(checkedTicks)) {
-                // The next slice wraps around to the smallest ids. Trim now, so that the set does not span the whole
-                // id range.
+                // The next range of ids to ping wraps around to the smallest ids. Trim the set of unanswered pings
+                // now, so that its bitmap does not span all ids.
                 unanswered.trim();
             }
         }
@@ -245,7 +251,7 @@ final class LinkProber {
         membership.silent(id);
     }
 
-    /** Pings the slice of this tick. */
+    /** Pings the members in the range of ids that the schedule assigns to this timer tick. */
     private void sendSlice(long now) {
         schedule.begin(ticks, membership.ids());
         int first = schedule.first(ticks);
@@ -268,7 +274,10 @@ final class LinkProber {
         }
     }
 
-    /** Applies a predicted round-trip time to the member's cost if the pong would have arrived by now. */
+    /**
+     * Applies a round-trip time that the simulator predicted to the cost of the link to the member, if the pong would
+     * have arrived by now.
+     */
     private void applyPrediction(int id) {
         int roundTrip = foreseen.roundTrip(id);
         if (roundTrip > 0 && environment.nowMicros() - foreseen.sentMicros() >= roundTrip) {
@@ -278,7 +287,10 @@ final class LinkProber {
         }
     }
 
-    /** Awaits a real pong from the member, because its predicted ping has become a message. */
+    /**
+     * Awaits a real pong from the member, because a ping whose result the simulator had predicted is now delivered as
+     * a message.
+     */
     void expectAnswer(int id) {
         unanswered.set(id);
     }
@@ -324,8 +336,8 @@ final class LinkProber {
     }
 
     /**
-     * Sends up to {@code limit} extra pings, continuing after the last id pinged. The initial id is random, so that
-     * joining peers do not all start with the same member.
+     * Sends up to {@code limit} extra pings, continuing after the last id pinged. Extra pings are those outside the
+     * regular schedule. The initial id is random, so that joining peers do not all start with the same member.
      */
     private void sendExtraPings(int limit) {
         if (extraDue.isEmpty()) {
@@ -366,7 +378,7 @@ final class LinkProber {
     }
 
     /**
-     * Handles a pong or a chirp report.
+     * Handles a pong or a chirp report (the result of a bandwidth probe).
      *
      * @param kbps available bandwidth; 0 if the probe was a ping
      * @param anew whether to restart the moving average with this sample
@@ -374,7 +386,8 @@ final class LinkProber {
     void onAnswer(int from, long sentMicros, int remoteLoad, int kbps, boolean anew) {
         applyPrediction(from);
         if (foreseen.has(from)) {
-            // This is a late answer to an earlier ping, and counts as the answer to the predicted one.
+            // This pong is a late reply to an earlier ping. It also counts as the reply to the current ping, whose
+            // result the simulator had predicted.
             environment.irregular(from);
         }
         boolean watched = losses.answered(from, sentMicros);
@@ -408,7 +421,7 @@ final class LinkProber {
         }
     }
 
-    /** Adds a sample to the average. Returns true if no cost was known before. */
+    /** Adds a sample to the moving average of a link's cost. Returns true if no cost was known before. */
     private boolean store(int id, int sample, boolean anew) {
         int before = costs.get(id);
         int state = smoothing.next(

@@ -19,12 +19,16 @@ import java.util.random.RandomGenerator;
 final class LinkState {
     private static final Announcement[] NOTHING = {};
     private static final int NO_PEER = Integer.MIN_VALUE;
-    /** The expiry time is divided into this many aging generations. */
+    /**
+     * Number of generations (equal intervals) into which the expiry time of announcements is divided. The database
+     * measures the age of an announcement in generations.
+     */
     private static final int GENERATIONS = 3;
 
     /**
-     * Minimum pause between extra summaries, per origin in the summary. An origin takes about 30 bytes, so extra
-     * summaries stay below 25 kbit/s regardless of the overlay's size and of how often peers return.
+     * Minimum pause between database summaries that are sent outside the regular schedule, per peer listed in the
+     * summary. Each listed peer takes about 30 bytes, so these summaries stay below 25 kbit/s regardless of the
+     * overlay's size and of how often dead peers return.
      */
     private static final long SUMMARY_PAUSE_MICROS = 10_000;
 
@@ -46,7 +50,10 @@ final class LinkState {
     private Announcement[] heldBack = NOTHING;
     private int heldBackCount;
     private int catchingUpWith = NO_PEER;
-    /** Whether the regular summary of this period is still to be sent. */
+    /**
+     * Whether the periodic summary of the link-state database, which a linked peer compares with its own, is still to
+     * be sent in this period.
+     */
     private boolean summaryDue = true;
 
     private boolean summaryWanted;
@@ -90,7 +97,7 @@ final class LinkState {
         }
     }
 
-    /** Updates the membership for an announcement that the driver has already stored and forwarded. */
+    /** Updates the membership for an announcement that the simulator has already stored and forwarded. */
     void note(int origin, boolean first) {
         if (first) {
             database.countIntroduced();
@@ -101,7 +108,10 @@ final class LinkState {
         restarts.forget(origin);
     }
 
-    /** Replies with the newest announcement if the sender is at least two versions behind. Rate-limited. */
+    /**
+     * Replies with the newest announcement if the sender's copy is at least two versions behind. These replies are
+     * rate-limited.
+     */
     private void correctStaleSender(int from, Announcement announcement) {
         Announcement known = database.newest(announcement.origin());
         if (known == null || known == announcement || database.forgotten(announcement.origin())) {
@@ -169,7 +179,10 @@ final class LinkState {
         }
     }
 
-    /** Forwards an announcement, immediately or in the next paced batch. */
+    /**
+     * Forwards an announcement, either immediately or in the next batch if announcements are collected and sent
+     * together.
+     */
     private void forward(int from, Announcement announcement) {
         counters.forwarded++;
         if (config.pacingMicros() > 0) {
@@ -209,7 +222,7 @@ final class LinkState {
         }
     }
 
-    /** Sends the announcements held back for pacing. Called when the FLOOD timer fires. */
+    /** Sends the announcements that were held back to be forwarded in one batch. Called when the FLOOD timer fires. */
     void sendHeldBack() {
         sendParts(heldBack, heldBackCount, false, part -> flood(self, part));
         heldBack = NOTHING;
@@ -260,9 +273,9 @@ final class LinkState {
     }
 
     /**
-     * Returns the origins whose announcements this peer offers to others. Dead peers are excluded; otherwise their
-     * links would circulate forever, because each joining peer accepts them as new. After a suspension, this peer
-     * offers only its own announcement, because the others may be outdated.
+     * Returns the peers whose announcements this peer offers to others. Dead peers are excluded; otherwise their links
+     * would circulate forever, because each joining peer accepts them as new. After its process was suspended, this
+     * peer offers only its own announcement, because the others may be outdated.
      */
     private int[] offered(AnnouncementColumns known) {
         if (outOfDate()) {
@@ -278,7 +291,10 @@ final class LinkState {
         return membership.withoutDead(all, count);
     }
 
-    /** Abandons a refused sync request, so that the next partner with a different database is asked. */
+    /**
+     * Abandons a refused request for announcements, so that the request goes to the next linked peer whose database
+     * differs from this peer's.
+     */
     void refused(int from) {
         if (catchingUpWith == from) {
             catchingUpWith = NO_PEER;
@@ -342,14 +358,17 @@ final class LinkState {
         }
     }
 
-    /** Allows an extra summary for the next partner with a different database. Called when a dead peer returns. */
+    /**
+     * Allows one database summary outside the regular schedule, for the next linked peer whose database differs from
+     * this peer's. Called when a peer that was considered dead returns.
+     */
     void wantSummary() {
         summaryWanted = true;
     }
 
     /**
-     * Expires origins that stopped announcing, and allows the next regular summary. Called when the EXPIRE timer
-     * fires.
+     * Forgets peers that stopped announcing their links, and allows the next periodic database summary. Called when
+     * the EXPIRE timer fires.
      */
     void expire() {
         summaryDue = true;
@@ -357,8 +376,8 @@ final class LinkState {
         long now = environment.nowMicros();
         long passed = (now - expiredMicros + config.checkMicros() / 2) / config.checkMicros();
         expiredMicros = now;
-        // Count all elapsed periods, because this peer may have been suspended. End at most one generation per call,
-        // so that new announcements can arrive before the next one ends.
+        // Count all elapsed timer periods, because this peer's process may have been suspended. Age the database by at
+        // most one step (generation) per call, so that new announcements can arrive before the next step.
         agingTicks = (int) Math.min(agingTicks + Math.max(1, passed), (long) GENERATIONS * ticks());
         if (agingTicks >= ticks()) {
             agingTicks -= ticks();
@@ -369,7 +388,10 @@ final class LinkState {
         environment.wake(Timer.EXPIRE, config.checkMicros());
     }
 
-    /** Returns the number of EXPIRE periods in a generation. */
+    /**
+     * Returns the number of periods of the EXPIRE timer in one generation, the interval by which the database ages its
+     * announcements.
+     */
     private int ticks() {
         return (int) Math.max(1, config.expiryMicros() / GENERATIONS / config.checkMicros());
     }

@@ -32,17 +32,22 @@ final class Links {
 
         long askedMicros;
         /**
-         * The partner's epoch when it accepted the link. A greater one shows that the partner restarted. 0 if not known.
+         * The epoch in the partner's announcements, which identifies a run of that peer, at the time it accepted the
+         * link. A greater epoch shows that the partner restarted. 0 if not known.
          */
         long partnerEpoch;
         /**
-         * 0 for a normal link. For a link kept only because its partner is draining, one more than the epochs since it
-         * was last chosen. The partner normally closes it.
+         * 0 for a normal link. For a link that is kept only because the peer at its other end is about to leave, one
+         * more than the number of rewiring epochs since the policy last chose the link. The leaving peer normally
+         * closes such a link itself.
          */
         byte kept;
-        /** Keep-alives missed since the last one. */
+        /** Number of keep-alives from the partner that have been missed since the last one arrived. */
         int misses;
-        /** Consecutive keep-alives with a different database digest. */
+        /**
+         * Number of consecutive keep-alives from the partner whose digest of the link-state database differed from
+         * this peer's.
+         */
         int differing;
 
         Link(int partner) {
@@ -58,7 +63,10 @@ final class Links {
     private final PeerConfig.Flooding flooding;
     private final boolean usedBothWays;
     private final List<Link> links = new ArrayList<>();
-    /** Replaced on change and never modified, so callers may keep a reference. */
+    /**
+     * The peers to which announcements are forwarded. The array is replaced on change and never modified, so callers
+     * may keep a reference.
+     */
     private int[] floodTargets = {};
 
     Links(PeerConfig config, Environment environment) {
@@ -67,7 +75,10 @@ final class Links {
         this.usedBothWays = config.policy().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
     }
 
-    /** Returns the links with that peer, or null. */
+    /**
+     * Returns the state of the links in both directions between this peer and the given one, or null if there are
+     * none.
+     */
     @Nullable
     Link find(int partner) {
         for (int i = 0; i < links.size(); i++) {

@@ -9,9 +9,9 @@ package egoist.protocol;
  * cannot raise this peer's timeouts by deliberately replying late.
  */
 final class LocalHealth {
-    /** Number of recent responders that are remembered. */
+    /** Number of members that are remembered as having replied to a ping most recently. */
     private static final int WINDOW = 16;
-    /** Minimum number of late responders needed to raise the multiplier. */
+    /** Minimum number of members that must have replied late before the timeout multiplier is raised. */
     private static final int MIN_LATE = 3;
 
     private final int maxPatience;
@@ -41,7 +41,8 @@ final class LocalHealth {
     }
 
     /**
-     * Returns whether the buffer is full of punctual responders. Further punctual replies then need not be recorded.
+     * Returns whether the buffer of members that replied recently is full and all of them replied in time. Further
+     * punctual replies then need not be recorded.
      */
     boolean allPunctual() {
         return late == 0 && heardCount == WINDOW;
@@ -89,7 +90,8 @@ final class LocalHealth {
         }
         int index = last;
         if (at < heardCount) {
-            // Shift the newer entries back by one to close the gap.
+            // Shift the newer entries of the circular buffer back by one, to close the gap left by the member's
+            // earlier entry.
             for (index = at; index != last; index = at) {
                 at = (index + 1) % heardCount;
                 put(index, heard[at], (late >>> at & 1) != 0);

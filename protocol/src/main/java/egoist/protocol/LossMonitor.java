@@ -15,8 +15,8 @@ final class LossMonitor {
     private static final int WINDOW = 8;
     private static final int ALL = (1 << WINDOW) - 1;
     /**
-     * Closed links are monitored only while at most this many links are. If more are lossy, the cause is not a single
-     * link.
+     * A closed link that was losing packets stays monitored only while the total number of monitored links is at most
+     * this value. If more links lose packets, the cause is not a single link.
      */
     private static final int MAX_MONITORED = 32;
     /** Minimum TCP retransmission timeout on common systems (see also RFC 6298). */
@@ -67,7 +67,9 @@ final class LossMonitor {
         this.intervalMicros = config.watchesLoss() ? config.probing().linkMicros() : 0;
     }
 
-    /** Called when the PROBE timer fires. */
+    /**
+     * Counts unanswered pings as lost and pings the monitored links again when due. Called when the PROBE timer fires.
+     */
     void tick() {
         long now = environment.nowMicros();
         if (intervalMicros == 0 || now < dueMicros) {

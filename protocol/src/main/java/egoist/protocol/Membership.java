@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
  */
 final class Membership {
     private static final int MAX_REQUESTS = 256;
-    /** Number of other dead peers to ping when one returns. */
+    /** Number of other dead peers to ping when a peer that was considered dead returns. */
     private static final int DEAD_PEERS_TO_PING = 8;
 
     private static final long FORGET_MICROS = 24L * 3600 * 1_000_000;
@@ -38,7 +38,8 @@ final class Membership {
     private final TimedIds verdicts = new TimedIds(false);
     private final TimedIds requests = new TimedIds(true);
     /**
-     * Targets of other peers' probe requests that have not answered since. The requests themselves may have expired.
+     * The members that other peers asked this one to ping, and that have not answered since. The requests themselves
+     * may have expired.
      */
     private final IdSet askedAbout = new IdSet();
 
@@ -97,7 +98,8 @@ final class Membership {
     }
 
     /**
-     * Returns whether hearing from the peer would change nothing: it is trusted and no probe request is open for it.
+     * Returns whether a message from the given peer would change nothing: that peer is known, neither dead nor
+     * suspected, and no other peer is waiting for this one to ping it.
      */
     boolean regular(int id) {
         return known(id) && trusted(id) && !askedAbout.get(id);

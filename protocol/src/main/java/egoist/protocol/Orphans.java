@@ -35,14 +35,17 @@ final class Orphans {
         this.prober = prober;
     }
 
-    /** Starts a new epoch. */
+    /** Starts a new rewiring epoch in the record of which members have no in-links. */
     void nextEpoch() {
         seenBefore = seen;
         seenBefore.trim();
         seen = new IdSet();
     }
 
-    /** Records the orphans in a view, and has new ones pinged because they may be dead. */
+    /**
+     * Records the orphans (members without in-links) in a snapshot of the overlay. New orphans are pinged because they
+     * may be dead.
+     */
     void note(Overlay view, int[] members, Wiring chosen) {
         BitSet orphans = unlinkedOrphans(view, members, chosen);
         for (int id = orphans.nextSetBit(0); id >= 0; id = orphans.nextSetBit(id + 1)) {
@@ -54,7 +57,8 @@ final class Orphans {
     }
 
     /**
-     * Returns the target weights, with 0 for the orphans that are left to other peers.
+     * Returns the target weights, with 0 for each orphan (member without in-links) that this peer leaves for other
+     * peers to link to.
      *
      * @param weights as in a wiring problem; null if all are 1
      */
@@ -103,8 +107,8 @@ final class Orphans {
     }
 
     /**
-     * Returns whether a change from {@code before} to {@code next} orphans a peer that now {@link #waits} for this
-     * one. {@code next} is null if the origin died.
+     * Returns whether the change of a peer's announcement from {@code before} to {@code next} removes the last in-link
+     * of a member that now {@link #waits} for a link from this peer. {@code next} is null if the announcing peer died.
      */
     boolean leavesOrphanWaiting(Announcement before, @Nullable Announcement next, Wiring chosen) {
         Announcement after = next == null || next.draining() ? null : next;
@@ -120,7 +124,10 @@ final class Orphans {
         return false;
     }
 
-    /** Returns whether the peer is an orphan for which this peer is responsible and to which it can link. */
+    /**
+     * Returns whether the given peer has no in-links, this peer is the neighbour selected to link to it, and such a
+     * link is possible.
+     */
     boolean waits(int id, Wiring chosen) {
         Announcement announcement = database.live(id);
         if (!canBeResponsible() || announcement == null || announcement.draining() || !announcement.linksTo(self)) {
@@ -139,16 +146,17 @@ final class Orphans {
     }
 
     /**
-     * Returns whether this peer can be responsible for orphans: {@code orphans} is {@code one}, and rewiring is
-     * enabled.
+     * Returns whether this peer can be selected to link to members without in-links. This requires that the setting
+     * {@code orphans} is {@code one} and that rewiring is enabled.
      */
     private boolean canBeResponsible() {
         return !config.rewiring().orphansForAll() && config.rewiring().epochMicros() > 0;
     }
 
     /**
-     * Returns the neighbour that is responsible for the orphan with this announcement, skipping neighbours that are
-     * draining. The choice uses ring positions, because local ids differ between live nodes.
+     * Returns the neighbour that is selected to link to the orphan (member without in-links) with this announcement,
+     * skipping neighbours that are about to leave. The choice uses ring positions, because local ids differ between
+     * live nodes.
      */
     private int responsibleNeighbour(Announcement announcement) {
         RingOrder ring = config.ring().ordersOrphanTurns() ? config.ring() : RingOrder.BY_ID;

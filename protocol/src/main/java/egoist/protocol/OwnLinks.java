@@ -14,8 +14,8 @@ import java.util.random.RandomGenerator;
  */
 final class OwnLinks {
     /**
-     * Number of random low bits in an announcement epoch, so that peers started in the same microsecond get different
-     * epochs.
+     * Number of random low bits in an announcement epoch (the number that identifies one run of a peer), so that peers
+     * started in the same microsecond get different epochs.
      */
     private static final int EPOCH_RANDOM_BITS = 10;
 
@@ -85,7 +85,7 @@ final class OwnLinks {
         }
     }
 
-    /** Called when the ANNOUNCE timer fires. */
+    /** Announces this peer's links if an announcement is due. Called when the ANNOUNCE timer fires. */
     void tick() {
         environment.wake(Timer.ANNOUNCE, tickMicros());
         if (config.when() == PeerConfig.Announce.PERIODIC) {
@@ -138,7 +138,9 @@ final class OwnLinks {
         return leaving != Leaving.NO;
     }
 
-    /** Marks all further announcements as coming from a draining peer. */
+    /**
+     * Marks all further announcements as coming from a draining peer, that is, one that is about to leave or restart.
+     */
     void drain(Leaving how) {
         leaving = how;
     }
@@ -151,8 +153,8 @@ final class OwnLinks {
     }
 
     /**
-     * Builds an announcement of the links that carry this peer's traffic, their costs and its objections. Links
-     * without a measured cost are omitted, because no path can use them.
+     * Builds an announcement of the links that carry this peer's traffic, their costs and this peer's objections to
+     * links that others claim to have to it. Links without a measured cost are omitted, because no path can use them.
      */
     private Announcement describe(long number) {
         Wiring wiring = links.carrying();
@@ -209,7 +211,7 @@ final class OwnLinks {
     void overtaken(Announcement announcement) {
         boolean numbersRunOut = announcement.sequence() >= Limits.SEQUENCES - 1;
         if (numbersRunOut && announcement.epoch() == Long.MAX_VALUE) {
-            // No announcement can supersede this one, so it must be forged.
+            // The received announcement has a version that no later one could exceed, so it must be forged.
             return;
         }
         epoch = Math.max(epoch(), numbersRunOut ? announcement.epoch() + 1 : announcement.epoch());

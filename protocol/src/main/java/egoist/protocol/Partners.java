@@ -69,8 +69,8 @@ final class Partners {
     }
 
     /**
-     * Asks a peer to become an out-neighbour. If it is one already, informs it of any change in whether the link is
-     * donated.
+     * Asks a peer to accept a link from this one. If the link is already open, informs that peer of any change in
+     * whether the link is donated (kept for the overlay's connectivity).
      */
     void open(int partner, boolean donated) {
         Link link = links.findOrAdd(partner);
@@ -177,7 +177,7 @@ final class Partners {
         }
     }
 
-    /** Called when the KEEP_ALIVE timer fires. */
+    /** Sends the keep-alives that are due and checks for missing ones. Called when the KEEP_ALIVE timer fires. */
     void keepAlive() {
         boolean watched = false;
         for (Link link : links.all()) {

@@ -25,8 +25,9 @@ final class PathProber {
     private static final int NO_PEER = -1;
     private static final int DRAWS = 8;
     /**
-     * After this many consecutive probes without any reply, the links are not blamed. The likely cause is this peer's
-     * connection, or peers too old to support path probes.
+     * After this many consecutive path probes without any reply, a missing reply no longer counts against the links on
+     * the path. The likely cause is then this peer's own connection, or peers whose version does not support path
+     * probes.
      */
     private static final int MAX_UNANSWERED = 5;
 
@@ -75,7 +76,9 @@ final class PathProber {
         }
     }
 
-    /** Called when the PROBE timer fires. */
+    /**
+     * Evaluates the current path test and starts the next one when they are due. Called when the PROBE timer fires.
+     */
     void tick() {
         long now = environment.nowMicros();
         PathTrial ended = trial;

@@ -41,6 +41,8 @@ final class PathTrial {
     private final long[] excess;
 
     /**
+     * Creates a test of one path.
+     *
      * @param hopCosts announced costs of the links of the path, beginning with this peer's own link
      * @param direct measured cost of a direct link from this peer to each peer on the path
      */
@@ -73,7 +75,7 @@ final class PathTrial {
         return now - sentMicros;
     }
 
-    /** Records an answer. Only the first one of each peer counts. */
+    /** Records a reply to the path probe. Only the first reply of each peer counts. */
     void answered(int from, long nonce, long now) {
         for (int i = 0; nonce == probe.nonce() && i < length(); i++) {
             if (probe.route()[i] == from && answeredMicros[i] == NOT_YET) {
@@ -112,7 +114,8 @@ final class PathTrial {
             long late = arrival - knownArrival - hop;
             long tolerated = Math.max(2L * noticeable, (hop + direct[i] + direct[known]) / ASYMMETRY_DIVISOR);
             Verdict verdict = late > tolerated * patience ? Verdict.LATE : Verdict.RIGHT;
-            // If intermediate peers did not reply, any link in this section may be the cause.
+            // If the peers between two replying peers did not reply, any link in that section of the path may have
+            // caused the delay.
             Arrays.fill(verdicts, known + 1, i + 1, verdict);
             Arrays.fill(excess, known + 1, i + 1, Math.max(0, late));
             known = i;
@@ -136,9 +139,9 @@ final class PathTrial {
     }
 
     /**
-     * Returns the cost to assume for a late or silent link. For a late link it is the announced cost plus the probe's
-     * excess delay. For a silent link it is 1.5 times the announced cost, and at least enough to make the path no
-     * better than the direct link.
+     * Returns the cost to assume for a link that was late (slower than announced) or silent (no peer beyond it
+     * replied). For a late link it is the announced cost plus the probe's excess delay. For a silent link it is 1.5
+     * times the announced cost, and at least enough to make the path no better than the direct link.
      */
     int worth(int hop) {
         long announced = predicted[hop] - (hop == 0 ? 0 : predicted[hop - 1]);

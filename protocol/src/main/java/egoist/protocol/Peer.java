@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  * closes them, and {@link PathProber} tests paths. Each component calls only those below it, and reports events
  * upwards through {@link PeerNews}. The event handlers in this class define how the protocol reacts.
  */
-@SuppressWarnings("deprecation") // Code written against released versions assigns it to a Machine.
+// Implements the deprecated Machine interface, because code written for released versions uses this class as a
+// Machine.
+@SuppressWarnings("deprecation")
 public final class Peer extends PeerNews implements Machine {
     private static final int INITIAL_IDS = 64;
     private static final int[] NO_PEERS = {};
@@ -49,7 +51,10 @@ public final class Peer extends PeerNews implements Machine {
     private final Joining joining;
     private final Departure departure;
     private final Inbox inbox;
-    /** Kept here instead of in {@link Departure}, because it is read for every message. */
+    /**
+     * Whether this peer has left the overlay. The flag is kept here instead of in {@link Departure}, because it is
+     * read for every message.
+     */
     private boolean gone;
 
     /**
@@ -138,7 +143,10 @@ public final class Peer extends PeerNews implements Machine {
         linkState.note(origin, first);
     }
 
-    /** Reports that a predicted ping to {@code member} has become a real message. For the simulator's fast path. */
+    /**
+     * Reports that a ping to {@code member}, whose result the simulator had predicted, is now delivered as a real
+     * message. Only the simulator calls this method.
+     */
     public void expectAnswer(int member) {
         prober.expectAnswer(member);
     }
@@ -203,7 +211,8 @@ public final class Peer extends PeerNews implements Machine {
 
     @Override
     void suspected(int member) {
-        // Keep-alives are missing too, so the link is useless even if the member is alive.
+        // The member's keep-alives are missing as well as its pongs, so the link to it is useless even if the member
+        // is alive.
         if (partners.silent(member)) {
             closeLinks(member);
         }
@@ -221,14 +230,15 @@ public final class Peer extends PeerNews implements Machine {
         closeLinks(member);
         Announcement last = database.live(member);
         if (last != null) {
-            // A link of the dead peer may have been the only one to another member.
+            // The dead peer may have had the only link to some other member, which now needs a new in-link.
             linksChanged(last, null);
         }
     }
 
     @Override
     void returned(int member) {
-        // Each side may have missed announcements in the meantime, so they compare databases.
+        // This peer and the returning member may have missed announcements while they had no contact, so they compare
+        // their link-state databases.
         prober.pingSoon(member);
         linkState.wantSummary();
         environment.send(member, new KeepAlive(false, database.digest()));
@@ -263,7 +273,7 @@ public final class Peer extends PeerNews implements Machine {
 
     @Override
     void linkedBy(int member) {
-        // The member may be an orphan that waits for a link from this peer.
+        // The member may have no in-links and be waiting for this peer to link to it.
         if (orphans.waits(member, rewirer.chosen())) {
             rewirer.decideSoon();
         }
@@ -278,7 +288,7 @@ public final class Peer extends PeerNews implements Machine {
 
     @Override
     void drains(int member) {
-        // Replace the link before the neighbour leaves.
+        // Replace the link to the departing neighbour before that neighbour leaves.
         if (rewirer.chosen().contains(member)) {
             rewirer.decideSoon();
         }
@@ -304,7 +314,7 @@ public final class Peer extends PeerNews implements Machine {
         gone = true;
     }
 
-    // Accessors for observers.
+    // The methods below let observers, such as the simulator and status commands, read the peer's state.
 
     @Override
     public boolean gone() {
@@ -320,7 +330,7 @@ public final class Peer extends PeerNews implements Machine {
         return id;
     }
 
-    /** Returns the open out-links, with donated ones marked. */
+    /** Returns the open out-links. Links that are donated to keep the overlay connected are marked as such. */
     public Wiring wiring() {
         return gone() ? Wiring.EMPTY : links.wiring();
     }
@@ -358,14 +368,17 @@ public final class Peer extends PeerNews implements Machine {
         return coordinate.predicted(to);
     }
 
-    /** Returns the newest known announcement of an origin, which may be its departure, or null. */
+    /**
+     * Returns the newest known announcement of the given peer, which may be the announcement of its departure, or
+     * null.
+     */
     public @Nullable Announcement announcement(int origin) {
         return database.newest(origin);
     }
 
     /**
-     * Returns the announced links between members at the costs that this peer believes. Links that it does not believe
-     * are omitted.
+     * Returns the announced links between members, with their costs corrected by this peer's checks of other peers'
+     * claims. Links that those checks reject are omitted.
      */
     public Overlay countedLinks() {
         return view.countedLinks();

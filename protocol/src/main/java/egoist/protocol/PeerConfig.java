@@ -97,19 +97,22 @@ public record PeerConfig(
 
     /** When a peer announces its links. */
     public enum Announce {
-        /** When links change, at a limited rate, with a slow refresh in between. */
+        /**
+         * The peer announces its links when they change, at a limited rate, and repeats unchanged links at long
+         * intervals.
+         */
         ON_CHANGE,
-        /** Every T_announce, as in the paper. */
+        /** The peer announces its links at a fixed interval, which the paper calls T_announce. */
         PERIODIC
     }
 
     /** The directions in which announcements travel along links. */
     public enum Flooding {
-        /** To all link partners except the sender. */
+        /** Announcements are forwarded over out-links and in-links to all linked peers except the sender. */
         BOTH,
         /**
-         * Over all out-links and no in-links, as in the original client. This includes any link back to the sender,
-         * which that client could not identify.
+         * Announcements are forwarded over all out-links and no in-links, as in the original client. This includes any
+         * link back to the sender, which that client could not identify.
          */
         OUT
     }
@@ -145,9 +148,12 @@ public record PeerConfig(
 
     /** When a lost link is replaced (EGOIST, CoNEXT 2008, section 3.3). */
     public enum Repair {
-        /** At the next epoch. Donated links are always replaced at once. */
+        /**
+         * A lost link is replaced in the next rewiring epoch. Links that are donated to keep the overlay connected are
+         * always replaced at once.
+         */
         DELAYED,
-        /** At once. */
+        /** A lost link is replaced at once. */
         IMMEDIATE
     }
 
@@ -165,14 +171,17 @@ public record PeerConfig(
 
     /** How announced link costs are checked (EGOIST, CoNEXT 2008, section 3.4). */
     public enum Audit {
-        /** Only by objections of far ends, if {@link Announcing#twoWay} allows them. */
+        /**
+         * There is no audit. An announced cost is checked only by the objections of the link's receiving end, if
+         * {@link Announcing#twoWay} allows them.
+         */
         NONE,
         /**
-         * By the cost that the far end measured, higher or lower. {@link egoist.protocol.overlay.LinkAudit} decides which end is
-         * believed.
+         * An announced cost is compared with the cost that the link's receiving end measured, whether that is higher
+         * or lower. {@link egoist.protocol.overlay.LinkAudit} decides which end is believed.
          */
         FAR_END,
-        /** By the prediction of network coordinates. */
+        /** An announced cost is compared with the delay that network coordinates predict. */
         COORDINATES;
 
         /** Returns the audit with this name in the settings; {@link #NONE} for any other name. */
@@ -239,7 +248,7 @@ public record PeerConfig(
         return announcing.twoWay || auditing.audit == Audit.FAR_END;
     }
 
-    /** Returns a copy with a different degree. */
+    /** Returns a copy with a different degree (the number of links that a peer may have). */
     public PeerConfig withDegree(int k) {
         return new PeerConfig(
                 k,

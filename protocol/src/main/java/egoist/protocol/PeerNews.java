@@ -12,16 +12,16 @@ abstract sealed class PeerNews permits Peer {
     /** A peer should be pinged soon: it is new, or it is dead and may have returned. */
     abstract void pingNeeded(int id);
 
-    /** A member did not answer two pings in a row. */
+    /** Reports that a member did not answer two pings in a row. */
     abstract void suspected(int id);
 
-    /** A partner reaches a member that this peer suspected. */
+    /** Reports that a linked peer reached a member that this peer suspected of having failed. */
     abstract void wronglySuspected(int id);
 
     /** A suspected member answered neither this peer nor the partners that were asked. */
     abstract void died(int id);
 
-    /** A message arrived from a dead member. */
+    /** Reports that a message arrived from a member that was considered dead. */
     abstract void returned(int id);
 
     /** A peer announced its departure. */
@@ -33,7 +33,7 @@ abstract sealed class PeerNews permits Peer {
     /** An announcement in this peer's name arrived that is newer than its own latest. */
     abstract void overtaken(Announcement announcement);
 
-    /** A new announcement of that peer has a link to this one. */
+    /** Reports that a new announcement of the given peer lists a link to this peer. */
     abstract void linkedBy(int id);
 
     /** A peer's set of links changed. {@code after} is null if it died. */

@@ -13,7 +13,10 @@ final class PingNoise {
     private static final int PINGS = 32;
     private static final int NOISE_FACTOR = 3;
 
-    /** The remembered timer delay decays by 1/{@code DECAY_DIVISOR} each time a timer fires. */
+    /**
+     * The remembered lateness of this peer's timers, a sign of overload, decays by 1/{@code DECAY_DIVISOR} each time a
+     * timer fires.
+     */
     private static final int DECAY_DIVISOR = 16;
 
     private final boolean ignored;
@@ -22,7 +25,7 @@ final class PingNoise {
     private final int[] deviations = new int[PINGS];
     private int next;
     private int count;
-    /** Members whose last sample was ignored. */
+    /** The members whose last round-trip sample was ignored as an outlier. */
     private final IdSet lateOnce = new IdSet();
 
     private long lateMicros;
@@ -53,7 +56,7 @@ final class PingNoise {
         return late;
     }
 
-    /** Adds the difference between a sample and the smoothed cost of its link. */
+    /** Updates the noise estimate with the difference between a sample and the smoothed cost of its link. */
     void missed(int sample, int cost) {
         if (ignored) {
             deviations[next] = Math.abs(sample - cost);

@@ -15,9 +15,12 @@ final class PingSchedule {
     private final int timeoutTicks;
     private final int maxPatience;
     private final int ticksPerPeriod;
-    /** The slice of tick 0. */
+    /** The index of the slice (range of peer ids) that is pinged at timer tick 0. */
     private final int phase;
-    /** The number of ids at each recent tick, needed to recompute that tick's slice. */
+    /**
+     * The number of peer ids at each recent timer tick, needed to recompute the range of ids that was pinged at that
+     * tick.
+     */
     private final int[] idsAtTick;
 
     PingSchedule(PeerConfig.Probing config, RandomGenerator random) {
@@ -41,7 +44,7 @@ final class PingSchedule {
         return maxPatience;
     }
 
-    /** Returns the number of ticks after which a slice is checked for timeouts. */
+    /** Returns the number of timer ticks after which the pings to one range of ids are checked for timeouts. */
     int waitTicks(int patience) {
         return patience * timeoutTicks + MARGIN_TICKS;
     }
@@ -76,12 +79,12 @@ final class PingSchedule {
         return idsAtTick[(int) (tick % idsAtTick.length)];
     }
 
-    /** Returns the first id of a tick's slice. */
+    /** Returns the first id of the range that is pinged at the given timer tick. */
     int first(long tick) {
         return start(tick, 0);
     }
 
-    /** Returns one more than the last id of a tick's slice. */
+    /** Returns one more than the last id of the range that is pinged at the given timer tick. */
     int end(long tick) {
         return start(tick, 1);
     }

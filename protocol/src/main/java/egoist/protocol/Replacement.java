@@ -7,14 +7,14 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 
 /**
- * Restricts a decision to replacing the links to draining neighbours. All peers that link to such a neighbour decide
- * at the same moment. If two of them also dropped their links to a third peer, each relying on the other's link, that
- * peer would become unreachable.
+ * Restricts a rewiring decision to replacing the links to draining neighbours, that is, neighbours that are about to
+ * leave. All peers that link to such a neighbour decide at the same moment. If two of them also dropped their links to
+ * a third peer, each relying on the other's link, that peer would become unreachable.
  */
 final class Replacement {
     private Replacement() {}
 
-    /** Returns whether the wiring has a link to a draining peer. */
+    /** Returns whether the wiring has a link to a draining peer (one that is about to leave). */
     static boolean isDue(Wiring chosen, LinkStateDatabase database) {
         for (int i = 0; i < chosen.size(); i++) {
             if (database.draining(chosen.neighbour(i))) {
@@ -25,8 +25,9 @@ final class Replacement {
     }
 
     /**
-     * Returns {@code chosen} with its links to draining peers replaced by the best links of the policy's answer. If
-     * either wiring has donated links, returns the answer unchanged, because those links keep the overlay connected.
+     * Returns {@code chosen} with its links to draining (departing) peers replaced by the best links of the policy's
+     * answer. If either wiring has donated links, returns the answer unchanged, because those links keep the overlay
+     * connected.
      */
     static Wiring of(WiringProblem problem, Wiring chosen, Wiring answer, LinkStateDatabase database) {
         if (chosen.hasDonated() || answer.hasDonated()) {
@@ -42,7 +43,10 @@ final class Replacement {
         return Wiring.of(kept);
     }
 
-    /** Adds the link of the answer that makes the wiring cheapest. */
+    /**
+     * Returns {@code kept} plus the one link of {@code answer}, the wiring that the policy chose, that gives the
+     * lowest cost.
+     */
     private static int[] withBest(WiringProblem problem, int[] kept, Wiring answer) {
         int[] best = kept;
         WiringCost least = null;

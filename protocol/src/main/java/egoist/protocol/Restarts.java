@@ -22,7 +22,10 @@ final class Restarts {
         this.environment = environment;
     }
 
-    /** Handles a new announcement. A repeated restart notice does not extend the grace period. */
+    /**
+     * Handles a new announcement. Repeating a restart notice does not extend the grace period, during which the
+     * restarting member is neither pinged nor suspected.
+     */
     void announced(Announcement announcement) {
         int id = announcement.origin();
         if (announcement.leaving() != Leaving.RESTARTS) {
@@ -45,7 +48,10 @@ final class Restarts {
         return !restarts.isEmpty() && restarts.stream().anyMatch(restart -> restart.id == id);
     }
 
-    /** Returns whether the peer is within its grace period. The list is short, so it is searched linearly. */
+    /**
+     * Returns whether the peer announced a restart so recently that it is still neither pinged nor suspected. The list
+     * of such peers is short, so it is searched linearly.
+     */
     boolean awaited(int id) {
         for (int i = 0; i < restarts.size(); i++) {
             if (restarts.get(i).id == id) {

@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class Rewirer {
     /** Peers that refused a link become candidates again after at most this many epochs. */
     private static final int REFUSAL_EPOCHS = 5;
-    /** Number of epochs after which a link kept for a draining partner is closed. */
+    /**
+     * Number of epochs after which this peer closes a link that it kept only because the neighbour was about to leave.
+     */
     private static final int EPOCHS_KEPT = 2;
 
     private final int self;
@@ -53,13 +55,16 @@ final class Rewirer {
     private @Nullable WiringProblem pending;
     private boolean again;
     private boolean unsettled;
-    /** Number of new links that failed to open since the last decision. That many old links are kept instead. */
+    /**
+     * Number of new links that failed to open since the last rewiring decision. An equal number of old links stay open
+     * in their place.
+     */
     private int failed;
 
     private int epochs;
     /**
-     * Number of candidates at the last decision. If it was below k, the peer decides again as soon as it measures
-     * another member.
+     * Number of candidate neighbours at the last rewiring decision. If that was below k, the allowed number of links,
+     * the peer decides again as soon as it measures another member.
      */
     private int choice;
 
@@ -139,7 +144,9 @@ final class Rewirer {
         }
     }
 
-    /** Closes links to draining partners that should have closed them by now. */
+    /**
+     * Closes links that were kept only for departing neighbours, if those neighbours should have closed them by now.
+     */
     private void closeKept() {
         boolean closed = false;
         for (Link link : links.copy()) {
@@ -319,8 +326,8 @@ final class Rewirer {
     }
 
     /**
-     * Closes a link that is no longer chosen. A link to a draining partner is kept, because it may be the last path to
-     * that partner, which will close it.
+     * Closes a link that the policy no longer chooses. A link to a neighbour that is about to leave is kept, because
+     * it may be the last path to that neighbour. The neighbour closes that link when it leaves.
      */
     private void drop(Link link) {
         if (!database.draining(link.partner)) {

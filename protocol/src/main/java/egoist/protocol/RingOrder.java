@@ -31,7 +31,10 @@ public interface RingOrder {
         return place(self);
     }
 
-    /** Returns whether this order also selects the neighbour that links to an orphan. If not, local ids select it. */
+    /**
+     * Returns whether positions on this ring also determine which neighbour links to an orphan (a member without
+     * in-links). If not, local ids determine that neighbour.
+     */
     default boolean ordersOrphanTurns() {
         return true;
     }

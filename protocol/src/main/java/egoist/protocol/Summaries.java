@@ -22,7 +22,10 @@ final class Summaries {
 
     private Summaries() {}
 
-    /** Returns the summary of these origins, in parts that fit a frame. */
+    /**
+     * Returns a summary that lists the version of each given peer's newest announcement, split into messages that each
+     * fit a frame.
+     */
     static List<DatabaseSummary> of(int[] origins, AnnouncementColumns known) {
         List<DatabaseSummary> parts = new ArrayList<>();
         for (int first = 0; first < origins.length; first += Limits.SUMMARY) {

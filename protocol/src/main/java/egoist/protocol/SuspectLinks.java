@@ -44,7 +44,10 @@ final class SuspectLinks {
         return -1;
     }
 
-    /** Records that a test confirmed the announced cost. Clears the suspicion unless it is already proven. */
+    /**
+     * Records that a path test confirmed a link's announced cost. Clears the suspicion against the link, unless three
+     * bad tests in a row have already proven it.
+     */
     void confirmed(int from, int to) {
         int at = find(from, to);
         if (at >= 0 && !suspicions.get(at).proven()) {
@@ -64,7 +67,10 @@ final class SuspectLinks {
         }
     }
 
-    /** Drops expired suspicions. An expired proven one becomes unproven and is kept for another period. */
+    /**
+     * Drops the expired suspicions against links. A suspicion that repeated tests had proven is instead kept for
+     * another period as unproven.
+     */
     void forget(long now) {
         suspicions.removeIf(suspicion -> !suspicion.proven() && now >= suspicion.untilMicros);
         suspicions.replaceAll(suspicion -> suspicion.proven() && now >= suspicion.untilMicros
@@ -72,12 +78,15 @@ final class SuspectLinks {
                 : suspicion);
     }
 
-    /** Returns the number of links with a proven suspicion. */
+    /** Returns the number of links that repeated path tests have proven to be worse than announced. */
     int count() {
         return (int) suspicions.stream().filter(Suspicion::proven).count();
     }
 
-    /** Returns the overlay with the measured costs for proven suspect links; the same object if there are none. */
+    /**
+     * Returns the overlay with the measured costs for the links that repeated path tests have proven to be worse than
+     * announced; the same object if there are no such links.
+     */
     Overlay applied(Overlay counted) {
         IdSet owners = new IdSet();
         suspicions.stream().filter(Suspicion::proven).forEach(suspicion -> owners.set(suspicion.from));

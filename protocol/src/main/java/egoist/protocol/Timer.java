@@ -2,7 +2,7 @@ package egoist.protocol;
 
 /** The timers of a peer. Each is pending at most once at a time, and none is ever cancelled. */
 public enum Timer {
-    /** Ask for members, open the first links, and later renew the entry on the roster. */
+    /** Ask for members, open the first links, and later renew the entry in the bootstrap server's member list. */
     JOIN,
     /** Ping the next few members and detect pings that timed out. */
     PROBE,
@@ -14,6 +14,6 @@ public enum Timer {
     FLOOD,
     /** Start an epoch and choose the wiring again. */
     REWIRE,
-    /** Forget origins that stopped announcing. */
+    /** Forget peers that stopped announcing their links. */
     EXPIRE
 }

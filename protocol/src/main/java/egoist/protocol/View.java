@@ -57,7 +57,8 @@ final class View {
      * @param memory what the policy remembered from earlier decisions
      */
     WiringProblem freeze(IdSet refused, Wiring chosen, Memory memory, long seed) {
-        // A neighbour that just left may have had the highest id.
+        // A neighbour that just left may have had the highest id, so the current links can name ids beyond those of
+        // the members.
         int ids = Arrays.stream(chosen.toArray()).map(id -> id + 1).reduce(membership.ids(), Math::max);
         AnnouncementColumns announcements = database.columns();
         int[] members = staying(announcements);
@@ -105,7 +106,10 @@ final class View {
         return count == members.length ? members : Arrays.copyOf(members, count);
     }
 
-    /** Returns the members that are not draining. The new wiring must work without those that are. */
+    /**
+     * Returns the members that are not draining (about to leave). The new wiring must work without the draining
+     * members.
+     */
     private int[] staying(AnnouncementColumns announcements) {
         int[] members = members(announcements);
         int count = 0;
@@ -118,8 +122,8 @@ final class View {
     }
 
     /**
-     * Returns the measured cost, falling back to the predicted one. With {@code source: coordinates}, prefers the
-     * predicted one.
+     * Returns the measured cost of a direct link, or the cost predicted by network coordinates if there is no
+     * measurement. With the setting {@code source: coordinates}, prefers the predicted cost.
      */
     private int linkCost(int member) {
         PeerConfig.Coordinates coordinates = config.coordinates();
@@ -169,8 +173,9 @@ final class View {
     }
 
     /**
-     * Returns the announced links that are not donated. Objections are ignored here, because an outdated objection
-     * must not trigger the ring rule.
+     * Returns the announced links except those donated to keep the overlay connected. Objections by the receiving ends
+     * of links are ignored here, because an outdated objection could make the overlay look disconnected and cause
+     * peers to donate links.
      */
     Overlay selfish(int[] members, int ids) {
         BitSet included = new BitSet(ids);

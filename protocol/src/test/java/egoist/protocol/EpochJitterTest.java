@@ -14,9 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Peers that decide before they receive each other's announcements rely on links that the others give up. With epochs of equal
- * length this happens in every epoch. In this overlay, three peers drop their links to a pair that links to each other, every
- * other epoch, and the pair is unreachable until the next peer decides.
+ * Checks that random epoch lengths prevent an oscillation. Peers that decide before they receive each other's
+ * announcements rely on links that the others give up. With epochs of equal length this happens in every epoch. In
+ * this overlay, three peers drop their links to a pair that links to each other, every other epoch, and the pair is
+ * unreachable until the next peer decides.
  */
 @Tag("public-data")
 class EpochJitterTest {

@@ -110,7 +110,10 @@ class FailureDetectionTest {
         assertTrue(world.sent(ProbeReply.class).isEmpty(), "too late to help");
     }
 
-    /** Each request is answered once, however many messages its target sends meanwhile. */
+    /**
+     * Each request to ping a suspected peer is answered only once, however many messages the suspected peer sends in
+     * the meantime.
+     */
     @Test
     void eachRequestIsAnsweredOnce() {
         RecordingEnvironment world = world(noKeepAlive());
@@ -176,8 +179,8 @@ class FailureDetectionTest {
     }
 
     /**
-     * Extra summaries are at least 10 ms per origin apart, however many peers return. They are delayed but never
-     * dropped.
+     * Database summaries outside the regular schedule are separated by at least 10 ms per peer listed in them, however
+     * many dead peers return. Such summaries are delayed but never dropped.
      */
     @Test
     void databasesAreComparedWithReturnedPeersAtALimitedRate() {

@@ -264,7 +264,10 @@ class FloodingTest {
         assertEquals(1, newcomer.sent(DatabaseSync.class).get(0).announcements().length);
     }
 
-    /** A busy partner refuses a newcomer's request. The newcomer asks the next partner at once. */
+    /**
+     * A busy neighbour refuses a joining peer's request for the link-state database. The joining peer then asks its
+     * next neighbour at once.
+     */
     @Test
     void aRefusedPeerAsksTheNextPartner() {
         RecordingEnvironment newcomer = RecordingEnvironment.of(0, Configs.of(2));
@@ -321,8 +324,8 @@ class FloodingTest {
     }
 
     /**
-     * Other peers have already forgotten the departures that happened during the suspension, and would take the old
-     * announcements for new members.
+     * A peer whose process was suspended must not pass on its old announcements. Other peers have already forgotten
+     * the members that left during the suspension, and would mistake those announcements for new members.
      */
     @Test
     void aSuspendedPeerForgetsAtOnceAndOffersNothingOld() {
@@ -352,7 +355,10 @@ class FloodingTest {
                 "new announcements are offered again");
     }
 
-    /** A forgotten origin never announced a departure, so there is no signed announcement to send. */
+    /**
+     * A peer whose announcement expired never announced its departure, so there is no signed departure announcement to
+     * send to others.
+     */
     @Test
     void forgottenOriginsAreNotReportedAsDeparted() {
         RecordingEnvironment world = linked();

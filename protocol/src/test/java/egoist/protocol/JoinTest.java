@@ -61,8 +61,8 @@ class JoinTest {
     }
 
     /**
-     * The peer waits as long as the refusal specifies, then twice as long each time, up to five minutes plus jitter.
-     * Here it is refused for an hour.
+     * After a refused join request, the peer waits as long as the refusal specifies, then twice as long each time, up
+     * to five minutes plus jitter. In this test its requests are refused for an hour.
      */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4})
@@ -155,8 +155,8 @@ class JoinTest {
     }
 
     /**
-     * Four members answer late. The first links go to the others, and the remaining links follow as soon as there are
-     * candidates, without waiting for the next epoch.
+     * Four members answer a joining peer's pings late. The peer first links to the other members, and opens its
+     * remaining links as soon as it has measured more candidates, without waiting for the next epoch.
      */
     @Test
     void decidesAgainWhileItHadTooFewToChooseFrom() {
@@ -185,7 +185,10 @@ class JoinTest {
         assertTrue(world.due(Timer.REWIRE) > world.nowMicros(), "no epoch has begun yet");
     }
 
-    /** A policy may leave links unused. Then members measured later have to wait for the next epoch. */
+    /**
+     * A peer that had enough candidates does not rewire early, even if its policy left links unused. Members that it
+     * measures later are considered only in the next epoch.
+     */
     @Test
     void aPeerWithEnoughCandidatesWaitsForItsEpoch() {
         RecordingEnvironment world = RecordingEnvironment.of(7, Configs.of(2));

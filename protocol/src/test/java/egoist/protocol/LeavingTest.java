@@ -102,7 +102,7 @@ class LeavingTest {
         }
     }
 
-    /** Peer 0 with links to 1 and 2, both of which link to it. */
+    /** Returns peer 0 with links to peers 1 and 2, both of which also link to peer 0. */
     private static RecordingEnvironment linked(String drain) {
         RecordingEnvironment world = RecordingEnvironment.of(0, Configs.of(2, "drain", drain));
         for (int id : new int[] {1, 2}) {
@@ -164,7 +164,10 @@ class LeavingTest {
         assertEquals(4, world.receivers(LinkClose.class).size());
     }
 
-    /** The peer is away for most of a minute, longer than the detection of dead peers takes. */
+    /**
+     * The restarting peer is offline for most of a minute, which is longer than others normally take to declare a peer
+     * dead.
+     */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void aRestartingPeerRemainsAMember(long seed) {

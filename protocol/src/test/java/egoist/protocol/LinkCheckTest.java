@@ -166,7 +166,7 @@ class LinkCheckTest {
         assertTrue(world.sent(Announcement.class).stream().allMatch(one -> one.objections() == 0));
     }
 
-    /** A peer announces links to all others at no cost, in an overlay of honest peers. */
+    /** A lying peer announces zero-cost links to all other peers, which are honest. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aLiarGainsNothingByLinksItDoesNotHave(long seed) {
@@ -191,7 +191,7 @@ class LinkCheckTest {
         }
     }
 
-    /** In a settled overlay of honest peers there are no objections. */
+    /** In a stable overlay of honest peers, no peer disputes a link that another has announced. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void honestPeersDoNotObject(long seed) {

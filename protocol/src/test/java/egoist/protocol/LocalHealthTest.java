@@ -19,7 +19,10 @@ class LocalHealthTest {
     private static final long SECOND = 1_000_000;
     private static final int OTHERS = 20;
 
-    /** A peer among twenty others, linked to 1, 2 and 3, that has run for two minutes with answers after 40 ms. */
+    /**
+     * Returns a peer that knows twenty others and links to peers 1, 2 and 3. It has run for two minutes, with all
+     * pings answered after 40 ms.
+     */
     private static RecordingEnvironment healthy(int patience) {
         RecordingEnvironment world = RecordingEnvironment.of(
                 0,

@@ -70,7 +70,7 @@ class NoisyPingsTest {
         TinyWorld world = overlay(true, slower);
         int before = world.peer(1).linkCost(0);
         slower[0] = 200_000;
-        world.run(75); // Two ping periods.
+        world.run(75); // The measured link cost must show the longer delay within two ping periods.
         assertTrue(
                 world.peer(1).linkCost(0) > before + 20_000,
                 before + " us before, now " + world.peer(1).linkCost(0));

@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * One peer among twenty keeps announcing a link of a millisecond to each other peer. The others deny these links, so their paths
- * hardly get longer. Without objections they do.
+ * One peer among twenty keeps announcing a false link of one millisecond to every other peer. The honest peers deny
+ * these links, so their paths hardly get longer. If such denials are turned off, their paths do get longer.
  */
 class OneLiarTest {
     private static final int PEERS = 20;

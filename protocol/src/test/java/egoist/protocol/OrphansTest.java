@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which peers link to an orphan, a member without in-links. */
+/** Checks which peers link to an orphan, a member without in-links. */
 class OrphansTest {
     private static final int ORPHAN = 4;
 
-    /** Peer 0 among 1 to 4, all measured; 1, 2 and 3 link to each other in a ring. */
+    /** Returns peer 0 after it has measured peers 1 to 4. Peers 1, 2 and 3 link to each other in a ring. */
     private static RecordingEnvironment world(Object... more) {
         return worldOnRing(RingOrder.BY_ID, more);
     }
@@ -137,8 +137,8 @@ class OrphansTest {
     }
 
     /**
-     * If members are pinged only every few periods, a dead one would be an orphan for several epochs, and many peers would link
-     * to it.
+     * If members are pinged only every few periods, a dead member could appear for several epochs to be a live one
+     * without in-links, and many peers would link to it.
      */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

@@ -31,7 +31,10 @@ class PaperClaimsTest {
         return world;
     }
 
-    /** Section 3.1: a newcomer connects to at least one node, and after some time holds the residual graph. */
+    /**
+     * Section 3.1: a newcomer connects to at least one node, and after some time knows the links of all other nodes
+     * (the residual graph).
+     */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aNewcomerSoonHoldsTheResidualGraph(long seed) {
@@ -98,7 +101,10 @@ class PaperClaimsTest {
         }
     }
 
-    /** Section 4.2: epochs are not synchronised; on average some node evaluates its wiring every T/n. */
+    /**
+     * Section 4.2: epochs are not synchronised; on average some node evaluates its wiring every T/n, for an epoch
+     * length of T and n nodes.
+     */
     @Test
     void onAverageAPeerRewiresEveryNthOfAnEpoch() {
         int[] perSlot = new int[6];
@@ -131,7 +137,10 @@ class PaperClaimsTest {
                 .sum();
     }
 
-    /** Section 4.3: BR(epsilon) rewires far less often, at a slightly higher cost. */
+    /**
+     * Section 4.3: BR(epsilon), a best response that rewires only for a relative gain above epsilon, rewires far less
+     * often, at a slightly higher cost.
+     */
     @Test
     void aThresholdAvoidsMostRewirings() {
         TinyWorld eager = new TinyWorld(PEERS, Configs.of(DEGREE), 4);
@@ -144,7 +153,10 @@ class PaperClaimsTest {
         assertTrue(calm.meanCostMicros() < 1.2 * eager.meanCostMicros());
     }
 
-    /** BUCS-TR-2007-013, section 4.4: unreachable targets cost so much that the next node to evaluate links to them. */
+    /**
+     * Technical report BUCS-TR-2007-013, section 4.4: an unreachable target has such a high cost that the next node to
+     * evaluate its wiring links to that target.
+     */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void selfishRewiringRestoresConnectivity(long seed) {
@@ -173,8 +185,8 @@ class PaperClaimsTest {
     }
 
     /**
-     * Section 4.3 gives (64 + 40k) bits and the journal version (192 + 32k). A signed announcement here is about ten
-     * times that.
+     * Section 4.3 gives the size of an announcement with k links as (64 + 40k) bits, and the journal version as (192 +
+     * 32k) bits. A signed announcement in Egoist is about ten times as large.
      */
     @Test
     void anAnnouncementOfFiveLinksTakesAFewHundredBytes() {

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** How a peer handles the path probes of others, valid or not, and the answers to its own. */
+/** Checks how a peer handles valid and invalid path probes from other peers, and the replies to its own probes. */
 class PathProbingTest {
     private static final long SECOND = 1_000_000;
 
-    /** Peer 0 with links to 1 and 2. */
+    /** Returns peer 0 with links to peers 1 and 2. */
     private static RecordingEnvironment linked() {
         RecordingEnvironment world = RecordingEnvironment.of(0, Configs.of(2));
         for (int id : new int[] {1, 2, 3}) {
@@ -85,7 +85,10 @@ class PathProbingTest {
         assertEquals(65, world.receivers(PathProbe.class).size());
     }
 
-    /** Any peer may send echoes. Only those of peers on the tested path with the right nonce count. */
+    /**
+     * Any peer may send replies to a path probe. Only replies from peers on the tested path that carry the probe's
+     * nonce are accepted.
+     */
     @Test
     void unrequestedEchoesAreIgnored() {
         TinyWorld world = new TinyWorld(8, Configs.of(2, "ping", "2s", "ping-timeout", "1s", "path-probe", "1s"), 5);
@@ -118,7 +121,7 @@ class PathProbingTest {
         }
     }
 
-    /** Does not answer path probes. */
+    /** An environment that keeps its peer from answering path probes. */
     private record Mute(Environment world) implements Lens {
         @Override
         public void send(int to, Message message) {

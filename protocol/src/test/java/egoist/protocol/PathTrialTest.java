@@ -9,12 +9,15 @@ import egoist.protocol.message.PathProbe;
 import egoist.protocol.overlay.Overlay;
 import org.junit.jupiter.api.Test;
 
-/** The result of one path trial, and the suspicions that follow from it. */
+/** Checks the result of one end-to-end test of a path, and which links are suspected as a result. */
 class PathTrialTest {
     private static final long NONCE = 77;
     private static final int NOTICEABLE = 5_000;
     private static final int[] ROUTE = {1, 2, 3};
-    /** Each link of the path is announced at 10 ms; all peers are 30 ms away. */
+    /**
+     * Each link of the tested path is announced at 10 ms, and the direct delay from the testing peer to every peer on
+     * the path is 30 ms.
+     */
     private static final int[] LEGS = {10_000, 10_000, 10_000};
 
     private static final int[] DIRECT = {10_000, 30_000, 30_000};

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 /** The components of a peer are layered: each depends only on those below it, and none on {@link Peer}. */
 class PeerPartsTest {
     private static final String CORE = "egoist.protocol";
-    /** The components from bottom to top. A new one goes above everything that it uses. */
+    /**
+     * The components of a peer, from the lowest layer to the highest. A new component must be listed after all those
+     * that it uses.
+     */
     private static final List<Class<?>> ORDER = List.of(
             Links.class,
             Restarts.class,
@@ -89,7 +92,7 @@ class PeerPartsTest {
                 .check(CLASSES);
     }
 
-    /** One slice for each file of the package. */
+    /** Groups the classes of the package by source file, so that ArchUnit checks the dependencies between files. */
     private static final class TopLevelClass implements SliceAssignment {
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {

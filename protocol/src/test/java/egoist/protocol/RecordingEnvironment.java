@@ -130,7 +130,7 @@ final class RecordingEnvironment implements Environment {
         peer.expire(timer);
     }
 
-    /** Fires the roster's timer now. */
+    /** Fires the timer of the roster (the bootstrap server) now. */
     void fireOn(Bootstrap roster) {
         wakes.clear();
         roster.expire(Timer.EXPIRE);

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RewiringTest {
-    /** A started peer 0 among 1 to {@code others}, all measured at 20 ms. */
+    /** Returns a started peer 0 that has measured peers 1 to {@code others} at 20 ms each. */
     private static RecordingEnvironment world(PeerConfig config, int others) {
         return world(config, others, id -> 40_000);
     }

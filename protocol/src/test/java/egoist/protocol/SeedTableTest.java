@@ -27,7 +27,7 @@ class SeedTableTest {
     private static final List<String> PACKAGES =
             List.of("", ".message", ".metric", ".overlay", ".policy", ".parameter", ".wire");
 
-    /** Everything the client's API document lists, as it lists it. */
+    /** All names that the API document of the original EGOIST client lists, spelled as in that document. */
     private static final String MODULE = """
         time2str findNodeIP main BOOTSTRAP_PORT BOOT_DELAY ERASE_HASH HUGE_DELAY MIL NACK NBR_CONNECTOR NBR_FACTORY
         NBR_IP NBR_PORT NEIGHBOR_DELIMITER NET_PACKET OVERLAY_DELIMITER OVERLAY_PACKET PACKET_TYPE PACK_DELIMITER

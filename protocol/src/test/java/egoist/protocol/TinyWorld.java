@@ -63,7 +63,7 @@ final class TinyWorld {
         bootstrap.start();
     }
 
-    /** The environment of one incarnation of a peer, or of the roster. */
+    /** The environment of one run of a peer, from start to stop, or of the bootstrap server. */
     private final class World implements Environment {
         private final int id;
         private final int incarnation;
@@ -197,7 +197,7 @@ final class TinyWorld {
         lenses.put(id, lens);
     }
 
-    /** Starts a new incarnation of the peer. */
+    /** Starts the peer with fresh state, as after a restart of its process. */
     Peer join(int id) {
         incarnations[id]++;
         Environment seen = lenses.getOrDefault(id, UnaryOperator.identity()).apply(new World(id, incarnations[id]));
@@ -216,7 +216,7 @@ final class TinyWorld {
         leave(id, false);
     }
 
-    /** Starts a graceful departure. The peer stays online until it has drained. */
+    /** Starts a graceful departure. The peer stays online until the others have had time to find new paths. */
     void leave(int id, boolean restarts) {
         peers[id].leave(restarts);
         forgetIfGone(id);

@@ -43,7 +43,8 @@ class TwoLiarsTest {
     }
 
     /**
-     * A settled overlay of twenty peers on these delays, with timers ten times faster than in live nodes, and these settings.
+     * Returns a stable overlay of twenty peers with the given delays and settings. Its timers run ten times faster
+     * than those of live nodes.
      */
     static TinyWorld overlay(long seed, int[][] delays, String pathProbe, Object... settings) {
         List<Object> keys = new ArrayList<>(List.of("ping", "3s", "ping-timeout", "1s", "keep-alive", "2s"));
@@ -101,8 +102,8 @@ class TwoLiarsTest {
     }
 
     /**
-     * Peers whose only in-links are invented are believed, because each disputes with only two peers, while the liars
-     * dispute with all.
+     * A peer whose only in-links are invented is believed when it denies them, because it is in dispute with only the
+     * two liars, while the liars are in dispute with all peers.
      */
     @Test
     void lonePeersDenyInventedLinks() {

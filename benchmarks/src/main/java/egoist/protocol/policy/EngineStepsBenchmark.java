@@ -15,18 +15,18 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * The steps of a turn, each for the next peer of a settled overlay with five links a peer.
+ * Measures the steps of one peer's wiring decision (a turn). Each operation takes the next peer of a settled overlay
+ * with five links per peer.
  *
  * <ul>
  *   <li>{@code labels}: the two best paths to every peer in the residual graph
  *   <li>{@code firstHops}: the candidates that are worth a link
  *   <li>{@code repairTwice}: the labels, then two links replaced, with the residual distances repaired after each
  *   <li>{@code walkAll} and {@code splitAll}: labels, first hops, the forest of paths and one search of all swaps
- * </ul>
+ * </ul> A turn with two swaps takes the labels and first hops once, two repairs and three searches.
  *
- * A turn with two swaps takes the labels and first hops once, two repairs and three searches.
- *
- * <p>Run: {@code java -jar benchmarks/target/egoist-benchmarks.jar EngineStepsBenchmark -prof egoist.benchmarks.CpuTime}
+ * <p>Run: {@code java -jar benchmarks/target/egoist-benchmarks.jar EngineStepsBenchmark -prof
+ * egoist.benchmarks.CpuTime}
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -79,7 +79,10 @@ public class EngineStepsBenchmark {
         return firstHops.overflowed();
     }
 
-    /** Two repairs: a link is swapped for one to the first peer without a link, and back. */
+    /**
+     * Measures two incremental updates of the best paths: one after a link is replaced by a link to the candidate with
+     * the smallest id, and one after the original link is restored.
+     */
     @Benchmark
     public long repairTwice() {
         labels();
@@ -95,13 +98,19 @@ public class EngineStepsBenchmark {
         lengths.read(graph, labels, links.count);
     }
 
-    /** The first search of a turn if the lead of every candidate had to be split into gains and savings. */
+    /**
+     * Measures a decision's first search for a swap in the expensive case, in which each candidate's gain is computed
+     * for every link that it could replace.
+     */
     @Benchmark
     public long splitAll() {
         return pass(true);
     }
 
-    /** The first search of a turn if every candidate were dismissed by its lead. */
+    /**
+     * Measures a decision's first search for a swap in the cheap case, in which an upper bound rules out each
+     * candidate after the path search from it.
+     */
     @Benchmark
     public long walkAll() {
         return pass(false);

@@ -13,7 +13,7 @@ public final class FinishedRows {
     private final HopRows rows = new HopRows();
     private final RowSearch search = new RowSearch(rows);
 
-    /** Computes the rows of all candidates. */
+    /** Computes, for every candidate neighbour, the row of path costs through that candidate to all targets. */
     public FinishedRows(WiringProblem problem) {
         graph.read(problem);
         links.read(problem, NONE, graph);

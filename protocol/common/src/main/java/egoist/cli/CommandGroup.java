@@ -5,7 +5,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * A command that only groups subcommands. Without one, it prints its help.
+ * A command that only groups subcommands. If no subcommand is given, the command prints its help.
  *
  * @hidden
  */

@@ -8,7 +8,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code egoist sim completion} and {@code egoist node completion}. {@code egoist completion} joins their outputs.
+ * The commands {@code egoist sim completion} and {@code egoist node completion}, which print a shell completion
+ * script. {@code egoist completion} joins their outputs.
  *
  * @hidden
  */

@@ -13,7 +13,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code egoist sim man} and {@code egoist node man}. {@code egoist man} runs both.
+ * The commands {@code egoist sim man} and {@code egoist node man}, which write the manual pages. {@code egoist man}
+ * runs both.
  *
  * @hidden
  */

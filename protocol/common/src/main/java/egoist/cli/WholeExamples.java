@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 public final class WholeExamples {
     private WholeExamples() {}
 
-    /** Installs the renderer in a command and all its subcommands. */
+    /** Makes a command and all its subcommands print the examples in their help without line breaks. */
     public static void in(CommandLine commandLine) {
         Map<String, IHelpSectionRenderer> sections = new HashMap<>(commandLine.getHelpSectionMap());
         sections.put(UsageMessageSpec.SECTION_KEY_FOOTER, WholeExamples::footer);

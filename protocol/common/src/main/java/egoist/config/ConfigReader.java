@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigReader {
     private final Format format;
     private final CrossCheck crossCheck;
-    /** The settings that take lists; null if the format has no shorthands. */
+    /**
+     * The paths of the settings that accept a YAML list, each with the text that an empty list stands for. Null if
+     * this reader does not accept such shorthand notation.
+     */
     private final @Nullable Map<String, String> lists;
 
     /**

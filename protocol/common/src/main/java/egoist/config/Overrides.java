@@ -60,13 +60,19 @@ final class Overrides {
         return apply(tree, parts, given(parts, source, text.substring(equals + 1), equals + 1));
     }
 
-    /** The tree with a value at a path whose key is written at {@code origin}. */
+    /**
+     * Returns the configuration tree with {@code value} set at {@code path}. {@code origin} is the location at which
+     * the key was written, for error messages.
+     */
     YamlMap apply(YamlMap tree, KeyPath path, Origin origin, YamlValue value) {
         return apply(
                 tree, path.parts().stream().map(key -> new Part(key, origin)).toList(), value);
     }
 
-    /** The parts of a key that the source's text does not contain. Problems with them are reported at the value. */
+    /**
+     * Returns the parts of a key with the whole text of {@code source} as their location. The text of a flag or
+     * variable contains only the value, so errors about the key point at the value.
+     */
     private static List<Part> whole(List<Part> parts, Source source) {
         Origin origin = new Origin(source, 1, 1, Math.max(1, source.text().length()));
         return parts.stream().map(part -> new Part(part.key(), origin)).toList();
@@ -188,7 +194,10 @@ final class Overrides {
                 : result;
     }
 
-    /** When an override chooses another entry of a registry, drops the file's keys that only the former entry has. */
+    /**
+     * When an override selects a different registry entry, such as another latency model, drops the file's keys that
+     * only the previously selected entry accepts.
+     */
     private static YamlMap withoutFormerKeys(Shape.Selected shape, YamlMap before, YamlMap after) {
         Set<String> former = parameters(shape, before);
         Set<String> present = parameters(shape, after);
@@ -200,7 +209,10 @@ final class Overrides {
         return new YamlMap(entries, after.origin());
     }
 
-    /** Returns the names of the parameters of the chosen entry; none for a program, which must not be opened here. */
+    /**
+     * Returns the parameter names of the registry entry that {@code map} selects. Returns an empty set for a user
+     * program, because reading its parameters would require opening it.
+     */
     private static Set<String> parameters(Shape.Selected shape, YamlMap map) {
         return map.get(shape.discriminator()) instanceof YamlScalar name
                         && shape.registry().names().contains(name.text())

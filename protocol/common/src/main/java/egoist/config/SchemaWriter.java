@@ -145,7 +145,10 @@ final class SchemaWriter {
         return schema;
     }
 
-    /** Allows any key. {@link AxisReader} checks the rest. */
+    /**
+     * Returns the schema of a map of sweep axes. The schema allows any key, because {@link AxisReader} validates the
+     * axes.
+     */
     private static ObjectNode sweeps() {
         ObjectNode schema = JSON.objectNode().put("type", "object");
         ObjectNode properties = schema.putObject("additionalProperties").putObject("properties");
@@ -182,7 +185,10 @@ final class SchemaWriter {
         return schema.put("$ref", "#/$defs/" + name);
     }
 
-    /** Allows the names in the registry and, where user programs are accepted, the names of program files. */
+    /**
+     * Returns a schema that allows the names in the registry and, where user programs are accepted, the names of
+     * program files.
+     */
     private static ObjectNode names(Shape.Selected selected, ObjectNode schema) {
         Programs programs = selected.programs();
         ObjectNode known = programs == null ? schema : JSON.objectNode();
@@ -194,7 +200,10 @@ final class SchemaWriter {
         return schema;
     }
 
-    /** Allows a bare name, or a map whose other keys depend on the name in it. */
+    /**
+     * Returns the schema of a choice from a registry: either a bare name, or a map whose other keys depend on the name
+     * in it.
+     */
     private ObjectNode selected(Shape.Selected selected) {
         ObjectNode schema = JSON.objectNode();
         schema.putArray("type").add("string").add("object");

@@ -159,7 +159,8 @@ public final class Section {
     }
 
     /**
-     * Returns the object that {@link #selection} describes. It is created only once, so its files are read only once.
+     * Returns the policy, model or other object that {@link #selection} describes. The object is created only once, so
+     * its data files are read only once.
      */
     public <T> T made(String key, Registry<T> registry, Class<T> type) {
         Object known = made.get(path.child(key));

@@ -31,7 +31,7 @@ public record Selection(
         this(name, label, values, null);
     }
 
-    /** Creates the object. */
+    /** Creates the selected policy, model or other object with the given parameters. */
     @SuppressWarnings("unchecked") // a program is opened for one registry and creates objects of that registry's type
     public <T> T create(Registry<T> registry) {
         return program == null

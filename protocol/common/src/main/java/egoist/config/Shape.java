@@ -125,7 +125,7 @@ public sealed interface Shape {
             try {
                 return Optional.ofNullable(open(value)).map(Program::entry);
             } catch (InvalidProgramException | InvalidPathException e) {
-                return Optional.empty(); // ValueCheck reports the error
+                return Optional.empty(); // validation (ValueCheck) reports why the program cannot be opened
             }
         }
 

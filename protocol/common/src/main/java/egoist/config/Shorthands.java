@@ -70,7 +70,10 @@ final class Shorthands {
         return joined;
     }
 
-    /** Joins the values as they are written, so that the start of an id like {@code 0123} or {@code 12e4} is not a number. */
+    /**
+     * Joins the items of a list into comma-separated text. Each item keeps its original spelling, so that an id prefix
+     * such as {@code 0123} or {@code 12e4} is not reformatted as a number.
+     */
     private YamlValue join(YamlValue value, String path, String empty) {
         if (value instanceof YamlScalar scalar && scalar.value() != null) {
             return new YamlScalar(scalar.text(), scalar.text(), value.origin());

@@ -101,7 +101,8 @@ public final class Source {
     }
 
     /**
-     * Returns the same text for files that may have moved since it was written.
+     * Returns a copy of this source that looks for the files named in it at new locations, because those files may
+     * have moved.
      *
      * @param relocation maps the absolute path that the text names to the present one
      */
@@ -113,7 +114,7 @@ public final class Source {
         return kind;
     }
 
-    /** Returns the position among the sources of the same kind. */
+    /** Returns the position of this source among those of the same kind, such as among the {@code --set} arguments. */
     public int order() {
         return order;
     }

@@ -29,7 +29,7 @@ public final class JournalPieces {
 
     private JournalPieces() {}
 
-    /** Returns the path of the piece written before this one. */
+    /** Returns the path of the journal file that was written before the given file. */
     public static Path before(Path piece) {
         String name = String.valueOf(piece.getFileName());
         Matcher number = NUMBERED.matcher(name);
@@ -38,8 +38,8 @@ public final class JournalPieces {
     }
 
     /**
-     * Returns the pieces from the node's start up to {@code last}, oldest first. If the first piece has been deleted,
-     * returns those that remain.
+     * Returns the journal files from the node's start up to {@code last}, oldest first. If the first file has been
+     * deleted, returns those that remain.
      */
     public static List<Path> of(Path last) throws IOException {
         Deque<Path> pieces = new ArrayDeque<>(List.of(last));
@@ -49,14 +49,14 @@ public final class JournalPieces {
         return List.copyOf(pieces);
     }
 
-    /** Whether the piece begins with the journal header. */
+    /** Whether the file begins with the journal header, and so is the first one after a start of the node. */
     public static boolean isFirst(Path piece) throws IOException {
         try (InputStream in = Files.newInputStream(piece)) {
             return new String(in.readNBytes(Replay.VERSION.length()), StandardCharsets.US_ASCII).equals(Replay.VERSION);
         }
     }
 
-    /** Reads the pieces as one continuous journal. */
+    /** Reads the files of a rotated journal as one continuous journal. */
     public static BufferedReader read(List<Path> pieces) throws IOException {
         List<InputStream> streams = new ArrayList<>();
         for (Path piece : pieces) {

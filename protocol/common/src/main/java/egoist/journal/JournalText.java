@@ -39,7 +39,11 @@ final class JournalText {
         return HexFormat.of().formatHex(codec.encode(unsigned(message)));
     }
 
-    /** @throws IllegalArgumentException if it is not a message */
+    /**
+     * Decodes a message from its hexadecimal text.
+     *
+     * @throws IllegalArgumentException if the text is not a valid message
+     */
     Message message(String hex) {
         try {
             Message message = codec.decode(HexFormat.of().parseHex(hex));
@@ -109,14 +113,18 @@ final class JournalText {
     }
 
     /**
-     * Formats a bias as {@code excluded} or as, for example, {@code +20000 x1500}: multiply the cost by 1.5, then add
-     * 20,000.
+     * Formats a link bias (an operator's adjustment of a link's cost) as {@code excluded} or as, for example,
+     * {@code +20000 x1500}: multiply the cost by 1.5, then add 20,000.
      */
     static String of(LinkBias bias) {
         return bias.excluded() ? "excluded" : "+" + bias.addedCost() + " x" + bias.factorThousandths();
     }
 
-    /** @throws IllegalArgumentException if it is not a bias */
+    /**
+     * Parses a link bias.
+     *
+     * @throws IllegalArgumentException if the text is not a valid bias
+     */
     static LinkBias bias(String text) {
         if (text.equals("excluded")) {
             return LinkBias.EXCLUDED;
@@ -129,7 +137,11 @@ final class JournalText {
         return new LinkBias(false, added, Integer.parseInt(text.substring(space + 2)));
     }
 
-    /** @throws IllegalArgumentException if it is not a wiring */
+    /**
+     * Parses a wiring.
+     *
+     * @throws IllegalArgumentException if the text is not a valid wiring
+     */
     static Wiring wiring(String text) {
         List<Integer> chosen = new ArrayList<>();
         List<Integer> donated = new ArrayList<>();

@@ -50,7 +50,10 @@ public final class JournaledPeer implements StateMachine {
     private final JournalText text = new JournalText();
     private long nowMicros;
     private double load;
-    /** The biases that the peer asked for during this input. */
+    /**
+     * The link biases (the operator's adjustments of link costs) that the peer has read while handling the current
+     * input.
+     */
     private final Map<Integer, LinkBias> held = new HashMap<>();
 
     private int outputs;
@@ -201,7 +204,9 @@ public final class JournaledPeer implements StateMachine {
         }
     }
 
-    /** Forwards the calls of the peer and hashes them. */
+    /**
+     * An environment that forwards the peer's calls to the real environment, and hashes those calls for the journal.
+     */
     private final class Recorder implements Environment {
         @Override
         public long nowMicros() {

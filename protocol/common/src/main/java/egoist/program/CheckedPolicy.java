@@ -77,7 +77,10 @@ public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
         return answer;
     }
 
-    /** Describes how the answer violates the contract; empty if it does not. */
+    /**
+     * Describes how the wiring that the policy returned violates the contract of {@link WiringPolicy}; empty if the
+     * wiring is valid.
+     */
     @SuppressWarnings("NullAway") // user code may return null
     private static String fault(WiringProblem problem, Wiring answer) {
         if (answer == null) {
@@ -113,7 +116,10 @@ public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
                 : "";
     }
 
-    /** Identifies a problem for error messages by its peer, n and k. */
+    /**
+     * Describes a wiring problem for error messages by its deciding peer, the number of peers (n) and the number of
+     * links (k).
+     */
     public static String where(WiringProblem problem) {
         return "peer " + problem.self() + ", n = " + problem.members().length + ", k = " + problem.degree();
     }

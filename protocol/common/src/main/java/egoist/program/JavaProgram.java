@@ -26,7 +26,7 @@ public final class JavaProgram {
     /** A regular expression for the names of Java files and jars. */
     public static final String NAMES = ".+\\.(?:java|jar)";
 
-    /** The comment before the first public type. */
+    /** Matches the Javadoc comment before the first public type of a source file. */
     private static final Pattern COMMENT =
             Pattern.compile("/\\*\\*((?:(?!\\*/).)*)\\*/\\s*(?:@\\S+\\s+)*public\\s", Pattern.DOTALL);
 

@@ -9,7 +9,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
-/** The reader of configurations and the core of the protocol meet only in the descriptions of parameters. */
+/** Checks that the configuration reader and the protocol share no code except the declarations of parameters. */
 class ConfigIndependenceTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

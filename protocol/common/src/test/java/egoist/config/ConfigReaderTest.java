@@ -268,7 +268,7 @@ class ConfigReaderTest {
         }
     }
 
-    /** What passed the checks can be read. */
+    /** Reads the settings of a configuration that passed validation, to check that reading throws no exception. */
     private static void readEverything(Section dish) {
         dish.settings();
         dish.parameters();

@@ -4,7 +4,7 @@ import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
 import java.util.List;
 
-/** A small format with one key of every shape. */
+/** A small configuration format for tests, with one key for each type of value. */
 final class Dishes {
     static final Registry<String> SAUCES = new Registry<String>("sauce")
             .add("plain", "nothing but oil", List.of(), parameters -> "plain")

@@ -25,7 +25,7 @@ class FormatTest {
         assertEquals(Dishes.FORMAT.schemaText(), Dishes.FORMAT.schemaText());
     }
 
-    /** What an editor sees, which knows nothing but the schema's text. */
+    /** Validates configurations with the JSON Schema alone, as a text editor would. */
     @Test
     void theSchemaAloneJudgesMostMistakes() {
         Schema schema = registry.getSchema(Dishes.FORMAT.schemaText());

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** {@code <<: *name} takes over keys, as in YAML 1.1. */
+/** Checks that the merge key {@code <<: *name} copies the keys of another map, as in YAML 1.1. */
 class MergeKeyTest {
     private static Checked<Section> read(String text) {
         return new ConfigReader(Dishes.FORMAT, section -> List.of())

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A journal holds a peer's leaving, and replays it. */
+/** Checks that a journal records a peer's departure from the overlay, and that a replay reproduces it. */
 class JournalOfLeavingTest {
     private static final long SECOND = 1_000_000;
 

@@ -16,12 +16,18 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A journal replays by the rule for orphans that its peer had, which its header tells. */
+/**
+ * Checks that a replay uses the same rule as the recorded peer to select who links to an orphan (a member without
+ * in-links). The journal's header names that rule.
+ */
 class JournalOfOrphansTest {
     private static final int ORPHAN = 2;
     private static final String HEADER_LINE = JournaledPeer.ORPHAN_TURNS + " ring";
 
-    /** By small ids it is this peer's turn to link to the orphan, by places it is that of peer 1. */
+    /**
+     * Records a journal in which a member has no in-links. If local ids select the neighbour that links to that
+     * member, the recorded peer is selected. If ring positions do, peer 1 is selected.
+     */
     private static List<String> journal(boolean byPlaces) {
         RingOrder ring = new RingOrder() {
             @Override

@@ -5,7 +5,7 @@ import egoist.protocol.Timer;
 import egoist.protocol.message.Message;
 import egoist.protocol.policy.WiringProblem;
 
-/** A world in which nothing happens. */
+/** A peer environment for tests that discards the peer's output and delivers no events. */
 final class StillWorld implements Environment {
     long now;
 

@@ -32,7 +32,10 @@ public final class Announcement implements Message {
     private final @Nullable Signed signed;
     private final int wireBytes;
     private final long digest;
-    /** A one-word filter with a bit for each neighbour id modulo 64. A clear bit proves that there is no such link. */
+    /**
+     * A 64-bit filter in which each neighbour sets the bit of its id modulo 64. A clear bit proves that no link to
+     * such an id is announced.
+     */
     private final long neighbourBits;
 
     private final long objectedBits;
@@ -149,7 +152,7 @@ public final class Announcement implements Message {
         this.digest = digest(epoch, sequence);
         this.neighbourBits = bits(neighbours);
         this.objectedBits = bits(objectedOwners);
-        // Last, because it reads the other fields.
+        // The wire size is computed last, because the computation reads the other fields.
         this.wireBytes = WireSize.announcement(this);
     }
 
@@ -190,7 +193,10 @@ public final class Announcement implements Message {
         return with(leaving, coordinate, bytes);
     }
 
-    /** Returns this announcement with the origin's network coordinate; null for none. */
+    /**
+     * Returns a copy that carries the given network coordinate of the announcing peer, or no coordinate if the
+     * argument is null.
+     */
     public Announcement at(@Nullable Coordinate newCoordinate) {
         return newCoordinate == null && coordinate == null ? this : with(leaving, newCoordinate, null);
     }
@@ -257,7 +263,7 @@ public final class Announcement implements Message {
         return Stay.values()[leaving.ordinal()];
     }
 
-    /** Returns whether the origin is draining, either to leave or to restart. */
+    /** Returns whether the announcing peer is draining, that is, about to leave or restart. */
     public boolean draining() {
         return leaving != Leaving.NO;
     }
@@ -276,7 +282,7 @@ public final class Announcement implements Message {
         return costs[index];
     }
 
-    /** Returns whether the {@code index}-th link is donated. */
+    /** Returns whether the {@code index}-th link is donated, that is, kept for the overlay's connectivity. */
     public boolean donated(int index) {
         return donated[index];
     }
@@ -292,27 +298,30 @@ public final class Announcement implements Message {
         return at < 0 ? PathAlgebra.NO_LINK : costs[at];
     }
 
-    /** Returns the number of links to the origin that it objects to. */
+    /**
+     * Returns the number of objections: links that other peers claim to have to the announcing peer, and whose
+     * existence or cost that peer disputes.
+     */
     public int objections() {
         return objectedBits == 0 ? 0 : objectedOwners.length;
     }
 
-    /** Returns the owner of the link in the {@code index}-th objection. */
+    /** Returns the peer whose link to the announcing peer is disputed by the {@code index}-th objection. */
     public int objectedOwner(int index) {
         return objectedOwners[index];
     }
 
     /**
-     * Returns the cost that the origin measured for the link in the {@code index}-th objection; 0 if it denies the
-     * link.
+     * Returns the cost that the announcing peer measured for the in-link that its {@code index}-th objection disputes;
+     * 0 if that peer denies that the link exists.
      */
     public int objectedCost(int index) {
         return objectedCosts[index];
     }
 
     /**
-     * Returns the origin's objection to a link from that peer to it: the cost it measured, 0 if it denies the link, or
-     * {@link PathAlgebra#NO_LINK} if it does not object.
+     * Returns the announcing peer's objection to the link that the given peer claims to have to it: the measured cost,
+     * 0 if the link is denied, or {@link PathAlgebra#NO_LINK} if there is no objection.
      */
     public int objectionTo(int owner) {
         int at = (objectedBits >>> owner & 1) == 0 ? -1 : Arrays.binarySearch(objectedOwners, owner);
@@ -356,12 +365,12 @@ public final class Announcement implements Message {
         return wireBytes;
     }
 
-    /** Returns whether this supersedes {@code other} of the same origin. */
+    /** Returns whether this announcement is newer than {@code other}, which must come from the same peer. */
     public boolean isNewerThan(Announcement other) {
         return isNewerThan(other.epoch, other.sequence);
     }
 
-    /** Returns whether this supersedes one of that epoch and sequence number. */
+    /** Returns whether this announcement is newer than one with the given epoch and sequence number. */
     public boolean isNewerThan(long otherEpoch, long otherSequence) {
         return epoch != otherEpoch ? epoch > otherEpoch : sequence > otherSequence;
     }

@@ -137,7 +137,7 @@ final class Decoder {
                 : null;
     }
 
-    /** Links in ascending order of the local id of their other end. */
+    /** The decoded links of an announcement, sorted by the local id of the peer at their other end. */
     private record Ends(int[] neighbours, int[] costs, boolean[] donated) {}
 
     private Ends ends(List<Link> links) throws MalformedMessageException {

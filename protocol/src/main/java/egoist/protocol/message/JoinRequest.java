@@ -1,9 +1,11 @@
 package egoist.protocol.message;
 
 /**
- * Asks the roster or a member for the members of the overlay, and registers the sender as one.
+ * Asks the roster (the bootstrap server) or a member for the member list of the overlay, and registers the sender as a
+ * member.
  *
- * @param newcomer whether the sender wants an answer; members repeat the request without one to remain on the roster
+ * @param newcomer whether the sender wants the list in reply; existing members send false when they repeat the request
+ *     to stay registered
  */
 public record JoinRequest(boolean newcomer) implements Message {
     @Override

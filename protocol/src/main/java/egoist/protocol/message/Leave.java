@@ -1,6 +1,9 @@
 package egoist.protocol.message;
 
-/** Notifies the roster that the sender is leaving. Members learn of this from the sender's last announcement. */
+/**
+ * Notifies the roster (the bootstrap server) that the sender is leaving. Members learn of this from the sender's last
+ * announcement.
+ */
 public record Leave() implements Message {
     @Override
     public void deliver(int from, MessageHandler handler) {

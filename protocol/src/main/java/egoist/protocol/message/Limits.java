@@ -4,19 +4,25 @@ package egoist.protocol.message;
 public final class Limits {
     /** Maximum bytes in a frame, excluding its length field. */
     public static final int FRAME = 65_536;
-    /** Maximum bytes in an announcement, including its signature (PKT_LIMIT in the original client). */
+    /**
+     * Maximum bytes in an announcement, including its signature (the constant PKT_LIMIT in the original EGOIST
+     * client).
+     */
     public static final int ANNOUNCEMENT = 8_190;
     /** Maximum number of links in an announcement. */
     public static final int LINKS = 256;
-    /** Exclusive limit on sequence numbers. An origin that reaches it starts a new epoch. */
+    /**
+     * Exclusive limit on the sequence numbers of announcements. A peer that reaches the limit increases its
+     * announcement epoch and restarts the sequence.
+     */
     public static final long SEQUENCES = 1L << 31;
-    /** Maximum number of objections in an announcement. */
+    /** Maximum number of objections (disputed links to the announcing peer) in an announcement. */
     public static final int OBJECTIONS = 64;
     /** Maximum number of announcements in a {@link DatabaseSync}. */
     public static final int SYNC_PART = 64;
     /** A {@link DatabaseSync} is full once its announcements reach this many bytes, so that it always fits a frame. */
     public static final int SYNC_PART_BYTES = 32_768;
-    /** Maximum number of origins in a summary or sync request. */
+    /** Maximum number of peers listed in a {@link DatabaseSummary} or a {@link SyncRequest}. */
     public static final int SUMMARY = 1_024;
     /** Maximum number of members in a join reply. */
     public static final int MEMBERS = 2_048;

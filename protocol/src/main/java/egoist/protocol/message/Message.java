@@ -39,51 +39,69 @@ public sealed interface Message
     /** Returns the kind of this message, for counters. */
     Kind kind();
 
-    /** The kinds of messages. The corresponding packet of the original client is in parentheses. */
+    /** The kinds of messages. Where the original EGOIST client had an equivalent, the comment of the kind names it. */
     enum Kind {
-        /** Asks the roster or a member for the member list (REG). */
+        /**
+         * Asks the bootstrap server or a member for the member list. The original EGOIST client called this packet
+         * {@code REG}.
+         */
         JOIN_REQUEST,
-        /** Answers a join request with member ids (OVER). */
+        /** Answers a join request with member ids. The original EGOIST client called this packet {@code OVER}. */
         JOIN_REPLY,
-        /** Requests a pong, to measure the round-trip time (the PingProtocol line). */
+        /**
+         * Requests a pong, to measure the round-trip time. The original EGOIST client did this in its class
+         * {@code PingProtocol}.
+         */
         PING,
         /** Answers a ping and reports the sender's load. */
         PONG,
-        /** A train of probes. Their spacing on arrival shows the available bandwidth. */
+        /** A train of probe packets, whose spacing on arrival shows the available bandwidth. */
         CHIRP,
-        /** Answers a chirp with the bandwidth estimated on arrival. */
+        /** Answers a chirp (a train of probe packets) with the bandwidth estimated on arrival. */
         CHIRP_REPORT,
-        /** Asks the receiver to become an out-neighbour (connecting a NEIGHBOR_CONNECTOR). */
+        /**
+         * Asks the receiver to accept a link from the sender. The original EGOIST client opened a connection
+         * ({@code NEIGHBOR_CONNECTOR}) instead.
+         */
         LINK_OPEN,
         /** Accepts a link request. */
         LINK_ACCEPT,
-        /** Closes a link (TRD). */
+        /** Closes a link. The original EGOIST client called this packet {@code TRD}. */
         LINK_CLOSE,
         /** Shows a partner that the sender is alive, and reports the state of their link. */
         KEEP_ALIVE,
-        /** A peer's own links and their costs, flooded. (UPT) */
+        /**
+         * Announces a peer's own links and their costs to all members by flooding. The original EGOIST client called
+         * this packet {@code UPT}.
+         */
         ANNOUNCEMENT,
-        /** Lists the epochs and sequence numbers of the sender's announcements. */
+        /** Lists the version (epoch and sequence number) of the announcements in the sender's database. */
         DATABASE_SUMMARY,
-        /** Requests the announcements of some or all origins. */
+        /** Requests the announcements of some or all peers. */
         SYNC_REQUEST,
-        /** Carries a batch of announcements (NET, in parts like SEG). */
+        /**
+         * Carries a batch of announcements. The original EGOIST client sent the whole graph in a packet called
+         * {@code NET}, and split long packets into segments called {@code SEG}.
+         */
         DATABASE_SYNC,
-        /** Removes the sender from the roster (RMV, which could also name another peer). */
+        /**
+         * Removes the sender from the bootstrap server's member list. The original EGOIST client called this packet
+         * {@code RMV}, and allowed it to name another peer.
+         */
         LEAVE,
         /** Asks the receiver to ping a peer that does not answer the sender. */
         PROBE_REQUEST,
-        /** Reports that the target of a probe request answered. */
+        /** Reports that a peer answered the ping that the receiver had asked the sender to send. */
         PROBE_REPLY,
         /** Requests the receiver's link costs to some peers. */
         RTT_VECTOR_REQUEST,
         /** Answers with the sender's link costs. */
         RTT_VECTOR,
-        /** Refuses a request and gives the reason (NACK). */
+        /** Refuses a request and gives the reason. The original EGOIST client called this packet {@code NACK}. */
         NACK,
-        /** Travels along a path and asks each peer on it to reply to the origin. */
+        /** Travels along a path and asks each peer on the path to reply to the peer that started the probe. */
         PATH_PROBE,
-        /** Reports to its origin that a path probe arrived. */
+        /** Reports the arrival of a path probe to the peer that started the probe. */
         PATH_ECHO
     }
 }

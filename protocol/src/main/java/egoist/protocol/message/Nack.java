@@ -10,9 +10,9 @@ package egoist.protocol.message;
 public record Nack(Reason reason, String text, int retryMillis) implements Message {
     /** Why a request was refused. */
     public enum Reason {
-        /** The peer has reached its limit of in-links. */
+        /** The refusing peer already accepts its maximum number of links from other peers. */
         FULL,
-        /** The peer is still joining, or leaving. */
+        /** The refusing peer is still joining the overlay, or is leaving it. */
         NOT_READY,
         /** The answer would exceed the limits of one message. */
         TOO_MUCH,

@@ -9,7 +9,7 @@ package egoist.protocol.metric;
 public interface Metric {
     /** How the link is measured. */
     enum Probe {
-        /** A ping and its echo. */
+        /** The link is measured by the round-trip time of a ping. */
         PING,
         /** A packet train whose spacing on arrival gives the bandwidth, which the receiver reports back. */
         CHIRP

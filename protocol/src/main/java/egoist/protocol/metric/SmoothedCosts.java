@@ -13,9 +13,14 @@ import java.util.Arrays;
 public final class SmoothedCosts {
     private static final int BITS = 22;
     private static final int MASK = (1 << BITS) - 1;
-    /** Stands for {@link Smoothing#NONE} in 22 bits. */
+    /**
+     * The value that represents {@link Smoothing#NONE}, a moving average without samples, in the packed 22-bit form.
+     */
     private static final int NARROW_NONE = MASK;
-    /** Marks a state that is in the overflow list. States of this value or higher go there. */
+    /**
+     * The packed value that marks a moving average as stored in the overflow list. Averages whose encoded state is
+     * this value or higher are stored in that list.
+     */
     private static final int OVERFLOW = MASK - 1;
     /** Padding at the end of the array, in bytes, because states are read four bytes at a time. */
     private static final int PADDING = 3;
@@ -25,7 +30,8 @@ public final class SmoothedCosts {
     /** The array grows by at least 1/{@code GROWTH_DIVISOR} of its size. */
     private static final int GROWTH_DIVISOR = 16;
     /**
-     * The overflow list is used while it has at most {@code FEW} entries, or at most 1/{@code SHARE} of all states.
+     * The overflow list, which holds values too large for 22 bits, is used while it has at most {@code FEW} entries,
+     * or at most 1/{@code SHARE} of all values. Beyond that, all values are stored in four bytes.
      */
     private static final int FEW = 16;
 
@@ -38,14 +44,14 @@ public final class SmoothedCosts {
     /** Number of ids the arrays have room for. */
     private int capacity;
     /**
-     * With {@link #allWide}, the states by id. Otherwise the overflow list: (id, state) pairs in ascending order of
-     * id.
+     * If {@link #allWide} is set, the moving-average states indexed by peer id. Otherwise the overflow list of states
+     * too large for 22 bits: (id, state) pairs in ascending order of id.
      */
     private int[] wide = NOTHING;
 
     private boolean allWide;
 
-    /** Returns the state of an id, {@link Smoothing#NONE} where none was set. */
+    /** Returns the moving-average state of a peer id, or {@link Smoothing#NONE} if none was set. */
     public int get(int id) {
         if (id < 0 || id >= capacity) {
             return Smoothing.NONE;
@@ -80,7 +86,7 @@ public final class SmoothedCosts {
     }
 
     /**
-     * Sets the state of an id.
+     * Sets the moving-average state of a peer id.
      *
      * @param ids number of ids known so far, so that the arrays grow once for all of them
      */
@@ -120,7 +126,7 @@ public final class SmoothedCosts {
         }
     }
 
-    /** Forgets the state of an id. */
+    /** Forgets the moving-average state of a peer id. */
     public void clear(int id) {
         if (get(id) != Smoothing.NONE) {
             set(id, Smoothing.NONE, 0);

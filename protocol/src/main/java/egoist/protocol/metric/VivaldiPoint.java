@@ -7,7 +7,9 @@ package egoist.protocol.metric;
  * other point's error is small.
  */
 public final class VivaldiPoint {
-    /** The paper's constants c_c, for how far a point moves, and c_e, for how fast its error estimate adapts. */
+    /**
+     * The Vivaldi paper's constants c_c, for how far a point moves, and c_e, for how fast its error estimate adapts.
+     */
     private static final double STEP = 0.25;
 
     private static final double SMALLEST_HEIGHT = 1;
@@ -35,7 +37,7 @@ public final class VivaldiPoint {
         return new VivaldiPoint(xMicros, yMicros, SMALLEST_HEIGHT, 1);
     }
 
-    /** Returns the point of a coordinate. */
+    /** Returns a point at the position of an announced coordinate. */
     public static VivaldiPoint at(Coordinate coordinate) {
         return new VivaldiPoint(
                 coordinate.xMicros(),

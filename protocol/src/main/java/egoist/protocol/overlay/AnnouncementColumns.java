@@ -77,12 +77,12 @@ public final class AnnouncementColumns {
         return marked(origin, LIVE);
     }
 
-    /** Returns the origin's announcement if it has objections; otherwise null. */
+    /** Returns the given peer's announcement if that announcement disputes any links to the peer; otherwise null. */
     public @Nullable Announcement objecting(int origin) {
         return marked(origin, OBJECTS) ? announcements[origin] : null;
     }
 
-    /** Returns whether the origin is draining. */
+    /** Returns whether the given peer has announced that it is draining (about to leave or restart). */
     public boolean draining(int origin) {
         return marked(origin, DRAINING);
     }
@@ -97,7 +97,7 @@ public final class AnnouncementColumns {
         return sequences[origin];
     }
 
-    /** Returns the number of links of an origin; 0 unless it is live. */
+    /** Returns the number of links that the given peer announces; 0 if it has no announcement or has departed. */
     public int degree(int origin) {
         return isLive(origin) ? degrees[origin] : 0;
     }

@@ -36,20 +36,31 @@ public interface AnnouncementStore {
         return new AnnouncementColumns(ids()).read(this);
     }
 
-    /** Returns whether the driver renewed the origin's announcement in the current aging generation. */
+    /**
+     * Returns whether the simulator stored an announcement of the given peer directly, bypassing the database, since
+     * the database last aged its entries.
+     */
     default boolean renewed(int origin) {
         return false;
     }
 
-    /** Starts a new aging generation, which resets {@link #renewed}. */
+    /**
+     * Starts a new generation (the interval by which announcements age), which resets {@link #renewed} for all peers.
+     */
     default void endGeneration() {}
 
-    /** Returns the total number of renewals. */
+    /**
+     * Returns the total number of renewals, that is, announcements that the simulator stored directly, bypassing the
+     * database.
+     */
     default long renewals() {
         return 0;
     }
 
-    /** Returns the total change that renewals made to the sum of all {@link Announcement#digest}s. */
+    /**
+     * Returns the total change that renewals (announcements stored directly by the simulator) made to the sum of all
+     * {@link Announcement#digest}s.
+     */
     default long renewedDigest() {
         return 0;
     }

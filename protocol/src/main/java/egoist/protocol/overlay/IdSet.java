@@ -123,7 +123,10 @@ public final class IdSet {
         return first;
     }
 
-    /** Returns one more than the index of the last word in use, or the length if none is. */
+    /**
+     * Returns one more than the index of the last non-zero word of the bitmap, or the array's length if all words are
+     * zero.
+     */
     private static int endOfWords(long[] words) {
         int first = firstWord(words);
         int end = words.length;

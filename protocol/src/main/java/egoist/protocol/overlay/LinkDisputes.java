@@ -18,7 +18,7 @@ import java.util.function.IntUnaryOperator;
  * are equal, the far end is believed.
  */
 public final class LinkDisputes {
-    /** The reported cost by which a far end denies that a link exists. */
+    /** The special cost that the receiving end of a link reports to deny that the link exists. */
     public static final int DENIED = 0;
 
     /**
@@ -28,13 +28,16 @@ public final class LinkDisputes {
     private static final double MARGIN = 1.5;
 
     /**
-     * Number of imaginary undisputed links added to each end before the fractions are compared. Otherwise a peer whose
-     * only in-links are invented would have a fraction of 100%, more than the liar that invents links to every honest
-     * peer.
+     * Number of imaginary undisputed links added to each end of a link before their fractions of disputed links are
+     * compared. Otherwise a peer whose only in-links were invented by a liar would have a fraction of 100%, more than
+     * a liar that invents links to every honest peer.
      */
     private static final int UNDISPUTED = 2;
 
-    /** Supplies the objections of far ends. Repeated calls must give the same answer. */
+    /**
+     * Supplies the objections that the receiving (far) ends of links raise against announced links. Repeated calls
+     * must give the same answer.
+     */
     public interface FarEnds {
         /**
          * Returns the cost of a link according to its far end, {@link #DENIED}, or {@link PathAlgebra#NO_LINK} if it

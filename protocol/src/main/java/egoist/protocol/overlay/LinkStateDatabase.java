@@ -20,9 +20,9 @@ public final class LinkStateDatabase {
         FIRST,
         /** Accepted in place of an older announcement. */
         NEWER,
-        /** The database has it already. */
+        /** The database already holds this announcement. */
         DUPLICATE,
-        /** The database has a newer one. */
+        /** The database holds a newer announcement from the same peer. */
         STALE
     }
 
@@ -30,11 +30,20 @@ public final class LinkStateDatabase {
     private static final int GROWTH_DIVISOR = 16;
 
     private final AnnouncementStore newest;
-    /** One bit per origin in {@link #newest}, set if it announced in the current generation. */
+    /**
+     * One bit per peer in {@link #newest}, set if that peer has announced in the current generation, that is, since
+     * the database last aged its entries.
+     */
     private long[] heard;
-    /** The known origins that did not announce in the previous generation. */
+    /**
+     * The known peers that sent no announcement in the previous generation (the interval between the last two aging
+     * steps).
+     */
     private IdSet silentBefore = new IdSet();
-    /** Origins that have expired locally and now have only a tombstone. */
+    /**
+     * The peers whose announcements have expired in this database. Only a tombstone with the last version number
+     * remains for each.
+     */
     private final IdSet forgotten = new IdSet();
 
     private int live;
@@ -88,12 +97,18 @@ public final class LinkStateDatabase {
         return replaced != null ? Verdict.NEWER : Verdict.FIRST;
     }
 
-    /** Returns the newest announcement of an origin, its tombstone, or null. */
+    /**
+     * Returns the newest announcement of a peer, or the tombstone that replaced an expired announcement, or null if
+     * the peer is unknown.
+     */
     public @Nullable Announcement newest(int origin) {
         return origin >= 0 && origin < newest.ids() ? newest.get(origin) : null;
     }
 
-    /** Returns whether the origin has expired locally. Its tombstone must then not be sent to other peers. */
+    /**
+     * Returns whether the peer's announcement has expired in this database. The tombstone that replaces an expired
+     * announcement must not be sent to other peers.
+     */
     public boolean forgotten(int origin) {
         return forgotten.get(origin);
     }
@@ -114,7 +129,7 @@ public final class LinkStateDatabase {
         return newest.columns();
     }
 
-    /** Returns whether the origin is draining. */
+    /** Returns whether the given peer has announced that it is draining (about to leave or restart). */
     public boolean draining(int origin) {
         Announcement announcement = newest(origin);
         return announcement != null && announcement.draining();
@@ -125,17 +140,19 @@ public final class LinkStateDatabase {
         return newest.ids();
     }
 
-    /** Returns the number of announcements that the driver stored and forwarded itself. */
+    /**
+     * Returns the number of announcements that the simulator stored and forwarded directly, bypassing this database.
+     */
     public long renewals() {
         return newest.renewals();
     }
 
-    /** Counts a new live origin whose first announcement the driver stored itself. */
+    /** Counts a new peer whose first announcement the simulator stored directly, bypassing this database. */
     public void countIntroduced() {
         live++;
     }
 
-    /** Returns the number of live origins. */
+    /** Returns the number of peers that have an announcement and have neither departed nor expired. */
     public int size() {
         return live;
     }
@@ -159,10 +176,11 @@ public final class LinkStateDatabase {
     }
 
     /**
-     * Begins a new generation: forgets origins without an announcement in the last two.
+     * Ages the database by one generation (aging interval), and forgets the peers that sent no announcement in the
+     * last two generations.
      *
-     * @param self never forgotten
-     * @return ids of the origins forgotten
+     * @param self the id of the database's own peer, which is never forgotten
+     * @return ids of the peers forgotten
      */
     public int[] age(int self) {
         int[] lost = new int[newest.ids()];

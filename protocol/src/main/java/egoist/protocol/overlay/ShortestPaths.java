@@ -10,7 +10,10 @@ import egoist.protocol.metric.PathAlgebra;
  * <p>Implementations may reuse a workspace, so use one instance per thread.
  */
 public interface ShortestPaths {
-    /** The value of {@code residualOf} that ignores no peer's links. */
+    /**
+     * The value to pass as {@code residualOf}, the peer whose links a search ignores, to search with the links of all
+     * peers.
+     */
     int NOBODY = -1;
 
     /**

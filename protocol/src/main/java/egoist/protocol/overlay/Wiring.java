@@ -62,7 +62,10 @@ public final class Wiring {
         return neighbours[index];
     }
 
-    /** Returns whether the {@code index}-th neighbour is a donated link. */
+    /**
+     * Returns whether the link to the {@code index}-th neighbour is donated, that is, kept for the overlay's
+     * connectivity.
+     */
     public boolean donated(int index) {
         return donated[index];
     }
@@ -87,7 +90,7 @@ public final class Wiring {
         return count;
     }
 
-    /** Returns whether any link is donated. */
+    /** Returns whether any link is donated, that is, kept for the overlay's connectivity. */
     public boolean hasDonated() {
         return donatedBut(-1).length > 0;
     }

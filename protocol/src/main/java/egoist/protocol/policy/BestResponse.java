@@ -23,7 +23,7 @@ public final class BestResponse implements WiringPolicy {
     private final ThreadLocal<? extends SwapSearch> search;
     private final LinkUse use;
 
-    /** Creates a best response that accepts any gain. */
+    /** Creates a best response that rewires for any reduction of its cost, however small. */
     public BestResponse() {
         this(0);
     }
@@ -76,8 +76,8 @@ public final class BestResponse implements WiringPolicy {
     }
 
     /**
-     * Returns this policy for links that carry traffic in both directions. The peer treats its in-links as fixed
-     * links, and chooses the links that best complement them.
+     * Returns a variant of this policy for links that carry traffic in both directions. The peer treats its in-links
+     * as fixed links, and chooses the links that best complement them.
      */
     public BestResponse bothWays() {
         return new BestResponse(rule, search, LinkUse.BOTH_WAYS);
@@ -108,8 +108,8 @@ public final class BestResponse implements WiringPolicy {
         int[] own = Arrays.stream(search.get().improve(together, inLinks, rule).toArray())
                 .filter(peer -> !linksHere[peer])
                 .toArray();
-        // Links are left over only if the peer is already connected to all others. It spends them on duplicating
-        // in-links, because their owners may close those.
+        // Links are left over only if the peer is already connected to all other peers. Use the spare links for peers
+        // that already link to this one, because those peers may close their links.
         int[] doubled = Arrays.stream(problem.linkable())
                 .filter(peer -> linksHere[peer])
                 .limit(problem.degree() - own.length)

@@ -11,7 +11,7 @@ final class BestSwap {
     long sum;
     /** The peer to link to, or {@link LinkSlots#EMPTY} if no improving swap has been found. */
     int entering;
-    /** The slot whose link is replaced. */
+    /** The slot (index among the deciding peer's links) whose link the swap replaces. */
     int slot;
 
     private int leaving;

@@ -20,12 +20,15 @@ final class CandidateSearch {
      * The length to beat at each peer: that of the second-best path for a swap, or of the best path for an added link.
      */
     private int[] cutoff = {};
-    /** Length of the walk's path to each peer; equal to {@link #cutoff} where the walk found no shorter path. */
+    /**
+     * For each peer, the length of the path that the current search from the candidate has found; equal to
+     * {@link #cutoff} where that search found no shorter path.
+     */
     private int[] arrival = {};
-    /** The walk's queue: peers in the order reached, possibly with repeats. */
+    /** The queue of the search from the candidate: peers in the order reached, possibly with repeats. */
     private int[] reached = {};
 
-    /** The result of the last call of {@link #find}. */
+    /** The improving paths that the last call of {@link #find} found. */
     FoundPaths found = new FoundPaths(0);
 
     private final ForestWalk forest = new ForestWalk();
@@ -35,7 +38,7 @@ final class CandidateSearch {
     private int count;
     private boolean overflowed;
     private long lead;
-    /** The result of the last call of {@link #split}. */
+    /** The candidate's gains, as computed by the last call of {@link #split}. */
     final SwapGains gains = new SwapGains();
 
     /** Starts a decision on the given graph. */
@@ -55,7 +58,7 @@ final class CandidateSearch {
         startFrom(now.second);
     }
 
-    /** Prepares to evaluate adding a link in an empty slot. */
+    /** Prepares to evaluate adding a link without removing another. */
     void startAdding(TargetLengths now, int slots) {
         gains.start(graph, now, slots);
         startFrom(now.nearest);
@@ -69,10 +72,10 @@ final class CandidateSearch {
     }
 
     /**
-     * Builds a {@link PathForest} of the paths to beat, which pays off if many walks follow. Does nothing for
-     * bandwidth.
+     * Builds a {@link PathForest} of the current paths that candidates must beat, which saves time if many candidates
+     * are then searched. Does nothing for bandwidth.
      *
-     * @param least for each peer, a lower bound on the length of any path from self
+     * @param least for each peer, a lower bound on the length of any path from the deciding peer
      */
     void buildForest(int[] least) {
         forestBuilt = graph.additive;
@@ -87,10 +90,11 @@ final class CandidateSearch {
     }
 
     /**
-     * Walks from {@code start}, reached by a direct link of the given length. The caller must then reset the workspace
-     * with {@link #takeArrivals} or {@link #list}.
+     * Searches for improving paths from {@code start}, reached by a direct link of the given length. The caller must
+     * then reset the workspace with {@link #takeArrivals} or {@link #list}.
      *
-     * @return the lead, summed over all targets without their weights
+     * @return the lead: the amount by which these paths beat the current ones, summed over all targets without their
+     *     weights
      */
     long walk(int start, int length) {
         arrival[start] = length;
@@ -107,8 +111,8 @@ final class CandidateSearch {
     }
 
     /**
-     * Walks with additive lengths. The inner loop avoids a branch on whether a peer improved, which the CPU could not
-     * predict.
+     * Searches from the candidate when link lengths add up along a path. The inner loop avoids a branch on whether a
+     * peer's path improved, which the CPU could not predict.
      */
     private void walkShortest() {
         int[] targets = graph.targets;
@@ -183,8 +187,8 @@ final class CandidateSearch {
     }
 
     /**
-     * Copies into {@code row} the shorter of the walk's length and the length to beat for each peer, and resets the
-     * workspace.
+     * Copies into {@code row}, for each peer, the length of the path found through the candidate or the length to
+     * beat, whichever is shorter. Then resets the workspace.
      */
     void takeArrivals(int[] row) {
         System.arraycopy(arrival, 0, row, 0, graph.peers);
@@ -193,11 +197,11 @@ final class CandidateSearch {
 
     /**
      * Stores in {@link #found} the improving paths through {@code start}, reached by a direct link of the given
-     * length, and returns their lead.
+     * length, and returns their lead: the total amount by which they beat the current paths.
      */
     long find(int start, int length) {
-        // Only the plain walk detects overflow. Overflow needs a start with no path to beat, and such a start has no
-        // subtree to exploit anyway.
+        // The search without the forest is the only one that detects overflow. Overflow can occur only if the start
+        // has no current path to beat, and such a start has no subtree in the forest anyway.
         if (forestBuilt && cutoff[start] != graph.infinity) {
             forest.walk(start, cutoff[start] - length, found);
         } else {
@@ -207,7 +211,7 @@ final class CandidateSearch {
         return found.lead;
     }
 
-    /** Moves the walk's paths to {@link #found} and resets the workspace. */
+    /** Moves the paths found through the candidate to {@link #found} and resets the workspace. */
     private void list() {
         long[] paths = found.paths;
         int[] arrivals = arrival;

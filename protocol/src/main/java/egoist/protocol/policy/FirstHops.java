@@ -3,10 +3,10 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * Filters the candidates (step 2 of {@link SwapEngine}) by computing the path lengths that self would have with links
- * to all of them. A candidate is <em>dominated</em> if the path to it through another first hop is shorter than the
- * direct link. With additive costs, that hop offers a strictly shorter path to every target that the candidate could
- * serve, so the candidate cannot be part of the best swap.
+ * Filters the candidates (step 2 of {@link SwapEngine}) by computing the path lengths that the deciding peer would
+ * have with links to all of them. A candidate is <em>dominated</em> if the path to it through another first hop is
+ * shorter than the direct link. With additive costs, that hop offers a strictly shorter path to every target that the
+ * candidate could serve, so the candidate cannot be part of the best swap.
  */
 final class FirstHops {
     private ResidualGraph graph = new ResidualGraph();
@@ -25,14 +25,15 @@ final class FirstHops {
         return undominated[peer];
     }
 
-    /** Returns, for each peer, a lower bound on the length of any path from self. */
+    /** Returns, for each peer, a lower bound on the length of any path to it from the deciding peer. */
     int[] least() {
         return reach;
     }
 
     /**
-     * Returns whether the best swap may bring in {@code peer}. This holds for undominated peers. For bandwidth it also
-     * holds for peers of weight 0, because they can tie with the hop that dominates them.
+     * Returns whether the best swap may add a link to {@code peer}. This holds unless {@code peer} is dominated,
+     * meaning that a path through another first hop reaches it better than a direct link. For bandwidth it also holds
+     * for dominated peers of weight 0, because they can tie with the hop that dominates them.
      */
     boolean mayWin(int peer) {
         return undominated(peer) || (!graph.additive && graph.weights[peer] == 0);
@@ -53,8 +54,8 @@ final class FirstHops {
 
     /**
      * Like {@link #search}, but follows only paths that beat the current second-best paths. This is much faster if the
-     * candidates are a small sample. A candidate that no such path reaches counts as undominated, which may waste time
-     * but never loses a swap.
+     * candidates are a small sample. A candidate that no such path reaches is kept, which may waste time but never
+     * loses a swap.
      */
     void searchBelow(ResidualGraph residual, int[] second) {
         open(residual);

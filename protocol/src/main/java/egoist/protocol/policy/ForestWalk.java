@@ -3,20 +3,26 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * A faster form of the walk in {@link CandidateSearch} that processes whole subtrees of a {@link PathForest}. Along a
- * forest link, the walk's lead over the path to beat does not change, and about nine in ten peers are reached along
- * such links. The walk can therefore assign one lead to a whole subtree in a sequential scan. It takes subtrees from a
- * bucket queue, largest lead first, so that few are scanned twice.
+ * A faster form of the walk (the path search from one candidate) in {@link CandidateSearch}. It processes whole
+ * subtrees of a {@link PathForest}. Along a forest link, the walk's <em>lead</em>, the amount by which its path is
+ * shorter than the path to beat, does not change, and about nine in ten peers are reached along such links. The walk
+ * can therefore assign one lead to a whole subtree in a sequential scan. It takes subtrees from a bucket queue,
+ * largest lead first, so that few are scanned twice.
  */
 final class ForestWalk {
     private static final int BUCKET_BITS = 6;
 
     private final PathForest forest = new PathForest();
     /**
-     * The largest lead found at each preorder position, which is at least that of its parent. All zero between walks.
+     * For each preorder position in the forest, the largest lead found, that is, the amount by which the candidate's
+     * path beats the current one. A position's lead is at least that of its parent. All entries are zero between
+     * searches.
      */
     private int[] leads = {};
-    /** The subtrees to scan: the lead in the upper 32 bits, the root's position in the lower. */
+    /**
+     * The queue of subtrees to scan. Each entry has the lead (the candidate's advantage over the current path) in the
+     * upper 32 bits and the position of the subtree's root in the lower.
+     */
     private long[] queue = new long[2];
 
     private int tail;
@@ -26,9 +32,12 @@ final class ForestWalk {
     private final int[] lastInBucket = new int[1 << BUCKET_BITS];
 
     private int[] previous = new int[2];
-    /** A lead shifted right by this many bits is its bucket. */
+    /**
+     * Number of bits by which a lead (the candidate's advantage over the current path) is shifted right to give the
+     * index of its queue bucket.
+     */
     private int bucketShift;
-    /** The positions that have a positive lead. */
+    /** The forest positions of the peers for which the candidate's path beats the current one. */
     private int[] reached = {};
 
     private int count;
@@ -42,7 +51,10 @@ final class ForestWalk {
         }
     }
 
-    /** Stores in {@code found} the improving paths through {@code start}, where the lead is {@code startLead}. */
+    /**
+     * Stores in {@code found} the improving paths through the candidate {@code start}. The direct link to
+     * {@code start} beats the current path to it by {@code startLead}.
+     */
     void walk(int start, int startLead, FoundPaths found) {
         bucketShift = Math.max(0, Integer.SIZE - BUCKET_BITS - Integer.numberOfLeadingZeros(startLead));
         count = 0;
@@ -75,7 +87,10 @@ final class ForestWalk {
         return buckets;
     }
 
-    /** Raises the leads in a subtree to at least {@code lead}, skipping nested subtrees that already have as much. */
+    /**
+     * Raises the lead (the candidate's advantage over the current path) of every peer in a subtree to at least
+     * {@code lead}. Skips nested subtrees whose lead is already that large.
+     */
     private void scanSubtree(int root, int lead) {
         int[] known = leads;
         int[] positions = reached;
@@ -96,8 +111,8 @@ final class ForestWalk {
     }
 
     /**
-     * Queues the targets of those non-forest links, from index {@code from} to {@code to}, that improve their target's
-     * lead.
+     * Follows the links outside the forest, from index {@code from} to {@code to}, and queues each target for which
+     * the link increases the candidate's advantage over the current path.
      */
     private void follow(int from, int to, int lead) {
         if (tail + to - from > queue.length) {

@@ -3,9 +3,9 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * A lazily filled matrix of path lengths from self: one row per first hop, one column per target. A row is computed on
- * first use and kept until the next decision. Memory is quadratic in the number of peers, so this pays off only for
- * searches that reuse most rows many times.
+ * A lazily filled matrix of path lengths from the deciding peer: one row per first hop, one column per target. A row
+ * is computed on first use and kept until the next decision. Memory is quadratic in the number of peers, so this pays
+ * off only for searches that reuse most rows many times.
  */
 final class HopRows {
     private final CandidateSearch walk = new CandidateSearch();
@@ -37,8 +37,8 @@ final class HopRows {
     }
 
     /**
-     * Returns the path length to each peer through {@code hop}: {@link ResidualGraph#infinity} if there is no path, and 0
-     * for self.
+     * Returns the path length to each peer through {@code hop}: {@link ResidualGraph#infinity} if there is no path,
+     * and 0 for the deciding peer itself.
      */
     int[] row(int hop) {
         if (!started) {

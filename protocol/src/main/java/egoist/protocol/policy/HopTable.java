@@ -123,7 +123,7 @@ final class HopTable {
         return best;
     }
 
-    /** Returns the links without the one whose removal costs least. */
+    /** Returns the given links without the one whose removal raises the cost least. */
     int[] bestDropped(int[] links) {
         int[] best = links;
         Worst least = null;

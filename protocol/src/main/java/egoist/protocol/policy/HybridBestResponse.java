@@ -46,7 +46,7 @@ public final class HybridBestResponse implements WiringPolicy {
         return engine.get().improve(problem, donatedBy(problem), rule);
     }
 
-    /** Returns self's two neighbours on each ring, starting with the first ring. */
+    /** Returns the deciding peer's two neighbours on each ring, starting with the first ring. */
     private int[] donatedBy(WiringProblem problem) {
         int[] members = problem.ring();
         int position = problem.ringPlace();

@@ -45,7 +45,7 @@ public final class InDegreeCap implements WiringPolicy {
                 .toArray();
     }
 
-    /** Returns, for each peer id, its number of in-links from members other than self. */
+    /** Returns, for each peer id, its number of in-links from members other than the deciding peer. */
     private static int[] popularity(WiringProblem problem) {
         Overlay overlay = problem.overlay();
         int[] popularity = new int[overlay.peers()];

@@ -30,7 +30,10 @@ public final class KClosest implements WiringPolicy {
         return count < sorted.length ? Arrays.copyOf(sorted, count) : sorted;
     }
 
-    /** Returns whether self has the same link cost to all candidates, so that direct links cannot rank them. */
+    /**
+     * Returns whether the deciding peer has the same link cost to all candidates, so that direct links cannot rank
+     * them.
+     */
     private static boolean allCostTheSame(WiringProblem problem) {
         int cost = PathAlgebra.NO_LINK;
         for (int peer : problem.members()) {

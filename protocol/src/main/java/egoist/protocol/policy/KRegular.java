@@ -26,7 +26,10 @@ public final class KRegular implements WiringPolicy {
         return Wiring.of(chosen);
     }
 
-    /** Claims and returns the first free peer at or after the given ring position. One must exist. */
+    /**
+     * Returns the first peer at or after the given ring position that can be linked to and is not yet chosen, and
+     * marks that peer as chosen. Such a peer must exist.
+     */
     private static int firstFree(int[] ring, int position, boolean[] free) {
         int at = position;
         while (!free[ring[at]]) {

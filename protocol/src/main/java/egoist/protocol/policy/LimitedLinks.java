@@ -34,7 +34,7 @@ public record LimitedLinks(WiringPolicy policy, int mostLinks, double inLinks) i
                     1_000,
                     "greatest number of in-links for each link that a peer opens, 2.5 in Perigee; 0 for no limit"));
 
-    /** Returns a policy's own parameters followed by those of the limits. */
+    /** Returns a policy's own parameters followed by the parameters that limit the number of links per peer. */
     public static List<Parameter> with(Parameter... own) {
         return Stream.concat(Stream.of(own), PARAMETERS.stream()).toList();
     }
@@ -46,7 +46,7 @@ public record LimitedLinks(WiringPolicy policy, int mostLinks, double inLinks) i
                 : policy;
     }
 
-    /** Returns whether the parameters set a limit. */
+    /** Returns whether the parameters limit the number of links per peer. */
     static boolean limit(Parameters parameters) {
         return parameters.integer("most-links") > 0 || parameters.number("in-links") > 0;
     }

@@ -12,7 +12,7 @@ final class LinkGrowth {
     private int count;
     private long[] boundReach = {};
     private long[] boundSum = {};
-    /** Whether every candidate has a bound from an earlier round. */
+    /** Whether every candidate has an upper bound on its gain from the search for an earlier link. */
     private boolean bounded;
 
     /** Starts a decision whose candidates are the first {@code candidateCount} elements of {@code mayEnter}. */
@@ -63,7 +63,10 @@ final class LinkGrowth {
         bounded = true;
     }
 
-    /** Returns whether the next round must evaluate every candidate. */
+    /**
+     * Returns whether the search for the next link must evaluate every candidate, instead of reusing earlier gains as
+     * bounds.
+     */
     boolean walksAll() {
         return !bounded;
     }
@@ -80,7 +83,9 @@ final class LinkGrowth {
         bounded = true;
     }
 
-    /** Returns the index of the unlinked candidate with the largest bound. */
+    /**
+     * Returns the index of the candidate, among those not yet linked to, that has the largest upper bound on its gain.
+     */
     private int mostPromising(LinkSlots links) {
         int most = 0;
         for (int i = 1; i < count; i++) {

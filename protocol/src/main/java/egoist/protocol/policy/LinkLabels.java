@@ -21,13 +21,19 @@ final class LinkLabels {
     private ResidualGraph graph = new ResidualGraph();
     private int bits;
     private int noSlot;
-    /** Number of bits available for the length in a label. */
+    /**
+     * Number of bits available for the path length in a label, the int that packs a path's length with the index of
+     * its first link.
+     */
     private int lengthBits;
 
     private boolean overflowed;
     private int[] best = {};
     private int[] other = {};
-    /** The labels to propagate: the label in the upper 32 bits, the peer in the lower. */
+    /**
+     * The queue of labels (path lengths packed with their first link) to propagate. Each entry has the label in the
+     * upper 32 bits and the peer in the lower.
+     */
     private long[] queue = {};
 
     private int tail;
@@ -37,19 +43,25 @@ final class LinkLabels {
     private final int[] lastInBucket = new int[BUCKETS];
 
     private int[] previous = {};
-    /** A label shifted right by this many bits is its bucket. */
+    /**
+     * Number of bits by which a label (a path length packed with its first link) is shifted right to give the index of
+     * its queue bucket.
+     */
     private int bucketShift;
-    /** The entries of the current bucket that are still among their peer's two best labels. */
+    /** The queue entries of the current bucket whose paths are still the best or second-best path to their peer. */
     private long[] due = {};
 
     private int[] lostLabel = {};
-    /** Links into peers that lost a label: the source in the upper 32 bits, the link's index in the lower. */
+    /**
+     * The links into peers whose best or second-best path was removed. Each entry has the link's source in the upper
+     * 32 bits and the link's index in the lower.
+     */
     private long[] linksToRelax = {};
 
     /**
-     * Resets the labels to those of a peer without links.
+     * Discards all paths, as if the deciding peer had no links.
      *
-     * @param slots number of link slots
+     * @param slots number of links that the deciding peer can hold
      */
     void start(ResidualGraph residual, int slots) {
         graph = residual;
@@ -82,7 +94,9 @@ final class LinkLabels {
         return Long.SIZE - Long.numberOfLeadingZeros(sum / Math.max(1, count) / 8);
     }
 
-    /** Returns whether a length did not fit in a label, in which case all results are invalid. */
+    /**
+     * Returns whether a path length was too large for its packed 32-bit form, in which case all results are invalid.
+     */
     boolean overflowed() {
         return overflowed;
     }
@@ -93,19 +107,22 @@ final class LinkLabels {
     }
 
     /**
-     * Returns the length of the best path to {@code peer} that starts with a different link, or
-     * {@link ResidualGraph#infinity}.
+     * Returns the length of the best path to {@code peer} whose first link differs from that of the overall best path,
+     * or {@link ResidualGraph#infinity}.
      */
     int second(int peer) {
         return other[peer] == NO_LABEL ? graph.infinity : other[peer] >> bits;
     }
 
-    /** Returns the slot of the first link on the best path to {@code peer}; undefined if there is no path. */
+    /**
+     * Returns the slot (index among the deciding peer's links) of the first link on the best path to {@code peer};
+     * undefined if there is no path.
+     */
     int slot(int peer) {
         return best[peer] & noSlot;
     }
 
-    /** Adds the links of all non-empty slots in a single search. */
+    /** Computes the paths through all of the deciding peer's current links in a single search. */
     void addAll(int[] peerOfSlot, int slots) {
         tail = 0;
         for (int slot = 0; slot < slots; slot++) {
@@ -116,7 +133,7 @@ final class LinkLabels {
         propagate();
     }
 
-    /** Adds a link in an empty slot. */
+    /** Updates the paths after the deciding peer added a link in an empty slot (position in its list of links). */
     void add(int slot, int peer) {
         tail = 0;
         relaxDirect(peer, slot);
@@ -124,7 +141,8 @@ final class LinkLabels {
     }
 
     /**
-     * Updates the labels after the link in a slot was replaced or removed.
+     * Updates the best and second-best paths after the deciding peer's link in the given slot (position in its list of
+     * links) was replaced or removed.
      *
      * @param peerOfSlot the links after the change; negative for an empty slot
      */
@@ -149,7 +167,10 @@ final class LinkLabels {
         }
     }
 
-    /** Removes all labels of a slot, and marks the peers that lost one. */
+    /**
+     * Removes all paths that start with the link in the given slot, and marks the peers that lost their best or
+     * second-best path.
+     */
     private void removeLabels(int slot) {
         for (int peer = 0; peer < graph.peers; peer++) {
             int first = best[peer];
@@ -162,7 +183,10 @@ final class LinkLabels {
         }
     }
 
-    /** Relaxes all links into the peers that lost a label. */
+    /**
+     * Finds replacement paths for the peers that lost their best or second-best path, by relaxing all links into those
+     * peers.
+     */
     private void relaxIntoLost() {
         int[] targets = graph.targets;
         int count = 0;
@@ -206,7 +230,10 @@ final class LinkLabels {
         tail += ((newFirst - first) | (newSecond - second)) >>> 31;
     }
 
-    /** Returns the worse of two labels, or {@code NO_LABEL} if they have the same slot and so cannot both be kept. */
+    /**
+     * Returns the worse of two labels (path lengths packed with their first link), or {@code NO_LABEL} if both paths
+     * start with the same link and so cannot both be kept.
+     */
     private static int loser(int first, int label, int slotMask) {
         int sameSlot = (((first ^ label) & slotMask) - 1) >> 31;
         return Math.max(first, label) | (sameSlot & NO_LABEL);
@@ -242,7 +269,10 @@ final class LinkLabels {
         return buckets;
     }
 
-    /** Moves a bucket's entries that are still current to {@link #due}, and returns their number. */
+    /**
+     * Moves the entries of a queue bucket that no better path has superseded to {@link #due}, and returns their
+     * number.
+     */
     private int take(int bucket) {
         int count = 0;
         for (int at = lastInBucket[bucket]; at >= 0; at = previous[at]) {

@@ -18,11 +18,11 @@ final class LinkSlots {
     boolean[] removable = {};
     /** Number of slots. */
     int count;
-    /** Number of slots with fixed links. They come first. */
+    /** Number of slots whose links are fixed and cannot be swapped out. These slots come first. */
     int fixed;
     /** Number of links above the limit; negative if links are missing. */
     int excess;
-    /** For each peer id, whether a slot links to it. */
+    /** For each peer id, whether the deciding peer has a link to that peer in some slot. */
     boolean[] linked = {};
     /** The candidates, in ascending order. */
     int[] enterable = {};

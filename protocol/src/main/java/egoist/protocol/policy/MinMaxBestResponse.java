@@ -15,7 +15,7 @@ public final class MinMaxBestResponse implements WiringPolicy {
         return Wiring.of(localOptimum(table, resized(table, problem)));
     }
 
-    /** Returns the current links, greedily reduced or extended to the allowed number. */
+    /** Returns the current links, greedily reduced or extended to the allowed number of links. */
     static int[] resized(HopTable table, WiringProblem problem) {
         int[] links = Arrays.stream(problem.current().toArray())
                 .filter(peer -> Arrays.binarySearch(table.hops, peer) >= 0)

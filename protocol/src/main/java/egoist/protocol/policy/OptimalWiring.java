@@ -13,8 +13,8 @@ import java.util.Locale;
  */
 public final class OptimalWiring implements WiringPolicy {
     /**
-     * Limit on the number of wirings times the number of targets. A decision of that size takes up to half a second,
-     * and a game has many decisions.
+     * Limit on the size of a problem, measured as the number of possible wirings times the number of targets. A
+     * decision of that size takes up to half a second, and a simulation makes many decisions.
      */
     static final double LARGEST_SEARCH = 2e8;
 

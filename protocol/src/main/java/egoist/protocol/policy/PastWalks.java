@@ -3,22 +3,26 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * Caches the paths found by earlier walks of {@link CandidateSearch}, to bound a candidate's gain after further swaps.
- * The bounds are much tighter than those of {@link SwapBounds} and cost a fraction of a new walk.
+ * Caches the paths found by earlier walks (path searches from one candidate) of {@link CandidateSearch}, to bound a
+ * candidate's gain after further swaps. The bounds are much tighter than those of {@link SwapBounds} and cost a
+ * fraction of a new walk.
  *
- * <p>The paths through a candidate do not depend on self's other links. Its walk found those that beat the second-best
- * paths of that round. Every other path is at least as long as the second-best path was then. Assuming exactly that
- * length can only overstate the gain.
+ * <p>The paths through a candidate do not depend on the deciding peer's other links. Its walk found those that beat
+ * the second-best paths of that round. Every other path is at least as long as the second-best path was then. Assuming
+ * exactly that length can only overstate the gain.
  */
 final class PastWalks {
     /** Maximum number of cached paths; they take 8 MB. */
     private static final int MAX_PATHS = 1 << 20;
     /**
-     * Maximum number of cached paths per peer in the overlay, so that small overlays use little memory. Walks from a
-     * good wiring find fewer.
+     * Maximum number of cached paths per peer in the overlay, so that small overlays use little memory. Searches that
+     * start from a good wiring find fewer paths than this.
      */
     private static final int MAX_PATHS_PER_PEER = 256;
-    /** Number of rounds whose walks are cached. */
+    /**
+     * Number of rounds for which the paths found through candidates are cached. Each round ends with one swap of a
+     * link.
+     */
     private static final int ROUNDS = 32;
 
     private static final int NEVER = -1;
@@ -34,7 +38,10 @@ final class PastWalks {
     private long[] paths = {};
 
     private int used;
-    /** For each candidate, the round of its last cached walk and that walk's range in {@link #paths}. */
+    /**
+     * For each candidate, the round (number of swaps made) in which its paths were last cached, and the range of those
+     * paths in {@link #paths}.
+     */
     private int[] walked = {};
 
     private int[] first = {};
@@ -43,12 +50,12 @@ final class PastWalks {
     /** Workspace for the second-best paths of an earlier round that are shorter than the current ones. */
     private long[] lost = {};
 
-    /** The state between two swaps. */
+    /** The second-best path lengths of one round, that is, between two consecutive swaps. */
     private static final class Round {
         private int[] second = {};
         /**
-         * The gains, evaluated in round {@link #evaluatedRound}, of an imaginary candidate whose paths have the lengths in
-         * {@code second}.
+         * The gains of an imaginary candidate whose path lengths equal this round's second-best lengths in
+         * {@code second}, relative to the links of round {@link #evaluatedRound}.
          */
         private final SwapGains gains = new SwapGains();
 
@@ -89,7 +96,7 @@ final class PastWalks {
         round++;
     }
 
-    /** Caches the paths of a walk if there is room. */
+    /** Caches the paths found through one candidate, if the cache has room. */
     void keep(int candidate, FoundPaths found) {
         int count = found.count;
         int limit = MAX_PATHS_PER_PEER * Math.min(graph.peers, MAX_PATHS / MAX_PATHS_PER_PEER);
@@ -106,7 +113,7 @@ final class PastWalks {
         end[candidate] = used;
     }
 
-    /** Returns whether a walk from an earlier round is cached for the candidate. */
+    /** Returns whether the cache holds paths that were found through the candidate before the latest swap. */
     boolean has(int candidate) {
         return walked[candidate] != NEVER && walked[candidate] < round;
     }

@@ -3,23 +3,27 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * The paths to beat, arranged as a forest for {@link ForestWalk}. Peers are numbered in preorder, so each subtree is a
- * contiguous range of positions, and so are its outgoing links.
+ * The current paths that a candidate neighbour must beat, arranged as a forest for {@link ForestWalk}. Peers are
+ * numbered in preorder, so each subtree is a contiguous range of positions, and so are its outgoing links.
  *
  * <p>The <em>detour</em> of a link from u to v is the length to beat at u, plus the link's length, minus the length to
- * beat at v. It is the amount of lead that a walk loses on that link. Forest links have a detour of 0.
+ * beat at v. A candidate's advantage over the current paths (its lead) shrinks by that amount along the link. Forest
+ * links have a detour of 0.
  */
 final class PathForest {
     int[] positionOf = {};
-    /** For each position, the length to beat in the upper 32 bits and the peer in the lower. */
+    /**
+     * For each preorder position, the length of the current path that a candidate must beat in the upper 32 bits, and
+     * the peer in the lower.
+     */
     long[] paths = {};
     /** For each position, the first position after its subtree. */
     int[] end = {};
     /** For each position, the index of its first entry in {@link #links}. One extra element marks the end. */
     int[] firstLink = {};
     /**
-     * The links that leave their source's subtree: the detour in the upper 32 bits, the target's position in the
-     * lower.
+     * The links that leave their source's subtree. Each entry has the link's detour (how much longer the path over the
+     * link is than the current path to its target) in the upper 32 bits, and the target's position in the lower.
      */
     long[] links = {};
 
@@ -32,10 +36,11 @@ final class PathForest {
     private int[] bottomUp = {};
 
     /**
-     * Builds the forest for an additive graph, omitting links whose detour exceeds any possible lead.
+     * Builds the forest for a graph with additive lengths. Omits links that are so much longer than the current paths
+     * that no candidate could gain by using them.
      *
-     * @param cutoff the length to beat at each peer
-     * @param least for each peer, a lower bound on the length of any path from self
+     * @param cutoff for each peer, the path length that a candidate must beat
+     * @param least for each peer, a lower bound on the length of any path from the deciding peer
      */
     void read(ResidualGraph graph, int[] cutoff, int[] least) {
         int capacity = graph.peers + 2;
@@ -59,8 +64,8 @@ final class PathForest {
     }
 
     /**
-     * Chooses each peer's parent among the links without a detour. Links of cost 0 are excluded because they may form
-     * a cycle.
+     * Chooses each peer's parent among the sources of the links that lie on a current path to that peer. Links of cost
+     * 0 are excluded because they may form a cycle.
      */
     private void findParents(ResidualGraph graph, int[] cutoff) {
         int[] targets = graph.targets;

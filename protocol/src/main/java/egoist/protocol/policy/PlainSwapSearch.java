@@ -101,7 +101,7 @@ final class PlainSwapSearch implements SwapSearch {
             return costs;
         }
 
-        /** Removes or adds links until their number is right. */
+        /** Removes or adds links until the peer has the allowed number of links. */
         void resize() {
             while (chosen.length > choice.free()) {
                 int least = chosen[0];
@@ -117,7 +117,10 @@ final class PlainSwapSearch implements SwapSearch {
             }
         }
 
-        /** Swaps links until no swap improves the cost or the rule stops early. */
+        /**
+         * Swaps links until no swap improves the cost, or until the early-stop setting of the {@link SearchRule} ends
+         * the search.
+         */
         void descend(SearchRule rule) {
             if (rule.order() == SwapOrder.BLOCK) {
                 excludeDominated();

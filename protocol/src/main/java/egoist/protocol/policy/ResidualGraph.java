@@ -33,9 +33,12 @@ final class ResidualGraph {
     int infinity;
     /** Longest safe path. Extending a longer one could reach {@link #infinity} and be mistaken for unreachable. */
     int longest;
-    /** What an unreachable target contributes to a sum of lengths, in addition to being counted as unreachable. */
+    /**
+     * The length that an unreachable target contributes to a sum of lengths, in addition to being counted as
+     * unreachable.
+     */
     int unreachableLength;
-    /** Weight of each target; 0 for self and non-members. */
+    /** Weight of each target; 0 for the deciding peer and for non-members. */
     int[] weights = {};
     /** Length of the direct link to each candidate; {@link #infinity} for other peers. */
     int[] direct = {};

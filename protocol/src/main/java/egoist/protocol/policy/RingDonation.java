@@ -31,7 +31,7 @@ public final class RingDonation {
         return Wiring.of(kept, new int[] {successor});
     }
 
-    /** Returns the next member on the ring that self may link to, or -1 if there is none. */
+    /** Returns the next member on the ring that the deciding peer may link to, or -1 if there is none. */
     public static int successor(WiringProblem problem) {
         boolean[] mayLink = problem.mayLink();
         int[] ring = problem.ring();

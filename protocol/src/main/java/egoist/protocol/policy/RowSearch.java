@@ -6,14 +6,18 @@ import java.util.Arrays;
  * A swap search that keeps all path lengths in memory ({@link HopRows}). It makes the same swaps as
  * {@link SwapEngine}, and is faster if many searches share the rows, as random restarts do.
  *
- * <p>Two upper bounds on a swap's gain rule out most candidates. The first is the candidate's lead (see
- * {@link CandidateSearch}) minus the smallest loss of any link. The second is its gain over the current best paths,
- * which holds because removing a link never helps. Each bound is a branch-free loop over a row, which the JIT compiler
- * vectorizes. A lead from an earlier pass is reused, corrected by the growth of the second-best lengths. The candidate
- * with the largest bound is evaluated first, so that it rules out most others.
+ * <p>Two upper bounds on a swap's gain rule out most candidates. The first is the candidate's lead (its total
+ * advantage over the second-best paths; see {@link CandidateSearch}) minus the smallest loss of any link. The second
+ * is its gain over the current best paths, which holds because removing a link never helps. Each bound is a
+ * branch-free loop over a row, which the JIT compiler vectorizes. A lead from an earlier pass is reused, corrected by
+ * the growth of the second-best lengths. The candidate with the largest bound is evaluated first, so that it rules out
+ * most others.
  */
 final class RowSearch {
-    /** Stands for a lead that has not been computed; greater than any real lead. */
+    /**
+     * The placeholder for a candidate's lead (its total advantage over the second-best paths) that has not been
+     * computed. It is greater than any real lead.
+     */
     private static final long UNKNOWN = Long.MAX_VALUE / 2;
 
     private final HopRows rows;
@@ -24,7 +28,10 @@ final class RowSearch {
     private TargetLengths lengths = new TargetLengths();
     private int[] candidates = {};
     private int count;
-    /** Each candidate's last computed lead, minus {@link TargetLengths#secondGrowth} at that time. */
+    /**
+     * Each candidate's last computed lead (its total advantage over the second-best paths), minus
+     * {@link TargetLengths#secondGrowth} at that time.
+     */
     private long[] leads = {};
     /** Upper bound on each candidate's gain, valid if the candidate makes no additional target reachable. */
     private long[] bounds = {};
@@ -33,7 +40,7 @@ final class RowSearch {
      * int.
      */
     private boolean summable;
-    /** For each slot, the lengths of the best paths without its link. */
+    /** For each of the deciding peer's links, the lengths of the best paths to all targets without that link. */
     private int[][] without = {};
 
     RowSearch(HopRows rows) {
@@ -131,7 +138,10 @@ final class RowSearch {
         }
     }
 
-    /** Computes an upper bound on a candidate's gain. Uses the cached lead if that already rules the candidate out. */
+    /**
+     * Computes an upper bound on a candidate's gain. Reuses the candidate's cached advantage over the second-best
+     * paths if that already proves that the candidate cannot win.
+     */
     private void bound(int i, long minLoss) {
         bounds[i] = links.linked[candidates[i]] ? Long.MIN_VALUE : leads[i] + lengths.secondGrowth - minLoss;
         if (links.linked[candidates[i]] || !graph.uniform || pruned(i, bounds[i])) {
@@ -187,7 +197,7 @@ final class RowSearch {
         return sum;
     }
 
-    /** Computes {@link #gains} for the candidate with the given row. */
+    /** Computes {@link #gains} for a candidate from its row of path lengths to all targets. */
     private void split(int[] row) {
         gains.clear();
         int[] second = lengths.second;

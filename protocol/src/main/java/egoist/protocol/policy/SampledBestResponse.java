@@ -47,7 +47,10 @@ public final class SampledBestResponse implements WiringPolicy {
         this.search = search;
     }
 
-    /** Returns this policy for links that carry traffic in both directions, as in {@link BestResponse#bothWays}. */
+    /**
+     * Returns a variant of this policy for links that carry traffic in both directions, as in
+     * {@link BestResponse#bothWays}.
+     */
     public SampledBestResponse bothWays() {
         return new SampledBestResponse(sample, drawn, radius, search.bothWays());
     }
@@ -75,7 +78,8 @@ public final class SampledBestResponse implements WiringPolicy {
 
     private int[] unreachablePeers(WiringProblem problem, int[] pool, int[] present) {
         if (present.length == 0) {
-            // A newcomer reaches no peer yet, but must still compare only m candidates.
+            // Unreachable peers are normally added to the candidates. A joining peer reaches no peer yet, but must
+            // still compare only as many candidates as the sample size allows.
             return present;
         }
         byte[] reached = reached(problem, present);
@@ -137,7 +141,7 @@ public final class SampledBestResponse implements WiringPolicy {
                 .toArray();
     }
 
-    /** Finds the peers within r hops of candidates. */
+    /** Finds the peers within the configured radius, in hops, of each candidate. */
     private final class Vicinity {
         private final WiringProblem problem;
         private final Overlay overlay;
@@ -158,7 +162,10 @@ public final class SampledBestResponse implements WiringPolicy {
             return additive ? linkCost : PathAlgebra.MAX_WIDTH - linkCost;
         }
 
-        /** Returns the candidate's ranking value b_ij. */
+        /**
+         * Returns the candidate's ranking value (b_ij in the paper): the number of peers within the radius around the
+         * candidate, divided by the sum of the path costs to them.
+         */
         double centrality(int candidate) {
             length[candidate] = length(problem.linkCosts()[candidate]);
             length[problem.self()] = 0;

@@ -15,7 +15,7 @@ import egoist.protocol.random.SplitMix64;
  *     threshold; 0 never stops early
  */
 record SearchRule(double threshold, int starts, SwapOrder order, int earlyStop) {
-    /** One steepest descent that accepts any gain. */
+    /** The default rule: a single search that always makes the best swap (steepest descent) and accepts any gain. */
     static final SearchRule PLAIN = new SearchRule(0, 1, SwapOrder.STEEPEST);
 
     /** Number of blocks into which {@link SwapOrder#BLOCK} divides the ids. */
@@ -50,12 +50,12 @@ record SearchRule(double threshold, int starts, SwapOrder order, int earlyStop) 
         return earlyStop > 0 && gain + (double) earlyStop * last <= threshold * before.sum();
     }
 
-    /** Returns the number of blocks of ids. */
+    /** Returns the number of blocks (ranges of peer ids) among which the search looks for swaps in turn. */
     int blocks() {
         return order == SwapOrder.BLOCK ? BLOCKS : 1;
     }
 
-    /** Returns the first id of a block. */
+    /** Returns the first peer id of a block, one of the ranges into which the search divides the ids. */
     int blockStart(int block, int peers) {
         int size = (peers + blocks() - 1) / blocks();
         return Math.min(peers, block * size);

@@ -27,7 +27,7 @@ public final class SocialBestResponse implements WiringPolicy {
         return Wiring.of(links);
     }
 
-    /** Returns the current links, greedily reduced or extended to the allowed number. */
+    /** Returns the current links, greedily reduced or extended to the allowed number of links. */
     private static int[] resized(SocialTable table, WiringProblem problem) {
         int[] links = Arrays.stream(problem.current().toArray())
                 .filter(peer -> Arrays.binarySearch(table.hops, peer) >= 0)

@@ -28,14 +28,18 @@ final class SocialTable {
     private final int[] members;
     private final int self;
     /**
-     * Path lengths from self, indexed by the id of the first hop and then by the target's index in {@code members}.
+     * Path lengths from the deciding peer, indexed by the id of the first hop and then by the target's index in
+     * {@code members}.
      */
     private final long[][] over;
-    /** For each target, the total gain of all sources as a function of the target's distance from self. */
+    /**
+     * For each target, the total amount by which all peers' paths to it shorten, as a function of the target's
+     * distance from the deciding peer.
+     */
     private final Hinges[] gains;
     /**
-     * For {@link PathAlgebra#BOTTLENECK}, the part of that gain that is lost because a source's path to self is the
-     * bottleneck.
+     * For {@link PathAlgebra#BOTTLENECK}, the part of each target's total gain that is lost because a source's path to
+     * the deciding peer is the bottleneck.
      */
     private final Hinges[] losses;
 
@@ -57,7 +61,10 @@ final class SocialTable {
         }
     }
 
-    /** Returns the lengths between all members in the residual graph, by their indexes in {@code members}. */
+    /**
+     * Returns the path lengths between all members in the overlay without the deciding peer's links, by their indexes
+     * in {@code members}.
+     */
     private long[][] residualLengths(WiringProblem problem) {
         PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
         long[] costs = new long[problem.overlay().peers()];
@@ -88,8 +95,8 @@ final class SocialTable {
     }
 
     /**
-     * Builds a target's gain function. Each source gains the amount by which the path through self beats its residual
-     * path, or nothing if it does not.
+     * Builds a target's gain function. Each source gains the amount by which its path through the deciding peer beats
+     * its best path without that peer's links, or nothing if that path is no better.
      */
     private void hinge(long[][] from, int target, int own) {
         long[] until = new long[members.length];
@@ -107,7 +114,7 @@ final class SocialTable {
         losses[target] = new Hinges(algebra == PathAlgebra.ADDITIVE ? new long[0] : Arrays.copyOf(since, count));
     }
 
-    /** Returns the distances from self to all targets if self has no links. */
+    /** Returns the distances from the deciding peer to all targets if that peer has no links. */
     long[] withoutLinks() {
         long[] far = new long[members.length];
         Arrays.fill(far, MISSING);
@@ -115,7 +122,7 @@ final class SocialTable {
         return far;
     }
 
-    /** Returns the distances from self to all targets after adding a link to {@code hop}. */
+    /** Returns the distances from the deciding peer to all targets after adding a link to {@code hop}. */
     long[] with(long[] lengths, int hop) {
         long[] row = over[hop];
         long[] both = new long[lengths.length];
@@ -125,7 +132,10 @@ final class SocialTable {
         return both;
     }
 
-    /** Returns the total gain of all peers, including self, for the given distances from self. */
+    /**
+     * Returns the total amount by which the paths of all peers shorten, given the distances from the deciding peer to
+     * all targets. The deciding peer's own paths are included.
+     */
     long gain(long[] lengths) {
         long sum = 0;
         for (int target = 0; target < lengths.length; target++) {

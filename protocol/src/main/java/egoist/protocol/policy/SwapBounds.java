@@ -4,11 +4,12 @@ import java.util.Arrays;
 
 /**
  * Carries upper bounds on each candidate's gains from one round of swaps to the next, so that few candidates need a
- * new walk.
+ * new path search.
  *
- * <p>After swapping a candidate into a slot, each target is reached through either the candidate or the remaining
- * links. The candidate's paths never change. The resulting cost can therefore fall between rounds by at most as much
- * as the paths through the remaining links shortened. Gains have two components, as in {@link BestSwap}.
+ * <p>After swapping a candidate into a slot (a position in the deciding peer's list of links), each target is reached
+ * through either the candidate or the remaining links. The candidate's paths never change. The resulting cost can
+ * therefore fall between rounds by at most as much as the paths through the remaining links shortened. Gains have two
+ * components, as in {@link BestSwap}.
  */
 final class SwapBounds {
     private static final long UNKNOWN = Long.MAX_VALUE / 2;
@@ -17,13 +18,17 @@ final class SwapBounds {
     private LinkSlots links = new LinkSlots();
     private TargetLengths lengths = new TargetLengths();
     /**
-     * The bounds, indexed by candidate and then by slot. Each is stored minus its slot's growth at the time it was
-     * computed.
+     * The upper bounds on the gains of swaps, indexed by candidate and then by the slot of the link to replace. Each
+     * bound is stored minus its slot's accumulated growth at that time, so adding the current growth gives a valid
+     * bound.
      */
     private long[] reach = {};
 
     private long[] sum = {};
-    /** For each slot, the most by which the gain of a swap into it can have grown since the search started. */
+    /**
+     * For each of the deciding peer's link slots, the largest amount by which the gain of replacing that slot's link
+     * can have grown since the search started.
+     */
     private long[] grownReach = {};
 
     private long[] grownSum = {};
@@ -63,7 +68,10 @@ final class SwapBounds {
         }
     }
 
-    /** Stores bounds derived from the lead of a candidate that makes no additional target reachable. */
+    /**
+     * Stores upper bounds on a candidate's gains, derived from its lead (its total advantage over the second-best
+     * paths). The candidate must make no additional target reachable.
+     */
     void store(int candidate, long lead) {
         for (int slot = 0; slot < links.count; slot++) {
             put(candidate, slot, 0, lead);
@@ -91,14 +99,17 @@ final class SwapBounds {
         return true;
     }
 
-    /** Saves the current lengths. Must be called before each swap. */
+    /** Saves the current best and second-best path lengths. Must be called before each swap. */
     void keepLengths() {
         System.arraycopy(lengths.nearest, 0, nearest, 0, graph.peers);
         System.arraycopy(lengths.second, 0, second, 0, graph.peers);
         System.arraycopy(lengths.slotOf, 0, slotOf, 0, graph.peers);
     }
 
-    /** Raises the bounds after a swap, once the lengths have been updated. */
+    /**
+     * Raises the upper bounds on the candidates' gains so that they remain valid after a swap. The path lengths must
+     * already have been updated.
+     */
     void grow(BestSwap made) {
         int all = links.count;
         grownReach[all] = -made.reach;

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A decision has these steps:
  *
  * <ol>
- *   <li>{@link LinkLabels} finds the two best first links for every target in one search of the residual graph.
+ *   <li>{@link LinkLabels} finds the two best first links for every target in one search of the residual graph (the
+ *       overlay without the deciding peer's links).
  *   <li>{@link FirstHops} discards candidates that another first hop dominates.
  *   <li>{@link TargetLengths} computes the loss from removing each link.
  *   <li>{@link CandidateSearch} computes each candidate's gain for every link that it could replace. For most
@@ -24,19 +25,28 @@ import org.jspecify.annotations.Nullable;
  *       cost. {@link SwapBounds} and {@link PastWalks} avoid re-evaluating nearly all candidates.
  * </ol>
  *
- * <p>The workspace takes O(n + links) memory plus up to 8 MB for past walks, and keeps no results between decisions.
+ * <p>The workspace takes O(n + links) memory plus up to 8 MB for cached paths, and keeps no results between decisions.
  * Random restarts on up to 2,000 peers use a matrix ({@link RowSearch}), because they start far from an optimum and
  * share one residual graph. If a length does not fit the 32-bit labels, the decision is repeated with
  * {@link PlainSwapSearch}. This class is not thread-safe.
  */
 final class SwapEngine implements SwapSearch {
-    /** Stands for a lead that has not been computed; greater than any real lead. */
+    /**
+     * The placeholder for a candidate's lead (its total advantage over the second-best paths) that has not been
+     * computed. It is greater than any real lead.
+     */
     private static final long UNKNOWN = Long.MAX_VALUE / 2;
 
-    /** Maximum number of peers for which restarts use a matrix; it then takes 16 MB. */
+    /**
+     * Maximum number of peers for which searches from random wirings use a matrix of all path lengths. At this size
+     * the matrix takes 16 MB.
+     */
     private static final int MAX_MATRIX_PEERS = 2000;
 
-    /** Number of walks from which building a {@link PathForest} saves more time than it costs. */
+    /**
+     * Minimum number of path searches from candidates for which building a {@link PathForest} saves more time than it
+     * costs.
+     */
     private static final int MIN_WALKS_FOR_FOREST = 100;
 
     private static final int[] NONE = {};
@@ -57,7 +67,10 @@ final class SwapEngine implements SwapSearch {
     private final int minWalksForForest;
     private int[] candidates = {};
     private int candidateCount;
-    /** Each candidate's lead at its last walk, minus {@link TargetLengths#secondGrowth} at that time. */
+    /**
+     * Each candidate's last computed lead (its total advantage over the second-best paths), minus
+     * {@link TargetLengths#secondGrowth} at that time.
+     */
     private long[] leads = {};
     /** Precomputed path sums for choosing a newcomer's first link; null outside {@link #improveFirst}. */
     private @Nullable PathSums others;
@@ -68,7 +81,7 @@ final class SwapEngine implements SwapSearch {
 
     /**
      * @param maxMatrixPeers maximum number of peers for which restarts use a matrix of path lengths
-     * @param minWalksForForest minimum number of walks for which a {@link PathForest} is built
+     * @param minWalksForForest minimum number of path searches from candidates for which a {@link PathForest} is built
      */
     SwapEngine(int maxMatrixPeers, int minWalksForForest) {
         this.maxMatrixPeers = maxMatrixPeers;
@@ -145,10 +158,11 @@ final class SwapEngine implements SwapSearch {
     }
 
     /**
-     * Runs steps 1 to 3 for a new decision.
+     * Starts a decision: finds the two best paths to each target, filters the candidates, and computes the loss from
+     * removing each link.
      *
-     * @param steepest whether all candidates compete in every round; dominated ones then cannot win, so a cheaper,
-     *     incomplete filter suffices
+     * @param steepest whether all candidates compete for every swap. A candidate that is reached better through
+     *     another first hop then cannot win, so a cheaper, incomplete filter suffices
      */
     private void open(WiringProblem problem, int[] donated, boolean steepest) {
         links.read(problem, donated, graph);
@@ -176,7 +190,11 @@ final class SwapEngine implements SwapSearch {
         }
     }
 
-    /** Removes the remaining dominated candidates, which could otherwise win in a block that lacks their dominator. */
+    /**
+     * Removes the remaining candidates that are reached better through another first hop than by a direct link. If
+     * swaps are sought in one block of ids at a time, such a candidate could otherwise win in a block that lacks the
+     * better hop.
+     */
     private void dropDominated() {
         int kept = 0;
         for (int i = 0; i < candidateCount; i++) {
@@ -187,7 +205,7 @@ final class SwapEngine implements SwapSearch {
         candidateCount = kept;
     }
 
-    /** Removes or adds links until their number is right. */
+    /** Removes or adds links until the peer has the allowed number of links. */
     private void resize() {
         for (; links.excess > 0 && !overflowed(); links.excess--) {
             int least = LinkSlots.EMPTY;
@@ -216,7 +234,10 @@ final class SwapEngine implements SwapSearch {
         }
     }
 
-    /** Swaps links until it reaches a local optimum or the rule stops early. */
+    /**
+     * Swaps links until no swap improves the cost, or until the early-stop setting of the {@link SearchRule} ends the
+     * search.
+     */
     private void descend(SearchRule rule, WiringCost before) {
         long gain = 0;
         boolean reachesMore = false;

@@ -3,9 +3,9 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * The gains from adding one candidate: its gain if all links stay, and for each slot how much of that link's loss it
- * would recover. The net gain of a swap is the gain, plus the slot's recovery, minus the slot's loss in
- * {@link TargetLengths}.
+ * The gains from adding one candidate: its gain if all links stay, and for each slot (each of the deciding peer's
+ * links) how much of the loss from removing that link the candidate would recover. The net gain of a swap is the gain,
+ * plus the slot's recovery, minus the slot's loss in {@link TargetLengths}.
  */
 final class SwapGains {
     private ResidualGraph graph = new ResidualGraph();
@@ -15,9 +15,15 @@ final class SwapGains {
     long reach;
     /** Reduction of the weighted sum of lengths if all links stay. */
     long sum;
-    /** For each slot, the weight of the targets that only its link and the candidate reach. */
+    /**
+     * For each of the deciding peer's links, the weight of the targets that are reachable only through that link or
+     * through the candidate.
+     */
     long[] recoveredReach = {};
-    /** For each slot, the part of its loss that the candidate recovers, as a weighted sum of lengths. */
+    /**
+     * For each of the deciding peer's links, the part of the loss from removing that link that the candidate recovers,
+     * as a weighted sum of path lengths.
+     */
     long[] recoveredSum = {};
 
     /** Prepares to evaluate candidates against the current links. */
@@ -48,7 +54,7 @@ final class SwapGains {
     }
 
     /**
-     * Adds the gains from some of the candidate's paths being shorter than assumed so far.
+     * Increases the candidate's gains for those of the given paths that are shorter than the lengths assumed so far.
      *
      * @param paths each entry has the length in the upper 32 bits and the target in the lower; no target occurs twice
      * @param counted for each target, the candidate's path length that the gains assume so far
@@ -94,7 +100,10 @@ final class SwapGains {
         }
     }
 
-    /** Offers {@code best} the swap of {@code peer} for each removable link. */
+    /**
+     * Evaluates replacing each removable link with a link to {@code peer}, and records in {@code best} any such swap
+     * that beats the best one so far.
+     */
     void offer(int peer, LinkSlots links, BestSwap best) {
         for (int slot = links.fixed; slot < links.count; slot++) {
             if (links.removable[slot]) {

@@ -8,31 +8,44 @@ import java.util.Arrays;
  * of {@link SwapEngine}). It is recomputed after every swap.
  */
 final class TargetLengths {
-    /** Length of the best path to each peer; 0 for self. */
+    /** Length of the best path to each peer; 0 for the deciding peer itself. */
     int[] nearest = {};
-    /** Length of the best path to each peer that starts with a different link than {@link #nearest}; 0 for self. */
+    /**
+     * Length of the best path to each peer that starts with a different link than {@link #nearest}; 0 for the deciding
+     * peer itself.
+     */
     int[] second = {};
-    /** For each peer, the slot of the first link on its best path. */
+    /**
+     * For each peer, the slot (index among the deciding peer's links) of the first link on the best path to that peer.
+     */
     int[] slotOf = {};
-    /** For each slot, the weight of the targets that only its link reaches. */
+    /** For each of the deciding peer's links, the weight of the targets that are reachable only through that link. */
     long[] lossReach = {};
-    /** For each slot, the increase in the weighted sum of lengths if its link is removed. */
+    /**
+     * For each of the deciding peer's links, the increase in the weighted sum of path lengths if that link is removed.
+     */
     long[] lossSum = {};
 
     /**
      * Total increase of the second-best lengths over all targets since the decision started, ignoring decreases. No
-     * candidate's lead can have grown by more.
+     * candidate's lead (its total advantage over the second-best paths) can have grown by more than this amount.
      */
     long secondGrowth;
 
-    /** A lead below this value proves that the candidate reaches no target that lacks a second-best path. */
+    /**
+     * If a candidate's lead (its total advantage over the second-best paths) is below this value, the candidate cannot
+     * reach any target that lacks a second-best path.
+     */
     private long minLeadToReach;
 
     private int longestSecond;
     /** The previous second-best lengths, during an update. */
     private int[] former = {};
 
-    /** Recomputes the lengths and losses from the labels. */
+    /**
+     * Recomputes the path lengths, and the loss from removing each link, from the two best paths that
+     * {@link LinkLabels} found for each target.
+     */
     void read(ResidualGraph graph, LinkLabels labels, int slots) {
         open(graph, slots);
         int infinity = graph.infinity;
@@ -51,7 +64,10 @@ final class TargetLengths {
         close(graph, anyWithoutSecond);
     }
 
-    /** Recomputes the lengths and losses from the matrix rows of the current links. */
+    /**
+     * Recomputes the path lengths, and the loss from removing each link, from the rows of {@link HopRows} for the
+     * current links.
+     */
     void read(ResidualGraph graph, HopRows rows, LinkSlots links) {
         open(graph, links.count);
         int peers = graph.peers;
@@ -123,12 +139,18 @@ final class TargetLengths {
         second[graph.self] = 0;
     }
 
-    /** Returns the longest second-best length. Valid only after reading from matrix rows. */
+    /**
+     * Returns the length of the longest second-best path. Valid only if the lengths were last computed from
+     * {@link HopRows}.
+     */
     int longestSecond() {
         return longestSecond;
     }
 
-    /** Returns the smallest loss among the removable links whose removal leaves all targets reachable. */
+    /**
+     * Returns the smallest cost increase from removing one link, among the removable links whose removal makes no
+     * target unreachable.
+     */
     long minLoss(LinkSlots links) {
         long least = Long.MAX_VALUE / 2;
         for (int slot = links.fixed; slot < links.count; slot++) {
@@ -143,7 +165,8 @@ final class TargetLengths {
      * Returns whether the bounds prove that no swap with a candidate beats {@code best}. Always false unless all
      * weights are 0 or 1.
      *
-     * @param lead an upper bound on the candidate's unweighted lead over the second-best paths
+     * @param lead an upper bound on the candidate's lead, that is, its unweighted total advantage over the second-best
+     *     paths
      * @param gain an upper bound on its net gain in length, valid if it makes no additional target reachable
      */
     boolean prunes(ResidualGraph graph, long lead, long gain, BestSwap best, int peer) {

@@ -18,7 +18,10 @@ public final class TwoWayLinks {
 
     private TwoWayLinks() {}
 
-    /** Returns, for each peer id, whether it links to self while self does not link to it. */
+    /**
+     * Returns, for each peer id, whether that peer links to the deciding peer without a link in the opposite
+     * direction.
+     */
     public static boolean[] linksHere(WiringProblem problem) {
         Overlay overlay = problem.overlay();
         boolean[] incoming = new boolean[overlay.peers()];

@@ -151,7 +151,10 @@ public final class WiringPolicies {
         return LinkRules.apply(policy, policy.bothWays(), parameters);
     }
 
-    /** The settings of a policy, and the rules it plays by. */
+    /**
+     * Returns a policy's own parameters followed by those of {@link LinkRules}: the direction of links, link limits
+     * and validation time.
+     */
     private static List<Parameter> and(Parameter... own) {
         return Stream.concat(Stream.of(own), LinkRules.PARAMETERS.stream()).toList();
     }

@@ -27,10 +27,11 @@ public interface WiringPolicy {
 
     /** The direction in which chosen links carry traffic. */
     enum LinkUse {
-        /** Only from the peer that chose the link, as in EGOIST. */
+        /** A link carries traffic only from the peer that chose it, as in EGOIST. */
         ONE_WAY,
         /**
-         * In both directions, as in most overlays. That counts as two directed links, so a peer may choose only half as many.
+         * A link carries traffic in both directions, as in most overlays. Such a link counts as two directed links, so
+         * a peer may choose only half as many.
          */
         BOTH_WAYS
     }
@@ -55,8 +56,8 @@ public interface WiringPolicy {
     }
 
     /**
-     * Returns whether the choice may depend on the problem's seed ("draws lots") or memory. If not, a driver may skip
-     * a decision when nothing else has changed.
+     * Returns whether the choice may depend on the problem's random seed or on the policy's memory of earlier
+     * decisions. If not, a driver may skip a decision when nothing else has changed.
      */
     default boolean drawsLots() {
         return true;
@@ -64,8 +65,8 @@ public interface WiringPolicy {
 
     /**
      * Returns whether a peer that kept its links may still change them later although nothing else changed, because
-     * the policy draws new candidates or learns. A game of such a policy plays all its epochs. Any other game ends at
-     * its first epoch without a change.
+     * the policy draws new candidates or learns. A simulated game with such a policy runs for all its rewiring epochs.
+     * A game with any other policy ends at its first epoch without a change.
      */
     default boolean explores() {
         return drawsLots() && !followsMembershipAlone();
@@ -91,8 +92,8 @@ public interface WiringPolicy {
     }
 
     /**
-     * Returns the memory for the next problem, after {@link #choose} returned {@code chosen} for this one. Must also
-     * be pure.
+     * Returns the state that the policy receives with the peer's next problem, after {@link #choose} returned
+     * {@code chosen} for this problem. Like {@link #choose}, this method must be a pure function.
      */
     default Memory remember(WiringProblem problem, Wiring chosen) {
         return Memory.NONE;

@@ -45,7 +45,7 @@ public record WiringProblem(
     /** The value of {@code ties} that breaks ties by the smaller id, as journals of format version 1 require. */
     public static final long TIES_BY_ID = Long.MIN_VALUE;
 
-    /** Creates a problem whose tie order is seeded with the id of self. */
+    /** Creates a problem in which the order for breaking ties is seeded with the deciding peer's id. */
     public WiringProblem(
             int self,
             int degree,
@@ -199,7 +199,7 @@ public record WiringProblem(
         return TieOrder.rank(ties, peer);
     }
 
-    /** Returns the index of self in {@link #ring}. */
+    /** Returns the index of the deciding peer in {@link #ring}. */
     public int ringPlace() {
         int place = 0;
         while (ring[place] != self) {
@@ -208,7 +208,7 @@ public record WiringProblem(
         return place;
     }
 
-    /** Returns, for each peer id, whether self may link to it. */
+    /** Returns, for each peer id, whether the deciding peer may link to that peer. */
     public boolean[] mayLink() {
         boolean[] may = new boolean[linkCosts.length];
         for (int peer : linkable()) {
@@ -218,8 +218,8 @@ public record WiringProblem(
     }
 
     /**
-     * Returns the ids that self may link to: the other members that have a link cost, restricted to the candidates if
-     * any are given.
+     * Returns the ids that the deciding peer may link to: the other members that have a link cost, restricted to the
+     * candidates if any are given.
      */
     public int[] linkable() {
         int[] from = candidates == null ? members : candidates;

@@ -203,7 +203,7 @@ class MessageCodecTest {
         assertThrows(IllegalArgumentException.class, () -> codec.encode(new JoinReply(new int[4000])));
     }
 
-    /** Paths that visit a peer twice, are empty, or too long. */
+    /** The decoder rejects path probes whose route is empty, is too long or visits a peer twice. */
     @Test
     void invalidRoutesAreRefused() {
         egoist.protocol.wire.PathProbe.Builder wire = egoist.protocol.wire.PathProbe.newBuilder();

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Random messages of every kind, including edge values. */
 public final class RandomMessages {
-    /** Ids are below this. */
+    /** The exclusive upper limit on the peer ids in generated messages. */
     public static final int IDS = 5000;
 
     private final SplittableRandom random;

@@ -22,7 +22,8 @@ class VivaldiPointTest {
         for (int round = 0; round < 300; round++) {
             for (int i = 0; i < 3; i++) {
                 int other = (i + 1 + random.nextInt(2)) % 3;
-                // Peers know the rounded coordinates of others.
+                // Use the announced form of the coordinate, because peers know each other's coordinates only after
+                // rounding.
                 points[i].meet(VivaldiPoint.at(points[other].coordinate()), delays[i][other]);
             }
         }

@@ -46,7 +46,10 @@ class IdSetTest {
         }
     }
 
-    /** Used like the set of unanswered pings: a tenth of all ids, changing cyclically. */
+    /**
+     * Uses the set as a peer does for unanswered pings: it holds a tenth of all ids, and that range moves cyclically
+     * through the ids.
+     */
     @ParameterizedTest
     @ValueSource(ints = {70, 1_000, 5_000})
     void matchesABitSetUnderASlidingWindow(int all) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which end is believed about the cost of a link. */
+/** Checks which end of a link is believed when the two ends disagree about its cost. */
 class LinkAuditTest {
     private static final int PEERS = 30;
     private static final int LIARS = 6;
@@ -18,7 +18,10 @@ class LinkAuditTest {
         return 10_000 + 1_000 * (Math.min(from, to) * 7 + Math.max(from, to) * 13) % 90_000;
     }
 
-    /** Random links at true costs, except that the first peers announce ten times the cost or a tenth of it. */
+    /**
+     * Returns random links announced at their true costs, except that the lying peers, which have the lowest ids,
+     * announce ten times the cost or a tenth of it.
+     */
     private static Overlay announced(long seed, double factor) {
         SplittableRandom random = new SplittableRandom(seed);
         Overlay overlay = new Overlay(PEERS, 4);

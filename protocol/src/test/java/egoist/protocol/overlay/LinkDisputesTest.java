@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which end of a link is believed. Peers are points in a plane, and the first ones lie. */
+/**
+ * Checks which end of a disputed link is believed. Peers are points in a plane, and those with the lowest ids lie
+ * about their links.
+ */
 class LinkDisputesTest {
     private static final int PEERS = 40;
     private static final int LIARS = 10;

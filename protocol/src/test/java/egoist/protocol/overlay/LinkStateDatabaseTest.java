@@ -121,7 +121,10 @@ class LinkStateDatabaseTest {
         assertNull(database.newest(2), "memory is given back");
     }
 
-    /** Other peers may hold earlier announcements until they forget the origin. */
+    /**
+     * The database must remember a departure for as long as other peers may still send earlier announcements of the
+     * departed peer.
+     */
     @Test
     void aDepartureOutlivesEarlierAnnouncements() {
         LinkStateDatabase other = new LinkStateDatabase(1);

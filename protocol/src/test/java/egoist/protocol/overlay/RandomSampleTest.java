@@ -26,8 +26,8 @@ class RandomSampleTest {
     }
 
     /**
-     * Drawing two of four in order has twelve equally likely results. 5,000 of each are expected, and six standard
-     * deviations are 406.
+     * Drawing two of four peers in order has twelve equally likely results. Each is expected 5,000 times, and the
+     * tolerance of 406 is six standard deviations.
      */
     @Test
     void drawsEveryOrderEquallyOften() {

@@ -75,7 +75,7 @@ class BaselinePoliciesTest {
 
     @Test
     void kRegularUsesTheOffsetsOfThePaper() {
-        // n = 10, k = 2: o = 1 + 0, 1 + 9/3 = 4
+        // With n = 10 peers and k = 2 links, the ring offsets are 1 + 0 = 1 and 1 + 9/3 = 4.
         assertEquals(Wiring.of(1, 4), new KRegular().choose(uniform(10, 0, 2, Wiring.EMPTY, 1)));
         assertEquals(Wiring.of(2, 9), new KRegular().choose(uniform(10, 8, 2, Wiring.EMPTY, 1)));
     }

@@ -19,7 +19,10 @@ class BothWaysTest {
     private static final int PEERS = 12;
     private static final int LINKS = 2;
 
-    /** Peers in a plane with random links used both ways; peer 0 decides. */
+    /**
+     * Returns the wiring problem of peer 0 among peers in a plane, whose random links carry traffic in both
+     * directions.
+     */
     private static WiringProblem problem(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int[] x = random.ints(PEERS, 0, 100_000).toArray();

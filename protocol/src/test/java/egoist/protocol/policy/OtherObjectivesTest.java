@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Objectives other than the sum of path costs: the worst target, a length to be met with few links, and a cap on in-links.
+ * Checks policies with goals other than the least sum of path costs: minimising the longest path, meeting a path
+ * length with few links, and capping in-links.
  */
 class OtherObjectivesTest {
     private static WiringProblem problem(int peers, int degree, long seed) {

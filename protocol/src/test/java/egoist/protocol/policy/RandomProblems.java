@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 public final class RandomProblems {
     private RandomProblems() {}
 
-    /** The problem of a seed, with 2 to {@code maxPeers} peer ids. */
+    /** Returns the random wiring problem for a seed, with 2 to {@code maxPeers} peer ids. */
     public static WiringProblem problem(long seed, int maxPeers) {
         SplittableRandom random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 1);
         int peers = random.nextInt(2, maxPeers + 1);
@@ -72,7 +72,10 @@ public final class RandomProblems {
                 .toArray();
     }
 
-    /** The decision of peer 0 among peers in a plane with random links, where one search may miss the optimum. */
+    /**
+     * Returns the wiring problem of peer 0 among peers in a plane with random links. A single local search may miss
+     * its optimum.
+     */
     static WiringProblem inThePlane(int peers, int degree, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int[] x = random.ints(peers, 0, 100_000).toArray();

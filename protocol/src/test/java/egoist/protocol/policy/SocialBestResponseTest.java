@@ -33,7 +33,10 @@ class SocialBestResponseTest {
                 seed);
     }
 
-    /** The cost of all pairs together if self has these links; narrower paths cost more. */
+    /**
+     * Returns the total path cost of all pairs of peers if the deciding peer has the given links. For bandwidth,
+     * narrower paths cost more.
+     */
     private static long socialCost(WiringProblem problem, int[] links) {
         Overlay wired = problem.overlay().copy();
         wired.clear(problem.self());

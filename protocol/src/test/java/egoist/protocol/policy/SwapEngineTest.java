@@ -118,7 +118,10 @@ class SwapEngineTest {
         }
     }
 
-    /** A search from a local optimum stays there. Restarts must leave it if a better one is known. */
+    /**
+     * A search that starts from a local optimum stays there. With restarts from random wirings, the search must move
+     * to a better local optimum if it finds one.
+     */
     @Test
     void restartsLeaveAPoorLocalOptimum() {
         SwapEngine engine = new SwapEngine();
@@ -277,9 +280,10 @@ class SwapEngineTest {
     }
 
     /**
-     * A path of more than sixty maximum-cost links exceeds the length that means unreachable. The current link reaches
-     * seventy peers directly. One candidate reaches a chain of more than three hundred. Each of those also has a short
-     * path, so only that candidate's walk encounters an overlong one.
+     * Checks an overflow that occurs only in the path search from one candidate. A path of more than sixty
+     * maximum-cost links exceeds the length that means unreachable. The current neighbour reaches seventy peers
+     * directly. One candidate reaches a chain of more than three hundred peers. Each of those peers also has a short
+     * path, so only the search from that candidate encounters an overlong path.
      */
     @Test
     void walkOverflowFallsBackToTheReference() {

@@ -17,7 +17,10 @@ class TiesTest {
     private static final int LINKS = 4;
     private static final int[] ALL = IntStream.range(0, PEERS).toArray();
 
-    /** Thirty peers, five to a region: 1 ms within it, 100 ms to all others. */
+    /**
+     * Returns a problem with thirty peers in regions of five. Links take 1 ms within a region and 100 ms between
+     * regions.
+     */
     private static WiringProblem inRegions(int self, long seed) {
         int[] costs = IntStream.of(ALL)
                 .map(peer -> peer / 5 == self / 5 ? 1_000 : 100_000)
@@ -51,7 +54,8 @@ class TiesTest {
             List<Wiring> wirings = IntStream.of(ALL)
                     .mapToObj(self -> policy.choose(inRegions(self, self)))
                     .toList();
-            // Four neighbours in the region, four of 25 outside it: 8 links to a peer on average.
+            // Each peer chooses the four others in its region and four of the 25 peers outside it, so a peer has 8
+            // in-links on average.
             assertTrue(mostPopular(wirings) <= 16, name + " " + wirings);
         }
     }

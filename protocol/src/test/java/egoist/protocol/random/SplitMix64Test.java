@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SplitMix64Test {
     /**
-     * Every drawing method. Bounds just above half the number range make one draw in two or three be rejected and
-     * repeated.
+     * Checks every method that draws random numbers. Bounds just above half of the number range cause one draw in two
+     * or three to be rejected and repeated, so the rejection loop is tested too.
      */
     private static final List<Function<RandomGenerator, Object>> DRAWS = List.of(
             RandomGenerator::nextLong,

@@ -7,13 +7,15 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 
 /**
- * Best response of a peer that broadcasts: the links that maximise the least (Max-Min) or the sum (Max-Sum) of the maximum flows
- * from it to the others, by single swaps from the present wiring to a local optimum (INFOCOM 2008; dissertation, sections 4.2 and
- * 4.3). A turn computes a maximum flow for each target, candidate and link, so it is for tens of peers.
+ * Best response of a peer that broadcasts: the links that maximise the least (Max-Min) or the sum (Max-Sum) of the
+ * maximum flows from it to the others, by single swaps from the present wiring to a local optimum (INFOCOM 2008;
+ * dissertation, sections 4.2 and 4.3). A decision computes a maximum flow for each target, candidate and link, so the
+ * policy is practical only for tens of peers.
  *
  * <p>Some points are open in the publications. Here only the flow out of the peer counts, which is alpha = 1 in the
- * dissertation's mix of both directions, because a peer knows the outward capacity of its own links. Targets without any flow
- * weigh more than all else. Among wirings with the same least flow, the larger sum wins.
+ * dissertation's mix of both directions, because a peer knows the outward capacity of its own links. Reducing the
+ * number of targets without any flow takes priority over the objective. Among wirings with the same least flow, the
+ * larger sum wins.
  */
 public final class BroadcastBestResponse implements WiringPolicy {
     private final FlowTable.Objective objective;
@@ -22,12 +24,12 @@ public final class BroadcastBestResponse implements WiringPolicy {
         this.objective = objective;
     }
 
-    /** Maximises the least flow. */
+    /** Returns the policy that maximises the smallest of the maximum flows from the peer to the other peers. */
     public static BroadcastBestResponse maxMin() {
         return new BroadcastBestResponse(FlowTable.Objective.MAX_MIN);
     }
 
-    /** Maximises the sum of the flows. */
+    /** Returns the policy that maximises the sum of the maximum flows from the peer to the other peers. */
     public static BroadcastBestResponse maxSum() {
         return new BroadcastBestResponse(FlowTable.Objective.MAX_SUM);
     }
@@ -46,7 +48,10 @@ public final class BroadcastBestResponse implements WiringPolicy {
         return Wiring.of(wanted == table.hops.length ? links : settled(table, links));
     }
 
-    /** Makes the best swap until no swap helps. */
+    /**
+     * Repeats the best exchange of one link for another until no exchange improves the flows, and returns the
+     * resulting links.
+     */
     private int[] settled(FlowTable table, int[] start) {
         int[] links = start;
         FlowTable.Worth worth = table.worth(links);

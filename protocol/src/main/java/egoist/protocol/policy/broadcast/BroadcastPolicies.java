@@ -4,11 +4,11 @@ import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.List;
 
-/** The policies for broadcast by name: their part of {@link egoist.protocol.policy.WiringPolicies}. */
+/** Registers the broadcast policies by name in the registry of {@link egoist.protocol.policy.WiringPolicies}. */
 public final class BroadcastPolicies {
     private BroadcastPolicies() {}
 
-    /** Adds all of them; returns the registry. */
+    /** Adds all broadcast policies to the registry, and returns the registry. */
     public static Registry<WiringPolicy> addTo(Registry<WiringPolicy> registry) {
         return registry.add(
                         "max-min-broadcast",

@@ -6,17 +6,20 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 
 /**
- * The maximum flow from one peer to each other peer, for the links it chooses and the links of all others. It can always send to
- * peers that link to it.
+ * Computes the maximum flow from the deciding peer to each other peer, given a choice of its links and the links of
+ * all other peers. The deciding peer can always send to peers that link to it.
  *
- * <p>Choices are compared one link at a time. The flow over the other links is computed once for each target, and extended with
- * each candidate.
+ * <p>Choices are compared one link at a time. For each target, the flow over the links that stay is computed once, and
+ * then extended with each candidate link.
  */
 final class FlowTable {
-    /** Size of a transmission window: a link of cost c carries this number divided by c. */
+    /**
+     * The size of a transmission window, used for metrics other than bandwidth: the capacity of a link is this number
+     * divided by the link's cost.
+     */
     private static final long WINDOW = 1L << 40;
 
-    /** Peers that may be linked to, ascending. */
+    /** The peers that the deciding peer may link to, in ascending order. */
     final int[] hops;
 
     private final WiringProblem problem;
@@ -62,16 +65,20 @@ final class FlowTable {
         return problem.algebra() == PathAlgebra.ADDITIVE ? WINDOW / Math.max(1, linkCost) : linkCost;
     }
 
-    /** What a broadcasting peer maximises. Targets without any flow weigh more than all else. */
+    /**
+     * The quantity that a broadcasting peer maximises. Reducing the number of targets without any flow always takes
+     * priority.
+     */
     enum Objective {
-        /** The least flow; among equals the larger sum. */
+        /** Maximises the smallest flow to any target. On a tie, the larger sum of flows wins. */
         MAX_MIN,
-        /** The sum of the flows. */
+        /** Maximises the sum of the flows to all targets. */
         MAX_SUM
     }
 
     /**
-     * The value of some links: number of targets without any flow, the least flow to a target, and the weighted sum.
+     * The value of a set of links: the number of targets without any flow, the smallest flow to a target, and the
+     * weighted sum of the flows.
      */
     record Worth(long missed, long least, double sum) {
         boolean betterThan(Worth other, Objective objective) {
@@ -85,10 +92,10 @@ final class FlowTable {
         }
     }
 
-    /** A hop to add to some links, and the value of these links with it. */
+    /** A peer to add a link to, and the value of the set of links after that addition. */
     record Choice(int hop, Worth worth) {}
 
-    /** The value of some links. */
+    /** Returns the value of a set of links, computed from the maximum flows that they allow to all targets. */
     Worth worth(int[] links) {
         Tally tally = new Tally();
         for (int target : targets) {
@@ -98,7 +105,10 @@ final class FlowTable {
         return tally.worth();
     }
 
-    /** The best hop to add to some links; among equals the smallest id. There must be one that is not among them. */
+    /**
+     * Returns the best peer to add to the given links, preferring the smallest id on a tie. At least one candidate
+     * must not be linked yet.
+     */
     Choice bestBeside(int[] links) {
         int[] others = Arrays.stream(hops)
                 .filter(hop -> Arrays.binarySearch(links, hop) < 0)
@@ -131,7 +141,10 @@ final class FlowTable {
         }
     }
 
-    /** Adds a link, unless the other peer links to this one. */
+    /**
+     * Adds the deciding peer's link to {@code hop} to the flow network, unless a link from {@code hop} already
+     * provides that capacity.
+     */
     private void openArc(int hop) {
         int arc = arcTo[hop];
         if (untouched[arc] == 0) {

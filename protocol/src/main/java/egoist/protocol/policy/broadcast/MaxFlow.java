@@ -3,9 +3,9 @@ package egoist.protocol.policy.broadcast;
 import java.util.Arrays;
 
 /**
- * Maximum flow by shortest augmenting paths (Edmonds and Karp, 1972) on plain arrays. It is made for thousands of queries to the
- * same network with one more arc each: one copy restores the capacities of a marked flow, and the search extends that flow. A
- * test compares it with JGraphT's.
+ * Maximum flow by shortest augmenting paths (Edmonds and Karp, 1972) on plain arrays. It is designed for thousands of
+ * queries that each add one arc to the same network: a single array copy restores a saved flow, and the search then
+ * extends that flow. A test compares the results with JGraphT's.
  */
 final class MaxFlow {
     private static final int NONE = -1;
@@ -51,7 +51,7 @@ final class MaxFlow {
         residual[arc] += capacity;
     }
 
-    /** A copy of the residual capacities for {@link #restore}. */
+    /** Returns a copy of the residual capacities of all arcs, which can be passed to {@link #restore}. */
     long[] capacities() {
         return Arrays.copyOf(residual, arcs);
     }
@@ -60,7 +60,7 @@ final class MaxFlow {
         System.arraycopy(capacities, 0, residual, 0, arcs);
     }
 
-    /** Marks the present flow. */
+    /** Saves the current flow, so that {@link #rewind} can restore it. */
     void mark() {
         if (marked.length < arcs) {
             marked = new long[residual.length];
@@ -68,7 +68,7 @@ final class MaxFlow {
         System.arraycopy(residual, 0, marked, 0, arcs);
     }
 
-    /** Restores the marked flow. */
+    /** Restores the flow that {@link #mark} saved. */
     void rewind() {
         System.arraycopy(marked, 0, residual, 0, arcs);
     }

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * left are replaced.
  */
 public final class WidestOfRandom implements WiringPolicy {
-    /** The subset, in its random order. */
+    /** The random subset of peers from which the links are chosen, kept between decisions in the order drawn. */
     private record Subset(int[] peers) implements Memory {}
 
     @Override

@@ -8,13 +8,19 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 
 /**
- * The best paths from the sources of blocks to the deciding peer, over given last hops. They are sought backwards, from that peer.
+ * Computes the best paths along which flooded blocks (the messages of a block chain) travel from their sources to the
+ * deciding peer, over given last links. The search runs backwards from the deciding peer.
  *
- * <p>Where every hop takes time, no link is much shorter than the others. Then the search needs no queue: all peers within one
- * shortest link of each other are final together. It ends two such steps before the farthest source, whose own links tell the rest.
+ * <p>If every hop adds a processing time, no link is much shorter than the others, and the search needs no priority
+ * queue. It then advances in <em>steps</em> of the length of the shortest link, and all peers whose distances fall
+ * within one step are finalized together. The search ends two steps before the farthest source, because that source's
+ * own links determine the rest of its path.
  */
 final class BlockPaths {
-    /** Steps pay while the mean link is at most so many times as long as the shortest. */
+    /**
+     * The search without a priority queue is used only if the mean link length is at most this multiple of the
+     * shortest link length. Otherwise it would not save time.
+     */
     private static final int MOST_SPREAD = 6;
 
     private static final int MOST_STEPS = 64;
@@ -24,7 +30,10 @@ final class BlockPaths {
     private final WiringProblem problem;
     private final int[] sources;
     private final Overlay backwards;
-    /** The cost of the shortest link, or 0 if the search needs a queue. */
+    /**
+     * The distance by which the search advances in each step, which is the cost of the shortest link; 0 if the search
+     * must use a priority queue instead.
+     */
     private final int step;
 
     private final PrimitiveDijkstra dijkstra = new PrimitiveDijkstra();
@@ -53,9 +62,10 @@ final class BlockPaths {
     }
 
     /**
-     * For each block the cost of its best path over any of these partners.
+     * Returns, for each flooded block, the cost of the best path from its source to the deciding peer through any of
+     * the given linked peers.
      *
-     * @param lastHops the cost of the link from each partner, by id
+     * @param lastHops the cost of the link from each of those peers to the deciding peer, by id
      */
     long[] over(int[] partners, int[] lastHops) {
         long[] paths = new long[sources.length];
@@ -67,7 +77,10 @@ final class BlockPaths {
         return paths;
     }
 
-    /** Fills in the paths, or returns false if a source is many steps away or has no path. */
+    /**
+     * Fills {@code paths} with the path cost of each block, without using a priority queue. Returns false if a block's
+     * source is too far away for this method or has no path.
+     */
     private boolean inSteps(int[] partners, int[] lastHops, long[] paths) {
         int[] lengths = new int[backwards.peers()];
         int[] due = new int[lengths.length];
@@ -82,7 +95,8 @@ final class BlockPaths {
             follow(lengths, done, due);
             done += step;
             lengths[problem.self()] = FAR;
-            // A path that is not known yet has two links beyond the peers that are done.
+            // Any path not found yet has at least two links beyond the peers whose distances are final, so a path
+            // within two steps of those peers is the best.
             for (; block < sources.length; block++) {
                 paths[block] = shortestFrom(sources[block], lengths);
                 if (paths[block] > done + 2L * step) {
@@ -96,7 +110,10 @@ final class BlockPaths {
         return false;
     }
 
-    /** Follows the links of all peers whose lengths are within one step from {@code least}. */
+    /**
+     * Relaxes the links of all peers whose distance is at least {@code least} and exceeds it by less than the length
+     * of the shortest link.
+     */
     private void follow(int[] lengths, int least, int[] due) {
         int count = 0;
         for (int peer = 0; peer < lengths.length; peer++) {

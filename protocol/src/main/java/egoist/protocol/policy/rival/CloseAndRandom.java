@@ -8,10 +8,11 @@ import egoist.protocol.policy.WiringProblem;
 import java.util.Optional;
 
 /**
- * CougaR (Kolyvas and Voulgaris, DEBS 2022, arXiv 2207.04911): C links to the closest peers by round trip and R to random ones,
- * which stay. This follows the abstract and descriptions in later publications. The shares of C and R are a parameter, and a peer
- * knows all members instead of a sample. The limit of a peer's links, its own and those of others to it, is an addition: without
- * it, peers that are closest to many would get any number of in-links.
+ * CougaR (Kolyvas and Voulgaris, DEBS 2022, arXiv 2207.04911): a peer opens C links to the peers with the shortest
+ * round-trip times, and R links to random peers, which it keeps. This follows the abstract and descriptions in later
+ * publications. The shares of C and R are a parameter, and a peer knows all members instead of a sample. The limit on
+ * a peer's number of links, counting both directions, is not in the paper: without it, peers that are closest to many
+ * would get any number of in-links.
  */
 public final class CloseAndRandom implements WiringPolicy {
     private final double close;
@@ -23,9 +24,9 @@ public final class CloseAndRandom implements WiringPolicy {
     }
 
     /**
-     * The same with a limit of links for each peer.
+     * Creates the policy with a limit on the number of links per peer.
      *
-     * @param mostLinks greatest number of links of a peer, its own and those of others to it; 0 for no limit
+     * @param mostLinks maximum number of links of a peer, counting out-links and in-links; 0 for no limit
      */
     public CloseAndRandom(double close, int mostLinks) {
         this.close = close;

@@ -8,28 +8,33 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The times at which flooded blocks would reach a peer through each of its partners. The rules of block-chain overlays learn only
- * from these times. A block of source s arrives through partner u after the best path from s to u that avoids the peer itself,
- * and the link from u. Sources are uniformly random. Processing takes no time.
+ * The times at which flooded blocks (the messages of a block chain) would reach a peer through each of its
+ * <em>partners</em>, the peers linked with it in either direction. The wiring policies of block-chain overlays learn
+ * only from these times. A block from source s arrives through partner u after it has travelled the best path from s
+ * to u that avoids the peer itself, and then the link from u. Sources are uniformly random. Processing takes no time.
  */
 final class Deliveries {
-    /** The block never arrives through this partner. */
+    /** The arrival time that stands for a block that never arrives through a given linked peer. */
     static final long NEVER = Long.MAX_VALUE / 4;
 
-    /** The peer's own neighbours, ascending, then the peers that only link to it, ascending. */
+    /**
+     * The peers linked with the deciding peer: first its out-neighbours in ascending order, then the peers that only
+     * link to it, also in ascending order.
+     */
     final int[] partners;
-    /** Number of partners that are its own neighbours. */
+    /** Number of entries at the start of {@link #partners} that are the deciding peer's out-neighbours. */
     final int own;
-    /** Number of blocks. */
+    /** Number of flooded blocks whose arrival times are computed. */
     final int blocks;
 
     private final PathAlgebra algebra;
     private final BlockPaths paths;
-    /** The cost of the link from each partner, by id. */
+    /** The cost of the link from each linked peer to the deciding peer, by id. */
     private final int[] lastHops;
     /**
-     * For each partner, and at last for all together, the arrival time of each block, or {@link #NEVER}. A row is computed when it is
-     * asked for, since rules judge only some partners.
+     * The arrival time of each block, or {@link #NEVER}: one row for each linked peer, and a final row for the
+     * earliest arrival through any of them. A row is computed on first use, because policies score only some of the
+     * linked peers.
      */
     private final long[] @Nullable [] arrival;
 
@@ -46,7 +51,10 @@ final class Deliveries {
         }
     }
 
-    /** The deliveries of that number of blocks at the time of a decision. */
+    /**
+     * Returns the arrival times of the given number of blocks, from random sources, in the overlay of a wiring
+     * problem.
+     */
     static Deliveries of(WiringProblem problem, int blocks) {
         int[] own = Neighbours.present(problem);
         boolean[] linksHere = TwoWayLinks.linksHere(problem);
@@ -69,7 +77,10 @@ final class Deliveries {
         return sources;
     }
 
-    /** Announced cost of the link from a partner, or the cost of the link to it if none is announced. */
+    /**
+     * Returns the announced cost of the link from {@code partner} to the deciding peer, or the cost of the opposite
+     * link if none is announced.
+     */
     private static int lastHop(WiringProblem problem, int partner) {
         int announced = problem.overlay().cost(partner, problem.self());
         return announced == PathAlgebra.NO_LINK ? problem.linkCosts()[partner] : announced;
@@ -93,18 +104,23 @@ final class Deliveries {
         return algebra == PathAlgebra.ADDITIVE ? path : PathAlgebra.MAX_WIDTH - path;
     }
 
-    /** Arrival time of a block through a partner. */
+    /** Returns the time at which a block arrives through the given linked peer. */
     long arrival(int partner, int block) {
         return row(partner)[block];
     }
 
-    /** Delay of a block through a partner compared with the fastest partner, or {@link #NEVER}. */
+    /**
+     * Returns how much later a block arrives through the given linked peer than through the fastest one, or
+     * {@link #NEVER}.
+     */
     long lateness(int partner, int block) {
         long time = arrival(partner, block);
         return time == NEVER ? NEVER : time - arrival(partners.length, block);
     }
 
-    /** The lateness of all blocks through a partner. */
+    /**
+     * Returns, for each block, how much later it arrives through the given linked peer than through the fastest one.
+     */
     long[] lateness(int partner) {
         long[] late = new long[blocks];
         for (int block = 0; block < blocks; block++) {
@@ -113,7 +129,10 @@ final class Deliveries {
         return late;
     }
 
-    /** The number of blocks that a partner delivers first. Among equally fast ones the first partner counts. */
+    /**
+     * Returns the number of blocks that the given linked peer delivers first. On a tie, the block counts for the peer
+     * that comes first in {@link #partners}.
+     */
     int firsts(int partner) {
         int firsts = 0;
         for (int block = 0; block < blocks; block++) {
@@ -126,13 +145,17 @@ final class Deliveries {
         return firsts;
     }
 
-    /** The smallest value that at least that share of the values does not exceed; 0 if there are none. */
+    /**
+     * Returns a quantile: the smallest value such that at least the fraction {@code share} of all values are less than
+     * or equal to it. Returns 0 if there are no values.
+     */
     static long quantile(long[] values, double share) {
         if (values.length == 0) {
             return 0;
         }
         int rank = Math.max(1, (int) StrictMath.ceil(share * values.length));
-        // The greatest values, ascending. Rules ask for high shares, so these are few.
+        // Keep only the greatest values, in ascending order. Policies ask for high quantiles, so few values need to be
+        // kept.
         long[] greatest = Arrays.copyOfRange(values, rank - 1, values.length);
         Arrays.sort(greatest);
         for (int i = 0; i < rank - 1; i++) {

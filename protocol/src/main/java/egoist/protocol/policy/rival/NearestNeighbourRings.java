@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.function.IntBinaryOperator;
 
 /**
- * Rings that start at the first member and always continue to the nearest member not yet visited. A later ring avoids the links of
- * earlier ones where it can. Building a ring takes n squared steps, so the rings of the last membership are kept.
+ * Rings that start at the first member and always continue to the nearest member not yet visited. A later ring avoids
+ * the links of earlier ones where it can. Building a ring takes n squared steps, so the rings are cached until the set
+ * of members changes.
  */
 final class NearestNeighbourRings {
     private static final long IMPOSSIBLE = 1L << 40;
@@ -26,7 +27,7 @@ final class NearestNeighbourRings {
         this.costs = costs;
     }
 
-    /** The first {@code count} rings over the members of a problem. */
+    /** Returns the first {@code count} rings over the members of a wiring problem. */
     synchronized List<int[]> of(WiringProblem problem, int count) {
         if (!Arrays.equals(members, problem.members())) {
             members = problem.members().clone();

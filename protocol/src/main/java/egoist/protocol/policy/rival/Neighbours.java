@@ -25,7 +25,7 @@ final class Neighbours {
         this.picked = new int[Math.min(problem.degree(), linkable.length)];
     }
 
-    /** Present neighbours that can still be linked to, ascending. */
+    /** Returns the deciding peer's current neighbours that it can still link to, in ascending order. */
     static int[] present(WiringProblem problem) {
         int[] linkable = problem.linkable();
         return Arrays.stream(problem.current().toArray())
@@ -34,7 +34,7 @@ final class Neighbours {
                 .toArray();
     }
 
-    /** The given peers that can be linked to. */
+    /** Returns those of the given peers that the deciding peer can link to. */
     static int[] linkable(WiringProblem problem, int[] peers) {
         int[] linkable = problem.linkable();
         return Arrays.stream(peers)
@@ -42,12 +42,15 @@ final class Neighbours {
                 .toArray();
     }
 
-    /** The random numbers of this decision. */
+    /** Returns the random generator of this decision. */
     SplitMix64 random() {
         return random;
     }
 
-    /** Candidates that do not link to self; all candidates if these are fewer than the degree. */
+    /**
+     * Returns the candidates that do not already link to the deciding peer, or all candidates if too few such peers
+     * remain to fill the wiring.
+     */
     int[] acquaintable() {
         int[] free = Arrays.stream(linkable).filter(peer -> !linksHere[peer]).toArray();
         return free.length < picked.length ? linkable : free;
@@ -67,7 +70,10 @@ final class Neighbours {
         return false;
     }
 
-    /** Adds peers that can be linked to and are no neighbours yet, up to the degree. */
+    /**
+     * Adds the given peers in order until the wiring is full, skipping those that cannot be linked to or are already
+     * neighbours.
+     */
     Neighbours add(int... peers) {
         for (int peer : peers) {
             if (!full() && Arrays.binarySearch(linkable, peer) >= 0 && !contains(peer)) {
@@ -78,8 +84,8 @@ final class Neighbours {
     }
 
     /**
-     * Fills the wiring with random peers: first those without any link to self, then those that link to self. The peers just
-     * given up come last, in their order.
+     * Fills the wiring with random peers: first those that do not link to the deciding peer, then those that do. The
+     * neighbours that were just dropped ({@code givenUp}) are used last, in the order given.
      */
     Neighbours fill(int... givenUp) {
         int[] givenUpInOrder = givenUp.clone();

@@ -43,10 +43,13 @@ public final class Perigee implements WiringPolicy {
     private final double confidenceMicros;
 
     /**
-     * @param blocks in a round, at least 1
+     * Creates the policy.
+     *
+     * @param blocks number of blocks that are scored in a round, at least 1
      * @param percentile percentile of the delay that a neighbour is scored by, 0 to 1
-     * @param explored share of the neighbours replaced in each round, 0 to 1; 2 of 8 in the paper. Not used by UCB
-     * @param confidenceMs c of UCB
+     * @param explored share of the neighbours replaced in each round, 0 to 1; 2 of 8 in the paper. Not used by
+     *     {@link Score#UCB}
+     * @param confidenceMs the constant c, in ms, that scales the confidence intervals of {@link Score#UCB}
      */
     public Perigee(Score score, int blocks, double percentile, double explored, double confidenceMs) {
         this.score = score;
@@ -56,7 +59,10 @@ public final class Perigee implements WiringPolicy {
         this.confidenceMicros = confidenceMs * MICROS_PER_MS;
     }
 
-    /** The delays of each neighbour's blocks since it was linked. */
+    /**
+     * The policy's memory: for each neighbour, the delays of the blocks that it has delivered since the link was
+     * opened.
+     */
     private record Heard(int[] peers, long[][] lateness) implements Memory {
         static final Heard NOTHING = new Heard(new int[0], new long[0][]);
 
@@ -64,7 +70,10 @@ public final class Perigee implements WiringPolicy {
             return problem.memory() instanceof Heard heard ? heard : NOTHING;
         }
 
-        /** The delays of a peer's last {@value #HISTORY} blocks, including this round. */
+        /**
+         * Returns the delays of the last {@value #HISTORY} blocks that arrived through {@code peer}, including the
+         * delays {@code now} of the current round.
+         */
         long[] through(int peer, long[] now) {
             int at = Arrays.binarySearch(peers, peer);
             long[] before = at < 0 ? new long[0] : lateness[at];
@@ -116,7 +125,10 @@ public final class Perigee implements WiringPolicy {
         return Deliveries.quantile(lateness, percentile);
     }
 
-    /** The neighbours in greedy order: each improves the set of those before it most. */
+    /**
+     * Returns the neighbours in greedy order: each is the one that most reduces the block delay when added to the
+     * neighbours before it.
+     */
     private int[] greedy(Deliveries heard, int[] present) {
         long[] soFar = new long[heard.blocks];
         Arrays.fill(soFar, Deliveries.NEVER);
@@ -149,7 +161,10 @@ public final class Perigee implements WiringPolicy {
         return joint;
     }
 
-    /** All neighbours except one that is certainly worse than another, if there is one. */
+    /**
+     * Returns the neighbours to keep. One neighbour is left out if the confidence interval of its block delay lies
+     * entirely above that of another neighbour.
+     */
     private int[] bandit(WiringProblem problem, Deliveries heard, int[] present) {
         Heard memory = Heard.in(problem);
         int worst = 0;

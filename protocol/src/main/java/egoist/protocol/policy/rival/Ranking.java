@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 final class Ranking {
     private Ranking() {}
 
-    /** The peers, the least score first. */
+    /** Returns the peers sorted by ascending score. */
     static int[] ascending(int[] peers, IntToLongFunction score) {
         long[] scores = Arrays.stream(peers).mapToLong(score).toArray();
         return IntStream.range(0, peers.length)
@@ -19,7 +19,7 @@ final class Ranking {
                 .toArray();
     }
 
-    /** The peers, the greatest score first. */
+    /** Returns the peers sorted by descending score. */
     static int[] descending(int[] peers, IntToLongFunction score) {
         return ascending(peers, peer -> -score.applyAsLong(peer));
     }

@@ -10,14 +10,20 @@ import egoist.protocol.policy.WiringPolicy;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The rival policies by name: their part of {@link egoist.protocol.policy.WiringPolicies}. */
+/**
+ * Registers the wiring policies of other overlays by name in the registry of
+ * {@link egoist.protocol.policy.WiringPolicies}.
+ */
 public final class RivalPolicies {
-    /** A peer that opens D / 2 links accepts twice as many, which gives D_hi = 1.5 D: 12 for D = 8, as in Ethereum. */
+    /**
+     * Number of in-links that a GossipSub peer accepts per link that it opens. With a target mesh size of D, a peer
+     * opens D / 2 links, so its maximum mesh size (D_hi) is 1.5 D. That is 12 for D = 8, as in Ethereum.
+     */
     private static final double GOSSIP_IN_LINKS = 2;
 
     private RivalPolicies() {}
 
-    /** Adds all of them; returns the registry. */
+    /** Adds all policies of other overlays to the registry, and returns the registry. */
     public static Registry<WiringPolicy> addTo(Registry<WiringPolicy> registry) {
         return addScoring(addShaping(registry));
     }
@@ -121,7 +127,10 @@ public final class RivalPolicies {
         return judged(new Perigee(score, p.integer("blocks"), p.number("percentile"), explored, confidenceMs), p);
     }
 
-    /** The settings of a rule that judges neighbours by what they deliver. */
+    /**
+     * Returns the parameters of a policy that scores neighbours by when their messages arrive: its own parameters, the
+     * link limits and the validation time.
+     */
     private static List<Parameter> judging(Parameter... own) {
         return Stream.concat(LimitedLinks.with(own).stream(), Stream.of(CountedHops.VALIDATION))
                 .toList();

@@ -8,17 +8,21 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A tuned variant of GossipSub 1.1 (libp2p specifications, pubsub/gossipsub) with topic scores, which deployed routers have only if
- * they are configured: a random mesh whose members score with every message that they deliver
- * first (P2, decaying). If the median score of the mesh is below a threshold, two peers are added (opportunistic grafting). A
- * mesh that is too large keeps its D_score best members and random others.
+ * A tuned variant of GossipSub 1.1 (libp2p specifications, pubsub/gossipsub) with topic scores, which deployed routers
+ * have only if they are configured: a random mesh whose members score with every message that they deliver first (the
+ * specification's score P2, which decays over time). If the median score of the mesh is below a threshold, two peers
+ * are added (opportunistic grafting). A mesh that is too large keeps its D_score best members and random others.
  *
- * <p>The specification leaves some points open. Here a heartbeat is an epoch, and the degree stands for D, D_lo and D_hi. Added
- * peers are random, because peers outside the mesh deliver nothing and have no score. The other scores (time in the mesh, invalid
- * messages, shared addresses) are left out, because they are equal for all peers here.
+ * <p>The specification leaves some points open. Here a heartbeat is an epoch, and the degree stands for the target,
+ * minimum and maximum mesh sizes (D, D_lo and D_hi). Added peers are random, because peers outside the mesh deliver
+ * nothing and have no score. The other scores (time in the mesh, invalid messages, shared addresses) are left out,
+ * because they are equal for all peers here.
  */
 public final class ScoredGossip implements WiringPolicy {
-    /** The remembered scores of some peers; 0 for the others. */
+    /**
+     * The policy's memory: the scores that neighbours have earned by delivering messages first. Peers that are not
+     * listed have a score of 0.
+     */
     record Scores(int[] peers, long[] values) implements Memory {
         private static final Scores NONE = new Scores(new int[0], new long[0]);
 
@@ -26,7 +30,7 @@ public final class ScoredGossip implements WiringPolicy {
             return problem.memory() instanceof Scores scores ? scores : NONE;
         }
 
-        /** The score of a peer. */
+        /** Returns the remembered score of a peer, or 0 if it has none. */
         long of(int peer) {
             int at = Arrays.binarySearch(peers, peer);
             return at < 0 ? 0 : values[at];
@@ -34,7 +38,10 @@ public final class ScoredGossip implements WiringPolicy {
     }
 
     private static final int GRAFTED = 2;
-    /** The score of one message. Scores are integers, and this makes room for their decay. */
+    /**
+     * The score for delivering one message first. Scores are integers, so this value is large enough for them to decay
+     * gradually.
+     */
     private static final long POINT = 1_000;
 
     private final int blocks;
@@ -43,9 +50,12 @@ public final class ScoredGossip implements WiringPolicy {
     private final double decay;
 
     /**
-     * @param blocks messages in a heartbeat, at least 1
+     * Creates the policy.
+     *
+     * @param blocks number of messages in a heartbeat (one rewiring epoch), at least 1
      * @param threshold peers are added if the median neighbour delivers less than this share of the messages first
-     * @param best D_score as a share of the degree, 0 to 1; 4 of 6 in the specification
+     * @param best share of the neighbours that are kept for their scores (D_score divided by the degree), 0 to 1; 4 of
+     *     6 in the specification
      * @param decay share of a score that remains after a heartbeat, 0 to 1
      */
     public ScoredGossip(int blocks, double threshold, double best, double decay) {

@@ -8,12 +8,13 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * SCRamble (Kolyvas, Antonov, Voulgaris, ICDCN 2026, arXiv 2601.10277): C links to the closest peers, S + R scored ones. For each
- * block, the scored neighbour that delivers it first earns its lead over the second. After each round of blocks, random peers
- * replace the R / 2 neighbours with the least earnings, and all earnings are reset.
+ * SCRamble (Kolyvas, Antonov, Voulgaris, ICDCN 2026, arXiv 2601.10277): a peer has C links to the closest peers, and S
+ * + R links to neighbours that it scores. For each block, the scored neighbour that delivers it first earns the time
+ * by which it beats the second-fastest one. After each round of blocks, random peers replace the R / 2 neighbours with
+ * the least earnings, and all earnings are reset.
  *
- * <p>This follows descriptions of the paper. Here a round is an epoch, R / 2 is rounded up, and a neighbour earns nothing if
- * there is no second one.
+ * <p>This follows descriptions of the paper. Here a round is an epoch, R / 2 is rounded up, and a neighbour earns
+ * nothing if there is no second one.
  */
 public final class Scramble implements WiringPolicy {
     private final double close;
@@ -21,9 +22,12 @@ public final class Scramble implements WiringPolicy {
     private final int blocks;
 
     /**
-     * @param close share C of the links, 0 to 1
-     * @param random share R of the links, 0 to 1; the rest is S
-     * @param blocks in a round, at least 1
+     * Creates the policy.
+     *
+     * @param close share of the links that go to the closest peers (C in the paper), 0 to 1
+     * @param random share of the links that explore random peers (R in the paper), 0 to 1; the remaining links (S) are
+     *     kept for their scores
+     * @param blocks number of blocks that are scored in a round, at least 1
      */
     public Scramble(double close, double random, int blocks) {
         if (close + random > 1) {
@@ -56,13 +60,19 @@ public final class Scramble implements WiringPolicy {
                 .wiring();
     }
 
-    /** The number of links that stay because of their scores. */
+    /**
+     * Returns the number of scored links that are kept in each round instead of being replaced by links to random
+     * peers.
+     */
     private int kept(int degree, int closest) {
         int fresh = (int) Math.ceil(Math.max(1, Math.round(random * degree)) / 2.0);
         return Math.max(0, degree - closest - fresh);
     }
 
-    /** The earnings by peer id. */
+    /**
+     * Returns each neighbour's score by peer id: the total time by which it beat the second-fastest neighbour on the
+     * blocks that it delivered first.
+     */
     private static long[] earned(Deliveries heard, int[] scored, int peers) {
         long[] earned = new long[peers];
         for (int block = 0; block < heard.blocks; block++) {

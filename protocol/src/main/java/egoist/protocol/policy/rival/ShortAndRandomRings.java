@@ -56,7 +56,8 @@ public final class ShortAndRandomRings implements WiringPolicy {
             next.add(nextOnRandomRing(problem, ring));
         }
         if (nearest != null) {
-            // Where two rings have the same successor, the spare link stays instead of being drawn again.
+            // If two rings give this peer the same successor, one link is left over. Keep a current neighbour for that
+            // link instead of drawing a new random peer in every decision.
             next.add(Neighbours.present(problem));
         }
         return next.fill().wiring();
@@ -75,7 +76,8 @@ public final class ShortAndRandomRings implements WiringPolicy {
         int next = problem.self();
         long least = -1;
         for (int member : problem.members()) {
-            // Without a sign, differences go round the ring, and this peer itself comes last.
+            // Compared as unsigned numbers, the differences between hashes are distances forward along the ring.
+            // Subtracting 1 makes this peer itself the farthest.
             long between = hash(member, ring) - own - 1;
             if (Long.compareUnsigned(between, least) < 0) {
                 least = between;
@@ -85,21 +87,24 @@ public final class ShortAndRandomRings implements WiringPolicy {
         return next;
     }
 
-    /** A place on a random ring that every peer can compute. */
+    /**
+     * Returns a peer's position on the given random ring. The position is a hash, so all peers compute the same value.
+     */
     private static long hash(int peer, int ring) {
         return SplitMix64.mix((peer + 1L) * 0x9E3779B97F4A7C15L + (ring + 1L) * 0xD1B54A32D192ED03L);
     }
 
     /**
-     * The members in preorder of the minimum spanning tree of the announced links, nearest branches first. If the links do not
-     * connect all members, the trees follow each other by id.
+     * Returns the members in preorder of the minimum spanning tree of the announced links, nearest branches first. If
+     * the links do not connect all members, the trees follow each other by id.
      */
     static int[] tour(WiringProblem problem) {
         Overlay tree = SpanningTree.of(problem);
         boolean[] seen = new boolean[tree.peers()];
         int[] tour = new int[problem.members().length];
         int count = 0;
-        // The length of a branch and its peer, negated so that the nearest is on top.
+        // The stack of the depth-first walk. Each entry packs the length of a tree link with its target peer, and is
+        // negated so that sorting puts the nearest peer on top.
         long[] waiting = new long[tour.length];
         for (int root : problem.members()) {
             waiting[0] = -root;

@@ -14,9 +14,12 @@ final class SpanningTree {
 
     private final Overlay overlay;
     private final boolean additive;
-    /** For each member another of its tree, or itself; NONE for other peers. */
+    /**
+     * The union-find structure: for each member, another member of the same tree, or the member itself if it is the
+     * tree's representative. {@code NONE} for non-members.
+     */
     private final int[] leader;
-    /** For each leader the shortest link out of its tree, or NONE. */
+    /** For each tree's representative, the index of the shortest link that leaves the tree, or {@code NONE}. */
     private final int[] shortest;
 
     private SpanningTree(WiringProblem problem) {
@@ -30,7 +33,10 @@ final class SpanningTree {
         }
     }
 
-    /** The forest, with each link in both directions. Its costs are lengths: less is better for bandwidth too. */
+    /**
+     * Returns the minimum spanning forest, with each link in both directions. Its link costs are converted to lengths,
+     * so that smaller is better even for bandwidth.
+     */
     static Overlay of(WiringProblem problem) {
         SpanningTree trees = new SpanningTree(problem);
         Overlay forest = new Overlay(problem.overlay().peers(), 8);
@@ -69,7 +75,7 @@ final class SpanningTree {
         }
     }
 
-    /** Joins each tree with its nearest one; false if there was none. */
+    /** Joins each tree with its nearest tree. Returns false if no trees could be joined. */
     private boolean join(int[] members, Overlay forest) {
         boolean any = false;
         for (int member : members) {
@@ -102,7 +108,10 @@ final class SpanningTree {
         return additive ? overlay.costs()[link] : PathAlgebra.MAX_WIDTH - overlay.costs()[link];
     }
 
-    /** The number of the first link between the ends of this one. */
+    /**
+     * Returns the tie-breaking rank of a link: the index of the first link in the overlay that connects the same two
+     * peers, in either direction.
+     */
     private int rank(int link) {
         int from = link / overlay.stride();
         int to = overlay.targets()[link];

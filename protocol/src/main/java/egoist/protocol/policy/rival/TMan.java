@@ -11,15 +11,16 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * T-Man (Jelasity and Babaoglu, ESOA 2005; Jelasity, Montresor, Babaoglu, Computer Networks 2009) ranked by round trip: a peer
- * keeps a view of the best peers it knows. In each cycle it selects a random one of the foremost, merges that peer's view and
- * some random peers into its own, and keeps the best. It links to the k best of its view. The result is k-Closest by gossip.
+ * T-Man (Jelasity and Babaoglu, ESOA 2005; Jelasity, Montresor, Babaoglu, Computer Networks 2009) ranked by round
+ * trip: a peer keeps a view of the best peers it knows. In each cycle it selects a random peer among the best few of
+ * its view, merges that peer's view and some random peers into its own, and keeps the best. It links to the k best of
+ * its view. The result is k-Closest by gossip.
  *
- * <p>Here a cycle is an epoch. The other peer's view is represented by its announced links, and it merges this peer's view in its
- * own cycle. Links carry traffic one way, as views do.
+ * <p>Here a cycle is an epoch. The other peer's view is represented by its announced links, and it merges this peer's
+ * view in its own cycle. Links carry traffic one way, as views do.
  */
 public final class TMan implements WiringPolicy {
-    /** The remembered peers. */
+    /** The policy's memory: the best peers that the deciding peer knows, which T-Man calls its view. */
     private record View(int[] peers) implements Memory {}
 
     private final int view;

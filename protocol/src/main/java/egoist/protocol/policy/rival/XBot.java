@@ -24,10 +24,13 @@ import java.util.stream.IntStream;
  * exchange.
  */
 public final class XBot implements WiringPolicy {
-    /** The passive view. */
+    /** The policy's memory: the passive view, a changing set of random peers that are candidates for new links. */
     private record Passive(int[] peers) implements Memory {}
 
-    /** A candidate refuses if it has this many times the links that a peer opens. */
+    /**
+     * A candidate refuses a new link if its number of links has reached this multiple of the number that each peer
+     * opens.
+     */
     private static final int POPULAR = 3;
 
     private final int passive;
@@ -74,7 +77,10 @@ public final class XBot implements WiringPolicy {
         return next.add(byCost).wiring();
     }
 
-    /** The passive view after this epoch's shuffle, in random order. */
+    /**
+     * Returns the passive view (the random peers that are candidates for links) in random order, after this epoch has
+     * replaced some of them.
+     */
     private int[] passive(WiringProblem problem) {
         SplitMix64 random = new SplitMix64(problem.seed() + 1);
         int[] linkable = problem.linkable();

@@ -20,12 +20,15 @@ import org.jgrapht.alg.flow.PushRelabelMFImpl;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Wirings of broadcasting peers, with JGraphT's maximum flow as the definition. */
+/** Checks the wirings of the broadcast policies, using JGraphT's maximum flow as the reference. */
 class BroadcastTest {
     private static final int PEERS = 12;
     private static final int SELF = 3;
 
-    /** Links both ways: everyone opened two, each with a width of its own in each direction. */
+    /**
+     * Returns a problem with two-way links. Every peer has opened up to two random links, each with a separate
+     * bandwidth for each direction.
+     */
     private static WiringProblem problem(int degree, long seed) {
         return problem(degree, seed, seed);
     }
@@ -64,7 +67,7 @@ class BroadcastTest {
                 lot);
     }
 
-    /** Maximum flows from the peer to each target by JGraphT. */
+    /** Returns the maximum flow from the deciding peer to each target, computed by JGraphT. */
     private static long[] flows(WiringProblem problem, int[] links) {
         Overlay with = new Overlay(PEERS, 4);
         for (int from = 0; from < PEERS; from++) {

@@ -10,7 +10,10 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/** Peers that wire themselves in turn by a rival's rule, in a world where the cost of each link is known. */
+/**
+ * A test overlay whose peers take turns choosing their links with the policy of another overlay. The cost of every
+ * possible link is known.
+ */
 final class Acquaintances {
     final int[][] costs;
     final Wiring[] wirings;
@@ -31,7 +34,10 @@ final class Acquaintances {
         Arrays.fill(memories, Memory.NONE);
     }
 
-    /** Points in the plane; a link costs as many microseconds as it is long. */
+    /**
+     * Returns the link costs between random points in a plane. The cost of a link, in microseconds, is the distance
+     * between its ends.
+     */
     static int[][] plane(int peers, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int[][] points = new int[peers][];
@@ -47,7 +53,10 @@ final class Acquaintances {
         return costs;
     }
 
-    /** The links as they carry traffic. */
+    /**
+     * Returns the overlay of all chosen links. If the policy uses links in both directions, the reverse links are
+     * included.
+     */
     Overlay overlay() {
         Overlay overlay = new Overlay(costs.length, 2 * degree);
         for (int peer : members) {
@@ -82,7 +91,7 @@ final class Acquaintances {
                 memories[peer]);
     }
 
-    /** One peer decides. */
+    /** Lets one peer choose its links, and returns its new wiring. */
     Wiring turn(int peer) {
         WiringProblem problem = problem(peer, 1_000 + turns++);
         wirings[peer] = policy.choose(problem);
@@ -90,7 +99,7 @@ final class Acquaintances {
         return wirings[peer];
     }
 
-    /** Every peer decides so many times. */
+    /** Runs the given number of epochs, in each of which every peer chooses its links once. */
     void play(int epochs) {
         for (int epoch = 0; epoch < epochs; epoch++) {
             for (int peer : members) {
@@ -99,7 +108,7 @@ final class Acquaintances {
         }
     }
 
-    /** Costs of all links chosen. */
+    /** Returns the sum of the costs of all links that the peers have chosen. */
     long cost() {
         long sum = 0;
         for (int peer : members) {

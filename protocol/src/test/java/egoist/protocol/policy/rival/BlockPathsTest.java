@@ -13,9 +13,14 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The quick ways to judge deliveries give what their definitions give. */
+/**
+ * Checks that the fast computations of block arrival times give the same results as their straightforward definitions.
+ */
 class BlockPathsTest {
-    /** A random problem in which, for two seeds in three, every hop takes time. */
+    /**
+     * Returns a random wiring problem. For two seeds in three, a fixed processing time is added to the cost of every
+     * link.
+     */
     private static WiringProblem problem(long seed) {
         WiringProblem any = RandomProblems.problem(seed, 30);
         int longest = Arrays.stream(any.overlay().costs()).max().orElseThrow();

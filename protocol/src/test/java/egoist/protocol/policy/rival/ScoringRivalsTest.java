@@ -17,16 +17,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The defining rule of each rival that learns from deliveries, on overlays with obvious delivery times. */
+/**
+ * Checks the defining behaviour of each policy that scores neighbours by when their messages arrive, on overlays whose
+ * delivery times are obvious.
+ */
 class ScoringRivalsTest {
     private static final int PEERS = 40;
     private static final int MS = 1_000;
 
     /**
-     * Peer 0 is linked to the peers after it, one for each entry, as far away as it says in ms; behind each of them,
-     * 1 ms further, sit the peers of its region.
+     * Returns a problem in which peer 0 links to peers 1, 2 and so on, with the delays in {@code partnerMs}. Each of
+     * these neighbours has links of 1 ms to the peers of its own region.
      *
-     * @param regionOf for each partner the first and last peer behind it
+     * @param regionOf for each neighbour, the first and last peer id of its region
      */
     private static WiringProblem fan(int[] partnerMs, int[][] regionOf, long seed, Memory memory) {
         int[] costs = new int[PEERS];

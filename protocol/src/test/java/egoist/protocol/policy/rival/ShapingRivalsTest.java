@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The defining rules of the rivals that go by link costs. */
+/** Checks the defining behaviour of the policies of other overlays that choose neighbours by link cost. */
 class ShapingRivalsTest {
     private static int closest(Acquaintances peers, int peer, int count) {
         WiringProblem problem = peers.problem(peer, 0);
@@ -122,7 +122,9 @@ class ShapingRivalsTest {
         }
     }
 
-    /** Ten peers see peer 0 as their closest; without a limit all ten link to it. */
+    /**
+     * Peer 0 is the closest peer of ten others. Without a limit on the links per peer, all ten are linked with peer 0.
+     */
     @ParameterizedTest
     @ValueSource(ints = {0, 3, 5})
     void peersWithManyLinksArePassedOver(int mostLinks) {
