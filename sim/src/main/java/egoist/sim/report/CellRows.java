@@ -22,6 +22,7 @@ import java.util.Map;
 @Internal
 public record CellRows(Map<String, List<List<String>>> rows) {
     static final String RUNS = "runs.csv";
+    static final String TIMESERIES = "timeseries.csv";
     static final String WIRINGS = "wirings.csv";
     static final String REWIRINGS = "rewirings.csv";
 
@@ -36,13 +37,30 @@ public record CellRows(Map<String, List<List<String>>> rows) {
      */
     private static final int BEFORE_HASH = 8;
 
+    /** Number of result columns that {@code timeseries.csv} had in commit 3876b80. */
+    private static final int RELEASED_OF_TIMESERIES = 7;
+
+    /**
+     * Returns how many of a file's own columns come before the swept settings. Columns added after commit 3876b80
+     * follow the swept settings, so that these keep their released positions.
+     *
+     * @param width the number of the file's own columns
+     */
+    static int beforeAxes(String file, int width) {
+        return switch (file) {
+            case RUNS -> Math.min(BEFORE_HASH + 1, width);
+            case TIMESERIES -> RELEASED_OF_TIMESERIES;
+            default -> width;
+        };
+    }
+
     /** Returns the column names of each file, without the columns that identify the cell. */
     static Map<String, List<String>> columns(List<ResultColumn> figures) {
         Map<String, List<String>> columns = new LinkedHashMap<>();
         columns.put(RUNS, withHash(figures.stream().map(ResultColumn::column).toList(), "trace_hash"));
         columns.put(WIRINGS, List.of("peer", "neighbour", "link_cost", "donated", "back_cost"));
         columns.put(
-                "timeseries.csv",
+                TIMESERIES,
                 List.of(
                         "epoch",
                         "time_s",
@@ -73,7 +91,7 @@ public record CellRows(Map<String, List<List<String>>> rows) {
         Map<String, List<List<String>>> rows = new LinkedHashMap<>();
         rows.put(RUNS, List.of(run(replication)));
         rows.put(WIRINGS, wirings(replication));
-        rows.put("timeseries.csv", series(replication));
+        rows.put(TIMESERIES, series(replication));
         rows.put("paths.csv", PathFile.rows(replication));
         rows.put(REWIRINGS, RewiringFile.rows(replication));
         rows.put("overhead.csv", overhead(replication));

@@ -40,8 +40,9 @@ import java.util.function.ToDoubleFunction;
  *   <li>{@code measures.csv} and {@code measures-summary.csv}: other measurements ({@link MeasureFiles}).
  * </ul>
  *
- * <p>The swept settings are the last columns of every file. Costs are in ms (delay), load units (load) or Mbit/s
- * (bandwidth). A value that does not apply is empty.
+ * <p>Every file has a column for each swept setting. Only columns added after commit 3876b80 follow these, so that no
+ * released column moves. Costs are in ms (delay), load units (load) or Mbit/s (bandwidth).
+ * A value that does not apply is empty.
  *
  * @hidden
  */
@@ -71,7 +72,7 @@ public final class ResultFiles implements AutoCloseable {
     /**
      * Creates or replaces the files in an existing directory.
      *
-     * @param axes names of the swept settings, which become the last columns of every file
+     * @param axes names of the swept settings, which become columns of every file
      */
     public ResultFiles(Path directory, List<String> axes) throws IOException {
         this(directory, axes, ResultColumn.ALL);
@@ -100,16 +101,17 @@ public final class ResultFiles implements AutoCloseable {
     }
 
     /**
-     * Orders a row's fields: the cell's identity, the file's own columns, then the swept settings. {@code wirings.csv}
-     * keeps its released order, with n and metric among its own columns.
+     * Orders a row's fields: the cell's identity, the file's released columns, the swept settings, then newer columns.
+     * {@code wirings.csv} keeps its released order, with n and metric among its own columns.
      */
     private static List<String> ordered(String file, List<String> cell, List<String> own, List<String> axes) {
+        int released = CellRows.beforeAxes(file, own.size());
         return file.equals(CellRows.WIRINGS)
                 ? joined(
                         List.of(cell.get(0), cell.get(1), cell.get(4)),
                         own.subList(0, CellRows.FIRST_OF_WIRINGS),
                         joined(cell.subList(2, 4), own.subList(CellRows.FIRST_OF_WIRINGS, own.size()), axes))
-                : joined(cell, own, axes);
+                : joined(cell, own.subList(0, released), joined(axes, own.subList(released, own.size()), List.of()));
     }
 
     /** Pads a row to the width of its file, because a row stored by an older version may lack the last columns. */
@@ -125,7 +127,7 @@ public final class ResultFiles implements AutoCloseable {
         return all;
     }
 
-    private List<String> values(Point point) {
+    private static List<String> values(List<String> axes, Point point) {
         return axes.stream().map(axis -> point.values().getOrDefault(axis, "")).toList();
     }
 
@@ -158,7 +160,7 @@ public final class ResultFiles implements AutoCloseable {
                 Integer.toString(cell.peers()),
                 cell.metric(),
                 Integer.toString(cell.seed()));
-        List<String> point = values(cell.point());
+        List<String> point = values(axes, cell.point());
         for (Map.Entry<String, List<List<String>>> file : rows.rows().entrySet()) {
             CsvWriter writer = files.get(file.getKey());
             if (writer == null) {
@@ -188,7 +190,7 @@ public final class ResultFiles implements AutoCloseable {
     /** Appends to {@code peers.csv} the rows from {@link #placeRows} for one seed and point of the sweep. */
     public void writePeers(Point point, int seed, List<List<String>> rows) throws IOException {
         for (List<String> row : rows) {
-            record(peers, joined(List.of(Integer.toString(seed)), row, values(point)));
+            record(peers, joined(List.of(Integer.toString(seed)), row, values(axes, point)));
         }
         peers.flush();
     }
@@ -247,7 +249,11 @@ public final class ResultFiles implements AutoCloseable {
     /** Writes the summary as CSV, header first. */
     static void writeSummary(CsvWriter out, List<String> axes, List<Summary.Row> rows) {
         Map<String, ToDoubleFunction<Summary.Row>> figures = summaryFigures(Summary.columns(rows));
-        record(out, joined(joined(SUMMARY_COLUMNS, COST_COLUMNS, List.of()), List.copyOf(figures.keySet()), axes));
+        List<String> header = joined(SUMMARY_COLUMNS, COST_COLUMNS, List.copyOf(figures.keySet()));
+        int lastReleased = header.indexOf(ResultColumn.BITS.intervalColumn());
+        int firstAxis = lastReleased < 0 ? header.size() : lastReleased + 1;
+        header.addAll(firstAxis, axes);
+        record(out, header);
         for (Summary.Row row : rows) {
             List<String> fields = new ArrayList<>(List.of(
                     row.policy(),
@@ -260,7 +266,7 @@ public final class ResultFiles implements AutoCloseable {
                     Numbers.text(row.ratio().mean()),
                     Numbers.text(row.ratio().halfWidth())));
             figures.values().forEach(figure -> fields.add(Numbers.text(figure.applyAsDouble(row))));
-            axes.forEach(axis -> fields.add(row.point().values().getOrDefault(axis, "")));
+            fields.addAll(firstAxis, values(axes, row.point()));
             record(out, fields);
         }
     }

@@ -67,19 +67,33 @@ class SweepTest {
         return times;
     }
 
+    /** Compares each file with the header that commit 3876b80 wrote for the same axes. */
+    private static void assertReleasedColumnsComeFirst(Path results) throws IOException {
+        for (String entry : Files.readAllLines(Path.of("src/test/resources/released/swept-headers.txt"))) {
+            String name = entry.split(" ")[0];
+            String released = entry.split(" ")[1];
+            List<String> lines = Files.readAllLines(results.resolve(name));
+            assertTrue((lines.get(0) + ",").startsWith(released + ","), name + ": " + lines.get(0));
+            int firstAxis = released.split(",").length - 2;
+            for (String line : lines.subList(1, lines.size())) {
+                String[] fields = line.replaceAll("\"[^\"]*\"", "quoted").split(",", -1);
+                assertTrue(
+                        (fields[firstAxis] + " " + fields[firstAxis + 1]).matches("[36] 0(\\.[012])?"),
+                        name + ": " + line);
+            }
+        }
+    }
+
     @Test
     void axesAreColumnsOfEveryFileAndConditionsSelectCells() throws IOException {
         Run outcome = run("whole").expect(ExitCodes.OK);
         assertTrue(outcome.out().contains("| game.epochs | eps |"), outcome.out());
         List<String> runs = Files.readAllLines(folder.resolve("whole/runs.csv"));
-        assertTrue(runs.get(0).matches(".*,converged,trace_hash,.*,game.epochs,eps"), runs.get(0));
         assertEquals(1 + CELLS, runs.size());
-        assertTrue(runs.stream().noneMatch(row -> row.matches("[^,]*,3,.*,0\\.2")), "'where' was not heeded");
-        for (String name : List.of("summary", "wirings", "timeseries", "paths", "rewirings", "peers", "overhead")) {
-            String header =
-                    Files.readAllLines(folder.resolve("whole/" + name + ".csv")).get(0);
-            assertTrue(header.endsWith(",game.epochs,eps"), header);
-        }
+        assertTrue(
+                runs.stream().map(row -> row.split(",")).noneMatch(row -> row[1].equals("3") && row[15].equals("0.2")),
+                "'where' was ignored");
+        assertReleasedColumnsComeFirst(folder.resolve("whole"));
         String page = Files.readString(folder.resolve("whole/report.html"));
         assertTrue(page.contains("game.epochs = 6, eps = 0.1"), "the report lacks a point of the sweep");
         Run compared = egoist(
