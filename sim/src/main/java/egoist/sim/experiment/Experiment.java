@@ -239,7 +239,8 @@ public final class Experiment implements CellRun {
                     .filter(simulator::present)
                     .toArray();
             int relays = choice.made().mostRelays();
-            OverlayShape shape = OverlayShape.of(simulator.overlay(), present, costs, simulator.nowMicros(), relays);
+            OverlayShape shape = OverlayShape.of(
+                    simulator.overlay(), present, costs, simulator.nowMicros(), relays, claims.silent());
             Replication observed = observed(scenario, cell, simulator, observations, epochs)
                     .with(underChurn(scenario, cell, churn, observations))
                     .with(

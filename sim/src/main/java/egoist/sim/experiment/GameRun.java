@@ -69,7 +69,8 @@ final class GameRun {
         int[] all = IntStream.range(0, cell.peers()).toArray();
         long endMicros =
                 Experiment.last(result.samples()).timeMicros() - scenario.game().epochMicros();
-        OverlayShape shape = OverlayShape.of(result.overlay(), all, shared.costs(metric), endMicros, relays);
+        OverlayShape shape =
+                OverlayShape.of(result.overlay(), all, shared.costs(metric), endMicros, relays, claims.silent());
         return played(result)
                 .with(misbehaviourEffect(claims, result, honest))
                 .with(Experiment.measured(shape))

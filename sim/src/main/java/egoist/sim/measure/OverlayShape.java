@@ -4,7 +4,9 @@ import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.ShortestPaths;
+import egoist.protocol.policy.WiringPolicy;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Structural measures of an overlay: its number of links, the distribution of in-degrees, and path costs and stretch.
@@ -40,13 +42,24 @@ public record OverlayShape(
     private static final double LEVEL = 0.95;
 
     /**
-     * Measures an overlay.
+     * Measures an overlay in which every peer relays.
      *
      * @param members the ids of the peers present
      * @param direct the costs of direct links
      * @param mostRelays the maximum number of intermediate peers on a path
      */
     public static OverlayShape of(Overlay overlay, int[] members, CostTable direct, long atMicros, int mostRelays) {
+        return of(overlay, members, direct, atMicros, mostRelays, new BitSet());
+    }
+
+    /**
+     * Measures an overlay in which some peers refuse to relay. Sources do not know which peers these are, so a pair
+     * whose best path leads through one of them has no path, as in {@link OverlayCosts#routed}.
+     *
+     * @param silent the peers that forward nothing; they may be sources and targets
+     */
+    public static OverlayShape of(
+            Overlay overlay, int[] members, CostTable direct, long atMicros, int mostRelays, BitSet silent) {
         long links = 0;
         int[] inDegrees = new int[overlay.peers()];
         for (int peer : members) {
@@ -61,7 +74,7 @@ public record OverlayShape(
                 .mapToDouble(peer -> (inDegrees[peer] - mean) * (inDegrees[peer] - mean))
                 .sum();
         int largest = Arrays.stream(members).map(peer -> inDegrees[peer]).max().orElse(0);
-        Paths paths = paths(overlay, members, direct, atMicros, mostRelays);
+        Paths paths = paths(overlay, members, direct, atMicros, mostRelays, silent);
         return new OverlayShape(
                 links,
                 StrictMath.sqrt(squares / Math.max(1, members.length)),
@@ -76,10 +89,12 @@ public record OverlayShape(
 
     private record Paths(double[] costs, double[] stretches, double[] worst) {}
 
-    private static Paths paths(Overlay overlay, int[] members, CostTable direct, long atMicros, int mostRelays) {
+    private static Paths paths(
+            Overlay overlay, int[] members, CostTable direct, long atMicros, int mostRelays, BitSet silent) {
         PathAlgebra algebra = direct.algebra();
         int sources = Math.min(members.length, Math.max(MIN_SOURCES, PATHS / Math.max(1, members.length)));
         ShortestPaths search = ShortestPaths.over(mostRelays);
+        RoutedPaths routed = new RoutedPaths();
         long[] lengths = new long[overlay.peers()];
         int[] buffer = new int[direct.peers()];
         double[] costs = new double[sources * members.length];
@@ -90,7 +105,13 @@ public record OverlayShape(
         int stretchCount = 0;
         for (int i = 0; i < sources; i++) {
             int source = members[(int) ((long) i * members.length / sources)];
-            search.from(overlay, algebra, source, ShortestPaths.NOBODY, lengths);
+            if (silent.isEmpty()) {
+                search.from(overlay, algebra, source, ShortestPaths.NOBODY, lengths);
+            } else if (mostRelays == WiringPolicy.ANY_RELAYS) {
+                routed.from(overlay, overlay, algebra, source, silent, lengths);
+            } else {
+                deliveredWithinLimit(search, overlay, algebra, source, silent, lengths);
+            }
             int[] row = direct.row(source, atMicros, buffer);
             int before = costCount;
             for (int target : members) {
@@ -109,6 +130,20 @@ public record OverlayShape(
                 Arrays.copyOf(costs, costCount),
                 Arrays.copyOf(stretches, stretchCount),
                 Arrays.copyOf(worst, worstCount));
+    }
+
+    /**
+     * Writes the costs of the best paths that avoid silent relays, and marks a target as unreachable if a path through
+     * such a relay is better. {@link RoutedPaths} cannot do this because it has no limit on the number of relays.
+     */
+    private static void deliveredWithinLimit(
+            ShortestPaths search, Overlay overlay, PathAlgebra algebra, int source, BitSet silent, long[] lengths) {
+        long[] best = new long[lengths.length];
+        search.from(overlay, algebra, source, ShortestPaths.NOBODY, best);
+        Overlay carrying = overlay.copy();
+        silent.stream().filter(peer -> peer != source).forEach(carrying::clear);
+        search.from(carrying, algebra, source, ShortestPaths.NOBODY, lengths);
+        Arrays.setAll(lengths, target -> lengths[target] == best[target] ? best[target] : algebra.unreachable());
     }
 
     private static double worst(double[] values, PathAlgebra algebra) {

@@ -236,6 +236,20 @@ class FairComparisonsTest {
         assertNotEquals(links(relaying, "1"), links(silent, "1"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"mode=game", "mode=protocol"})
+    void theMeasurePathCostAgreesWithTheColumnWhenPeersRelayNothing(String mode) throws IOException {
+        Result result = run("silent-peers", mode);
+        Summary.Row row = result.row("k-regular");
+        assertTrue(row.value(ResultColumn.UNREACHABLE_SHARE) > 0);
+        double measure = Files.readAllLines(result.files.directory().resolve("measures.csv")).stream()
+                .filter(line -> line.contains(",path-cost,mean,"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(',') + 1)))
+                .findFirst()
+                .orElseThrow();
+        assertEquals(row.value(ResultColumn.PATH_COST), measure, 0.001);
+    }
+
     @Test
     void theShortRingIsBuiltFromAllDelays() throws IOException {
         Result result = run("rings-miss-the-short-ring");

@@ -7,6 +7,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.sim.network.LinkCosts;
 import java.util.Arrays;
+import java.util.BitSet;
 import org.junit.jupiter.api.Test;
 
 class OverlayShapeTest {
@@ -71,6 +72,27 @@ class OverlayShapeTest {
         assertEquals(3, shape.inDegreeLargest());
         assertEquals(Math.sqrt(0.75), shape.inDegreeDeviation(), 1e-12);
         assertTrue(shape.stretchMean() < 1, "20 ms by way of the hub instead of 50: " + shape.stretchMean());
+    }
+
+    @Test
+    void aBestPathThroughASilentPeerDoesNotCount() {
+        int[][] costs = {{-1, 10, 50}, {10, -1, 10}, {50, 10, -1}};
+        Overlay mesh = new Overlay(3, 2);
+        for (int from = 0; from < 3; from++) {
+            for (int to : new int[] {(from + 1) % 3, (from + 2) % 3}) {
+                mesh.add(from, to, costs[from][to]);
+            }
+        }
+        int[] all = {0, 1, 2};
+        BitSet silent = new BitSet();
+        silent.set(1);
+        for (int relays : new int[] {1, Integer.MAX_VALUE}) {
+            OverlayShape shape = OverlayShape.of(mesh, all, world(costs), 0, relays, silent);
+            assertEquals(10.0, shape.pathMean(), "only the pairs with peer 1 remain");
+            assertEquals(1.0, shape.stretchMean());
+        }
+        assertEquals(
+                50.0, OverlayShape.of(mesh, all, world(costs), 0, 0, silent).pathLongest(), "no relay is used");
     }
 
     @Test
