@@ -251,6 +251,14 @@ class FairComparisonsTest {
     }
 
     @Test
+    void aProtocolRunWarnsThatInitialLinksIgnoreTheLimit() throws IOException {
+        String limited = "policies=[{policy: close-random, most-links: 4}]";
+        String warning = "the random initial links of a peer ignore 'most-links'";
+        run("silent-peers", "mode=protocol", limited).assertSays(warning);
+        assertEquals(-1, run("silent-peers", limited).text.indexOf("initial links"));
+    }
+
+    @Test
     void theShortRingIsBuiltFromAllDelays() throws IOException {
         Result result = run("rings-miss-the-short-ring");
         assertEquals(68.86, result.row("nearest-and-random-ring").cost().mean(), 0.005);

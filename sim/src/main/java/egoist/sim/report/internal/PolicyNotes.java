@@ -98,6 +98,11 @@ public final class PolicyNotes {
                 notes.add("Warning: at k = " + k + " the limit of " + limit + " links fills every peer of "
                         + policy.label() + ", so links can hardly move from their random start.");
             }
+            if (limit != TwoWayLinks.ANY_LINKS && scenario.simulated()) {
+                notes.add("Warning: in mode protocol, the random initial links of a peer ignore 'most-links' and"
+                        + " 'in-links', so peers of " + policy.label() + " can exceed the limit. Mode game starts"
+                        + " within it.");
+            }
             IntStream.of(0, 1)
                     .map(peer -> policy.made().degree(k, peers, peer))
                     .distinct()
