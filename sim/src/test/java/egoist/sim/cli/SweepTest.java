@@ -319,7 +319,7 @@ class SweepTest {
                 run("no", "--set", "where=q < 3").expect(ExitCodes.USAGE).err().contains("E112"));
         assertTrue(
                 run("no", "--only", "policy=best").expect(ExitCodes.USAGE).err().contains("there are policy "));
-        assertTrue(run("no", "--only", "k ~ 3").expect(ExitCodes.USAGE).err().contains("no condition"));
+        assertTrue(run("no", "--only", "k ~ 3").expect(ExitCodes.USAGE).err().contains("is not a condition"));
         assertTrue(!Files.exists(folder.resolve("no")));
     }
 }
