@@ -19,8 +19,9 @@ final class StreamNotes {
         List<String> notes = new ArrayList<>();
         for (Exposure one : config.streams().expose()) {
             if (StreamRules.isLoopback(one.at()) && !one.proxyProtocol()) {
-                notes.add("expose " + one.service() + ": the service at " + one.at() + " sees " + one.to()
-                        + " as connections from this machine, and trusts them if it trusts local ones");
+                notes.add(
+                        "expose " + one.service() + ": the service at " + one.at() + " sees " + one.to()
+                                + " as connections from this machine; any trust that it gives to local clients applies to them too");
             }
         }
         for (Forward one : config.streams().forward()) {

@@ -66,7 +66,7 @@ public final class LatexTable {
         figures.keySet().forEach(name -> head.add(LatexText.of(name)));
         StringBuilder table = new StringBuilder("% " + folder.name().replaceAll("\\s+", " ")
                 + ": means and half their 95 % confidence intervals over the seeds.\n"
-                + "% Bold: significantly best of its setting. Dagger: significantly worse than the best. Asterisk: some runs were"
+                + "% Bold: significantly best of its setting. Dagger: significantly worse than the best. Circle: some runs were"
                 + " still re-wiring.\n");
         table.append("\\begin{tabular}{")
                 .append("l".repeat(names))
@@ -95,7 +95,7 @@ public final class LatexTable {
         String name = LatexText.of(row.policy());
         return (standing == Standing.BEST ? "\\textbf{" + name + "}" : name)
                 + (standing == Standing.WORSE ? "$^\\dagger$" : "")
-                + (row.value(ResultColumn.UNCONVERGED) > 0 ? "$^\\ast$" : "");
+                + (row.value(ResultColumn.UNCONVERGED) > 0 ? "$^\\circ$" : "");
     }
 
     private static String number(Summary.Row row, List<Summary.Row> rows, Function<Summary.Row, Interval> figure) {
