@@ -20,7 +20,10 @@ final class Pairs {
      */
     record Source(int from, int[] to) {}
 
-    /** Selects about {@value #MAX_PAIRS} pairs or fewer, with about as many sources as each source has targets. */
+    /**
+     * Selects the pairs of peers to measure, at most about {@value #MAX_PAIRS}. The number of source peers is about
+     * equal to the number of targets per source.
+     */
     static List<Source> of(int peers) {
         return among(IntStream.range(0, peers).toArray());
     }

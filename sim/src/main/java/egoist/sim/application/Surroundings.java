@@ -38,7 +38,7 @@ public record Surroundings(
         IntFunction<Place> places,
         @Nullable Carriage carriage,
         BitSet silent) {
-    /** Creates surroundings in which every peer relays. */
+    /** Creates an application's input for an overlay in which every peer relays the data of others. */
     public Surroundings(
             Overlay overlay,
             LinkCosts delays,
@@ -52,7 +52,7 @@ public record Surroundings(
         this(overlay, delays, bandwidths, weights, atMicros, present, seed, places, carriage, new BitSet());
     }
 
-    /** Creates surroundings with fixed links, in which all peers are online. */
+    /** Creates an application's input for an overlay whose links do not change and whose peers are all online. */
     public Surroundings(
             Overlay overlay,
             LinkCosts delays,

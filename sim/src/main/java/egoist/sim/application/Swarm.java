@@ -81,7 +81,10 @@ final class Swarm {
         return finishedSeconds(links, chunks, fileKbit, new BitSet());
     }
 
-    /** Returns the finish times when the peers in {@code silent} send only the chunks of their own file. */
+    /**
+     * Returns the time in seconds at which each peer has each other peer's whole file, if the peers in {@code silent}
+     * send only the chunks of their own file.
+     */
     static double[][] finishedSeconds(Overlay links, int chunks, double fileKbit, BitSet silent) {
         Swarm swarm = new Swarm(links, chunks, fileKbit, silent);
         swarm.run();

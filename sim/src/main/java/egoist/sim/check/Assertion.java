@@ -57,7 +57,9 @@ public final class Assertion {
      * the values of any other parameters that the scenario sweeps over.
      */
     public record Setting(String metric, int peers, int degree, Point point) {
-        /** Creates a setting of an experiment without a sweep. */
+        /**
+         * Creates the conditions of a comparison (metric, n and k) for an experiment that varies no other parameters.
+         */
         public Setting(String metric, int peers, int degree) {
             this(metric, peers, degree, Point.NONE);
         }
@@ -70,7 +72,10 @@ public final class Assertion {
         }
     }
 
-    /** An expression that is evaluated on the results of one setting, which are keyed by policy. */
+    /**
+     * An arithmetic expression in an assertion. It is evaluated on the results of all policies for one combination of
+     * metric, n and k.
+     */
     interface Term {
         double value(Map<String, Finding> findings);
     }

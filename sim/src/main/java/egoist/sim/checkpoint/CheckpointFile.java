@@ -34,13 +34,16 @@ public final class CheckpointFile {
     private final Path file;
     private final String owner;
 
-    /** Writes the content to a stream or reads it from one. */
+    /** A callback that writes a checkpoint's content to a stream or reads it from one. */
     @FunctionalInterface
     public interface Content<S, R> {
         R pass(S stream) throws IOException;
     }
 
-    /** Thrown if a checkpoint is damaged or belongs to another owner. The message gives the cause. */
+    /**
+     * Thrown if a checkpoint is damaged or was written for another scenario, run or version. The message gives the
+     * cause.
+     */
     public static final class UnusableException extends IOException {
         private static final long serialVersionUID = 1L;
 

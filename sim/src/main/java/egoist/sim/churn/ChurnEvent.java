@@ -1,8 +1,8 @@
 package egoist.sim.churn;
 
 /**
- * A peer joining or departing at a moment of virtual time. An event that does not match the peer's state has no
- * effect.
+ * A peer joining or departing at a moment of virtual time. A join of a peer that is already present, or a departure of
+ * an absent peer, has no effect.
  */
 public record ChurnEvent(long atMicros, int peer, Kind kind) {
     /** The type of event. */

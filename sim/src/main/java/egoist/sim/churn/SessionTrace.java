@@ -67,7 +67,7 @@ record SessionTrace(Path file, String form, List<Node> nodes, long beginMicros, 
             return lengths;
         }
 
-        /** Returns whether the node was observed both up and down. */
+        /** Returns whether the node was online for part of the trace and offline for another part. */
         boolean changes() {
             return upMicros.length > 1 || upMicros[0] > 0 || downMicros[0] < spanMicros;
         }

@@ -54,7 +54,10 @@ record TraceChurn(
         return List.of(trace.summary());
     }
 
-    /** Adds the events of one peer, repeating its node's sessions until the run ends. */
+    /**
+     * Adds the joins and departures of one peer. They follow the sessions of the measured node assigned to that peer,
+     * repeated until the run ends.
+     */
     private void addEvents(
             int peer, SessionTrace.Node node, long untilMicros, SplitMix64 random, List<ChurnEvent> events) {
         long upSince = Long.MIN_VALUE;
@@ -93,7 +96,7 @@ record TraceChurn(
         }
     }
 
-    /** Returns the trace time at which the node's first session of the run starts. */
+    /** Returns the start, in the trace's own time, of the first session of this node that the run replays. */
     private long firstSession(SessionTrace.Node node) {
         long round = fromMicros / node.spanMicros();
         for (int i = 0; i < node.upMicros().length; i++) {

@@ -49,7 +49,7 @@ final class CellArguments {
             description = "maximum number of seeds for --until-ci; default ${DEFAULT-VALUE}")
     private int maxSeeds = 200;
 
-    /** Parses a share written as {@code 2%} or {@code 0.02}. */
+    /** Parses a fraction that is written as a percentage ({@code 2%}) or as a decimal ({@code 0.02}). */
     static final class ShareConverter implements ITypeConverter<Double> {
         private static final Pattern TEXT = Pattern.compile("([0-9]{1,3}(?:\\.[0-9]{1,6})?)(%?)");
 

@@ -195,7 +195,7 @@ final class CompareCommand implements Callable<Integer> {
         WORSE,
         BETTER;
 
-        /** Returns the name as written on the command line. */
+        /** Returns this option value as it is written on the command line. */
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);

@@ -11,7 +11,7 @@ final class EngineArguments {
     @Option(names = "-j", paramLabel = "N", description = "number of threads; default one per processor")
     private @Nullable Integer threads;
 
-    /** Returns whether the user gave {@code -j}. */
+    /** Returns whether the user set the number of threads with the option {@code -j}. */
     boolean given() {
         return threads != null;
     }

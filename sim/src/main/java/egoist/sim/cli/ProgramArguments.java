@@ -11,7 +11,7 @@ final class ProgramArguments {
                     + " see 'egoist sim allow'")
     private boolean all;
 
-    /** Returns the loader of the user's programs for this command. */
+    /** Returns the loader that starts the external programs, such as a user's policy, that a scenario names. */
     OwnPrograms programs() {
         return all ? OwnPrograms.all() : OwnPrograms.allowed();
     }

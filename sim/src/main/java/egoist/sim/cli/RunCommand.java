@@ -164,7 +164,10 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    /** The work that the options select: the cells of a sweep and the folder for their results. */
+    /**
+     * The work that the command's options select: the single runs (cells) to execute, and the folder for their
+     * results.
+     */
     private record Job(
             Sweep sweep,
             RunSpec asked,

@@ -133,7 +133,8 @@ final class RunMessages {
         boolean bug = false;
         Map<String, Integer> again = new LinkedHashMap<>();
         for (RunFolder.Failure failure : folder.failures()) {
-            // A user's program tends to fail in the same way in every cell, so print each message once.
+            // A user's program tends to fail in the same way in every run of a scenario, so print each error message
+            // only once.
             if (failure.cause() instanceof InvalidProgramException
                     && again.merge(String.valueOf(failure.cause().getMessage()), 1, Integer::sum) > 1) {
                 continue;

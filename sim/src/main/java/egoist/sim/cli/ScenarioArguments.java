@@ -44,7 +44,7 @@ final class ScenarioArguments {
         return ShippedScenarios.here().find(file);
     }
 
-    /** Returns the overrides in the order in which they apply. */
+    /** Returns the scenario settings that the command line overrides, in the order in which they are applied. */
     List<String> overrides() {
         List<String> all = new ArrayList<>(overrides);
         if (seed != null) {
@@ -65,7 +65,10 @@ final class ScenarioArguments {
         return argument.matches("[A-Za-z0-9_./:=,%+-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 
-    /** Reads the scenario and expands its sweep. If there are errors, prints them all and returns null. */
+    /**
+     * Reads the scenario and expands it into one scenario for each combination of the swept parameters. If there are
+     * errors, prints them all and returns null.
+     */
     @Nullable
     Sweep readSweep(OwnPrograms programs, PrintWriter err) {
         Checked<Sweep> checked = reader(programs, err).readSweep(file(), overrides());

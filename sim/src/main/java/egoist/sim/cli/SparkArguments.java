@@ -7,7 +7,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options that select and configure Apache Spark as the engine. */
+/**
+ * Options that make a scenario's runs execute on Apache Spark instead of on local threads, and that configure Spark.
+ */
 final class SparkArguments {
     @Option(
             names = "--engine",
@@ -36,7 +38,7 @@ final class SparkArguments {
         THREADS,
         SPARK;
 
-        /** Returns the name as written on the command line. */
+        /** Returns the engine's name as it is written on the command line. */
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code egoist sim validate}: makes the same checks as {@code run}, without running any cell. */
+/** {@code egoist sim validate}: checks a scenario as the command {@code run} does, but simulates nothing. */
 @Command(
         name = "validate",
         description = "Checks a scenario and the data files it names, without running it.",

@@ -18,7 +18,7 @@ import tools.jackson.core.JsonToken;
  * target that is itself a probe, as anchors are, is identified by its address.
  */
 final class AtlasResults {
-    /** One result. Round trips are in ms, and negative if all packets were lost. */
+    /** The result of one ping measurement. Round-trip times are in ms, and negative if all packets were lost. */
     private record Ping(long probe, String target, double average, double minimum) {}
 
     private static final int BYTES_PER_RESULT = 300;

@@ -25,7 +25,8 @@ final class BoundedGzipStream extends GZIPInputStream {
     public int read(byte[] buffer, int offset, int length) throws IOException {
         long before = inf.getBytesRead();
         int count = super.read(buffer, offset, length);
-        // The inflater starts counting again with each member of a concatenated file.
+        // A gzip file may consist of several concatenated parts, and the inflater's byte count restarts with each
+        // part.
         compressed += Math.max(0, inf.getBytesRead() - before);
         expanded += Math.max(0, count);
         if (expanded > FREE_BYTES && expanded > MAX_RATIO * compressed) {

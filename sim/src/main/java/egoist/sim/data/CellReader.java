@@ -274,7 +274,7 @@ final class CellReader implements Closeable {
         }
         if (next == '\n' || next == '\r') {
             rowDone = true;
-            // The cell's text stays in the buffer until the next cell is requested.
+            // The buffer keeps the text of the current cell until the caller requests the next cell.
             endLine();
         } else if (next == END && at == end && atEnd()) {
             rowDone = true;

@@ -30,7 +30,9 @@ final class Column {
     final Heading heading;
     final List<String> cells;
 
-    /** The numbers among the cells, and the unit of the first cell that has one. */
+    /**
+     * The numeric values among the column's sampled cells, and the unit of the first cell that is written with a unit.
+     */
     private final double[] numbers;
 
     private final @Nullable Unit cellUnit;
@@ -116,7 +118,7 @@ final class Column {
         return column;
     }
 
-    /** Returns the positive numbers of the sample. */
+    /** Returns the positive numbers among the column's sampled cells. */
     double[] positiveNumbers() {
         return Arrays.stream(numbers).filter(number -> number > 0).toArray();
     }

@@ -32,7 +32,7 @@ public final class DataFile {
     /** The most bytes, after decompression, of a file that is held in memory as a whole. */
     public static final int MAX_BYTES = 256 << 20;
 
-    /** The number of characters from which the format is recognized. */
+    /** The number of characters at the start of a file that are examined to recognize its format. */
     static final int BEGINNING = 1 << 18;
 
     private static final int MAX_FILES = 10_000;
@@ -125,8 +125,8 @@ public final class DataFile {
     }
 
     /**
-     * Returns a description of the sheet that is read if the file is a workbook with several sheets; otherwise an
-     * empty string.
+     * Returns a description of the selected sheet if the file is a workbook with several sheets; otherwise an empty
+     * string.
      */
     String part() {
         return sheet == null ? "" : sheet.description();
@@ -146,7 +146,10 @@ public final class DataFile {
         return source == Source.FOLDER;
     }
 
-    /** Returns whether the text was generated, so that its separator is a comma and its lines are not those of the file. */
+    /**
+     * Returns whether the text is CSV that was generated from another format. Such text always uses commas, and its
+     * line numbers are not those of the original file.
+     */
     boolean isConverted() {
         return source == Source.CONVERTED;
     }

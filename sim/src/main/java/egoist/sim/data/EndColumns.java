@@ -183,7 +183,10 @@ record EndColumns(List<Column> from, List<Column> to) {
         return finest;
     }
 
-    /** Returns whether sample rows that agree in the key columns also agree in the other column. */
+    /**
+     * Returns whether the key columns determine the other column: any two sampled rows with equal cells in the key
+     * columns also have equal cells in the other column.
+     */
     private static boolean determines(List<Column> key, Column other) {
         Map<List<String>, String> seen = new HashMap<>();
         for (int row = 0; row < other.cells.size(); row++) {

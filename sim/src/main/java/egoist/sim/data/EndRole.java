@@ -14,11 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param qualifier the remaining words, such as "region"
  */
 record EndRole(boolean sender, int strength, String qualifier, Level level) {
-    /** What the names in a column stand for, from fine to coarse. */
+    /**
+     * The kind of place that the names in a sender or receiver column identify, ordered from the smallest (a host) to
+     * the largest.
+     */
     enum Level {
         /**
-         * The column names hosts. This level is also assumed for a heading without further words, such as a plain
-         * "source".
+         * The column names individual hosts. This is also assumed if the heading does not say what it names, as with a
+         * plain "source".
          */
         HOST(
                 "name",
@@ -56,7 +59,10 @@ record EndRole(boolean sender, int strength, String qualifier, Level level) {
     private static final List<Set<String>> RECEIVERS =
             List.of(Set.of("to", "dst", "dest", "destination", "target", "receiver", "receiving"), Set.of("server"));
 
-    /** Names such as "node1" and "site_b", R's "Var1", pandas' "level_0", and the letters of formulas. */
+    /**
+     * Headings that mark the sender or the receiver only by a number or a letter, such as "node1", "site_b", R's
+     * "Var1", pandas' "level_0", and the single letters used in formulas.
+     */
     private static final String NUMBERED_NAME = "(node|region|city|host|site|peer|id|ip|var) ?";
 
     private static final Pattern FIRST = Pattern.compile("[aiu]|level 0|" + NUMBERED_NAME + "[1a]");
@@ -118,8 +124,8 @@ record EndRole(boolean sender, int strength, String qualifier, Level level) {
     }
 
     /**
-     * Returns the level that the words of a heading indicate. If they indicate several levels, the coarsest applies,
-     * so that "region name" is a region rather than a host.
+     * Returns the kind of place, such as host or region, that the words of a heading indicate. If they indicate
+     * several kinds, the largest applies, so that "region name" means a region rather than a host.
      */
     private static Level level(List<String> qualifier) {
         Level found = qualifier.isEmpty() ? Level.HOST : Level.UNKNOWN;

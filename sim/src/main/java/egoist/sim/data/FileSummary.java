@@ -8,7 +8,10 @@ import java.util.List;
 public record FileSummary(Path file, Understood understood) {
     private static final int MAX_WARNINGS = 10;
 
-    /** Reduces the summaries of a series of snapshots to that of the first, with the distinct warnings of all. */
+    /**
+     * Condenses the summaries of several files that are snapshots of one network. The result is the first file's
+     * summary, together with the distinct warnings of all files.
+     */
     public static List<FileSummary> series(List<FileSummary> all) {
         if (all.size() < 2) {
             return all;

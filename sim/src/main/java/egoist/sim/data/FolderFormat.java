@@ -120,7 +120,10 @@ final class FolderFormat implements Form {
                 .toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the sender with the longest name that matches whole words at the start of the text, or else the text. */
+    /**
+     * Returns the longest sender name that matches whole words at the start of the given text. If no sender name
+     * matches, returns the text itself.
+     */
     private static String node(String text, Map<String, String> senders) {
         for (int end = text.length(); end > 0; end--) {
             boolean inWord = end < text.length()

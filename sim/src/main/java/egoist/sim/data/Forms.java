@@ -110,12 +110,18 @@ public final class Forms {
         }
     }
 
-    /** Reads a measured network in any format, with the node labels from a file beside it. */
+    /**
+     * Reads a measured network in any format. Node names and locations are taken from a label file in the same folder,
+     * if there is one.
+     */
     public static Measurements read(DataFile file, Wanted wanted) {
         return read(file, wanted, false).get(0);
     }
 
-    /** Reads the snapshots of a network, of which a file may hold several. */
+    /**
+     * Reads all snapshots in a file. A snapshot is one set of measurements of the network, and a file may hold
+     * several.
+     */
     public static List<Measurements> readSeries(DataFile file, Wanted wanted) {
         return read(file, wanted, true);
     }
@@ -132,7 +138,7 @@ public final class Forms {
                 .toList();
     }
 
-    /** Rejects a setting that would have no effect. */
+    /** Rejects a reader setting that the user gave but that would have no effect on this file. */
     static void requireSupported(DataFile file, Wanted wanted, String what, Set<String> supported) {
         for (String key : wanted.selection().formatSpecificKeys()) {
             if (!supported.contains(key)) {

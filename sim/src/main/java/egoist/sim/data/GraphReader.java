@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Delays on edges are one-way, as in Shadow and the emulators, unless the attribute's name specifies a round trip.
  */
 final class GraphReader {
-    /** The settings that apply to graphs with attributes. */
+    /** The reader settings that a user may give for graph formats whose edges have named attributes. */
     static final Set<String> SETTINGS = Set.of("value", "paths");
 
     private static final int MAX_ATTRIBUTES = 200;

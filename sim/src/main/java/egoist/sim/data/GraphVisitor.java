@@ -5,7 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Receives the elements of a graph file in the order of the file. Edges may precede their nodes. */
 interface GraphVisitor {
-    /** Reports whether edges are directed by default. This may happen after the edges. */
+    /**
+     * Reports whether the graph's edges are directed by default. This method may be called after edges have already
+     * been reported.
+     */
     default void directed(boolean directed) {}
 
     default void node(String id, Map<String, String> attributes) {}

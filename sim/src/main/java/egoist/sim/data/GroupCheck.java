@@ -19,7 +19,10 @@ import java.util.stream.Stream;
  * route. Averaging over such groups would give a wrong result. The check sees all rows of the first pairs, in bounded memory.
  */
 final class GroupCheck {
-    /** Headings of columns that distinguish kinds of measurement. Any difference between their groups is an error. */
+    /**
+     * Headings of columns that distinguish kinds of measurement. If a pair's values differ between rows with different
+     * entries in such a column, the file is rejected.
+     */
     private static final Set<String> KINDS = Set.of(
             "phase",
             "stage",
@@ -74,14 +77,17 @@ final class GroupCheck {
             "attempt",
             "snapshot");
 
-    /** Headings of whole numbers that are parameters of a probe rather than its results. */
+    /** Headings of integer columns that hold a parameter of a measurement rather than its result. */
     private static final Set<String> PARAMETERS = Set.of("ttl", "size", "bytes", "port", "hops");
 
     private static final int MAX_PAIRS = 5_000;
     private static final int MAX_LABELS = 64;
     private static final int MAX_GROUPS = 500_000;
 
-    /** Ratios between the largest and the smallest group of a pair that count as a difference, and as a large one. */
+    /**
+     * Thresholds for comparing the groups of one pair's rows, as logarithms of the ratio between the highest and the
+     * lowest group average. The first marks groups as different, the second as very different.
+     */
     private static final double DIFFERENT = Math.log(1.02);
 
     private static final double VERY_DIFFERENT = Math.log(1.25);

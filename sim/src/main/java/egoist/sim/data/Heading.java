@@ -156,8 +156,8 @@ record Heading(List<String> words, @Nullable Unit unit) {
     }
 
     /**
-     * Returns whether a token such as "bytes" means an amount of data rather than a rate. Such a token is a rate only
-     * if the heading also has a word such as "bandwidth".
+     * Returns whether a token such as "bytes" means an amount of data rather than a data rate. Such a token denotes a
+     * rate only if the heading also has a word such as "bandwidth".
      */
     private static boolean isAmountOfData(Unit unit, String token, List<String> tokens) {
         return unit.quantity() == Quantity.BANDWIDTH

@@ -54,7 +54,10 @@ final class JsonFormat implements Form {
                 : readObject(input, JsonInput.members(outline), wanted);
     }
 
-    /** Returns the key of an object that only wraps the data, or null. */
+    /**
+     * Returns the key under which the data is nested if the JSON object is only a wrapper around the data; otherwise
+     * null.
+     */
     private static @Nullable String wrapper(Object outline) {
         Map<String, Object> members = JsonInput.members(outline);
         for (Map.Entry<String, Object> member : members.entrySet()) {

@@ -32,7 +32,9 @@ record JsonInput(DataFile file, List<String> path) {
      */
     private static final int[] OUTLINE_WIDTHS = {64, 32, 16, 2};
 
-    /** Holds the mapper, so that Jackson is loaded only when a file is JSON. */
+    /**
+     * Holds the JSON mapper in a separate class, so that the Jackson library is loaded only when a JSON file is read.
+     */
     private static final class Parsers {
         private static final JsonMapper MAPPER = new JsonMapper(JsonFactory.builder()
                 .streamReadConstraints(
@@ -149,7 +151,8 @@ record JsonInput(DataFile file, List<String> path) {
 
     private Object value(JsonParser parser, int[] tokens) {
         JsonToken token = parser.currentToken();
-        // Long strings count as several tokens, so that the limit bounds the memory.
+        // A long string counts as several JSON tokens, so that the limit on the number of tokens also limits the
+        // memory used.
         tokens[0] += 1 + (token == JsonToken.VALUE_STRING ? parser.getStringLength() / 64 : 0);
         if (tokens[0] > MAX_TOKENS) {
             throw DataException.in(

@@ -87,7 +87,10 @@ final class JsonTables {
         return fromRows(input.at("data"), header, index);
     }
 
-    /** Returns the labels of an axis; a label with several levels is an array. */
+    /**
+     * Returns the row labels or the column labels of a pandas table. In the JSON, a label with several levels is an
+     * array.
+     */
     private static List<List<String>> labels(JsonInput axis) {
         List<List<String>> labels = new ArrayList<>();
         axis.forEach((position, label) -> {

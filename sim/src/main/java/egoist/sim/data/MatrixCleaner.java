@@ -76,7 +76,8 @@ final class MatrixCleaner {
                 row[i] = row[i] == 0 ? 1 : row[i];
             }
         }
-        // A diagonal value above all others is a placeholder such as 9999.
+        // A node's value to itself that exceeds all values between different nodes is a placeholder such as 9999, so
+        // it is discarded.
         Arrays.setAll(diagonal, row -> diagonal[row] > statistics.largest ? 0 : diagonal[row]);
         Understood understood = new Understood(
                 formatName,

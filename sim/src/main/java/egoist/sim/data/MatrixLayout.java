@@ -148,7 +148,10 @@ record MatrixLayout(
         return width > 1 && height > 1 && (height == width || (stacked && height % width == 0));
     }
 
-    /** Returns whether the cells after the corner could be node ids: whole numbers that are all different. */
+    /**
+     * Returns whether the cells that follow the table's top left cell could be node ids: whole numbers that are all
+     * different.
+     */
     private static boolean isNames(List<String> cells) {
         HashSet<String> seen = new HashSet<>();
         for (int i = 0; i < cells.size(); i++) {
@@ -191,7 +194,7 @@ record MatrixLayout(
                 .allMatch(row -> row[row.length - 1] == ValueScale.MISSING || row[row.length - 1] == ValueScale.TEXT);
     }
 
-    /** Reads a table that is not square because some nodes occur on only one axis. */
+    /** Reads a matrix that is not square because some nodes have only a row or only a column. */
     private static MatrixLayout rectangular(DataFile file, MatrixRows table, boolean stacked) {
         List<String> heading = table.heading;
         int width = table.rows.get(0).length - 1;

@@ -11,10 +11,16 @@ import org.jspecify.annotations.Nullable;
  * they are names; {@link MatrixLayout} decides that.
  */
 final class MatrixRows {
-    /** The most numbers in a stack of matrices: 160 MB as integers. */
+    /**
+     * The maximum number of values in a file that holds several matrices, one below the other. They take 160 MB as
+     * integers.
+     */
     static final long MAX_CELLS = 40_000_000;
 
-    /** The most rows in a stack of matrices. Each row has an overhead, however short it is. */
+    /**
+     * The maximum number of rows in a file that holds several matrices, one below the other. Rows need their own limit
+     * because each takes some memory, however short it is.
+     */
     static final int MAX_STACKED_ROWS = 1_000_000;
 
     private static final int MAX_SKIPPED_ROWS = 10_000;
@@ -50,7 +56,7 @@ final class MatrixRows {
 
     final List<String> columnsLeftOut = new ArrayList<>();
 
-    /** The last row of words above the numbers; null if there is none. */
+    /** The table's heading, which is the last row of text above the numbers; null if there is none. */
     @Nullable
     List<String> heading;
 
@@ -169,7 +175,7 @@ final class MatrixRows {
                     1,
                     "has more than " + MAX_SKIPPED_ROWS + " rows without numbers, so it is not a matrix");
         }
-        // Names may also stand in the last column.
+        // A table may have its row names in the last column instead of the first.
         String last = bad.isEmpty() || values[0] == ValueScale.TEXT ? "" : bad.get(bad.size() - 1).text;
         if ((Table.isTotal(name) && (seenValue || hasValue(values)))
                 || (Table.isTotal(last) && heading != null && heading.contains(last))) {

@@ -17,7 +17,10 @@ final class MatrixStatistics {
     /** The histogram of the high bits. It grows only for bandwidths above 67 Gbit/s. */
     private long[] high = new long[(PathAlgebra.MAX_LINK_COST >>> LOW_BITS) + 1];
 
-    /** The histogram of the low bits within the bucket {@code counted}, cached for the second middle value. */
+    /**
+     * The histogram of the low bits of the values in bucket {@code counted}. It is kept because the median of an even
+     * number of values needs two lookups, usually in the same bucket.
+     */
     private final long[] low = new long[1 << LOW_BITS];
 
     private int counted = -1;
@@ -119,7 +122,7 @@ final class MatrixStatistics {
         counted = bucket;
     }
 
-    /** Returns the spread in display units: round trips in ms, Mbit/s, or per cent. */
+    /** Returns the smallest, median and largest value in display units: round trips in ms, Mbit/s, or per cent. */
     Spread spread(Quantity quantity) {
         double scale = quantity.displayFactor();
         return measured == 0

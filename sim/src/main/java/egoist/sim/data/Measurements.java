@@ -27,7 +27,7 @@ public record Measurements(List<Node> nodes, int[][] values, Understood understo
         }
     }
 
-    /** Creates a network without values on its diagonal. */
+    /** Creates a network that has no measurements from a node to itself. */
     public Measurements(List<Node> nodes, int[][] values, Understood understood) {
         this(nodes, values, understood, new int[values.length]);
     }

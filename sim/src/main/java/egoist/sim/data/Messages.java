@@ -20,7 +20,7 @@ final class Messages {
                 .replaceAll(" ");
     }
 
-    /** Joins the first {@code max} items and counts the rest. */
+    /** Joins the first {@code max} items into a list for a message, followed by the number of items omitted. */
     static String list(List<String> items, int max) {
         String shown = items.stream().limit(max).map(Messages::excerpt).collect(Collectors.joining(", "));
         return items.size() <= max ? shown : shown + " and " + (items.size() - max) + " more";
@@ -31,7 +31,10 @@ final class Messages {
         return count + " " + noun + (count == 1 ? "" : "s");
     }
 
-    /** Returns the advice to choose one of the candidates, spelled for both a scenario and the command line. */
+    /**
+     * Returns the part of an error message that asks the user to choose one of the candidates. It shows the setting
+     * both as a scenario key and as a command-line option.
+     */
     static String chooseOne(String key, List<String> candidates) {
         String choices = candidates.stream()
                 .limit(MAX_CANDIDATES)

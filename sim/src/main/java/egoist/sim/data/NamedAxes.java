@@ -53,7 +53,10 @@ final class NamedAxes {
         return columns.stream().mapToInt(name -> indices.getOrDefault(name, -1)).toArray();
     }
 
-    /** Returns whether at least half of the names on the shorter axis also occur on the other. */
+    /**
+     * Returns whether the rows and the columns share at least half of their names, measured against the shorter of the
+     * two lists of names.
+     */
     boolean shareMostNames() {
         long shared = Arrays.stream(rowOfColumn).filter(row -> row >= 0).count();
         return shared > 0 && shared * 2 >= Math.min(rowNames.size(), columnNames.size());
@@ -89,7 +92,10 @@ final class NamedAxes {
         return names;
     }
 
-    /** Returns the square matrix over {@link #names}, releasing the given rows one by one. */
+    /**
+     * Returns a square matrix whose rows and columns both follow the order of {@link #names}. The given rows are
+     * released one by one to save memory.
+     */
     int[][] align(int[][] values) {
         int[] target = rowOfColumn.clone();
         int size = rowNames.size();
@@ -110,7 +116,10 @@ final class NamedAxes {
         return square;
     }
 
-    /** Returns a note if the axes have mostly the same names, but some columns are matched to their rows only by position. */
+    /**
+     * Returns a note for the user if rows and columns have mostly the same names, but some columns could be matched to
+     * a row only by their position.
+     */
     List<String> positionalMatches() {
         List<String> pairs = IntStream.range(0, rowOfColumn.length)
                 .filter(column -> rowOfColumn[column] < 0)
@@ -121,12 +130,12 @@ final class NamedAxes {
                 : List.of("columns read by position: " + Messages.list(pairs, 3));
     }
 
-    /** Returns whether a cell lies between a node and itself. */
+    /** Returns whether a cell's row and column belong to the same node. */
     boolean isDiagonal(int row, int column) {
         return rowOfColumn[column] == row;
     }
 
-    /** Returns a warning if some nodes occur on only one axis. */
+    /** Returns a warning if some nodes have only a row or only a column in the matrix. */
     List<String> warnings() {
         Set<String> single = new LinkedHashSet<>(names());
         Arrays.stream(rowOfColumn)

@@ -24,7 +24,10 @@ final class NodeLabels {
 
     private NodeLabels() {}
 
-    /** Returns the network with the labels beside its file. Nodes without a label keep their names. */
+    /**
+     * Returns the network with the node names and locations from the label file in the same folder. Nodes that the
+     * label file does not list keep their names.
+     */
     static Measurements apply(DataFile file, Measurements read) {
         Path name = file.path().getFileName();
         String stem = name == null ? "" : name.toString().replaceFirst("(?i)(\\.(csv|tsv|txt))?(\\.gz)?$", "");

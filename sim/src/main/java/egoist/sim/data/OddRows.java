@@ -14,8 +14,8 @@ import java.util.Locale;
 @Internal
 public final class OddRows {
     /**
-     * A row is suspicious if a larger share of its pairs is missing. By default, scenarios leave out the nodes of such
-     * rows.
+     * A node's row in the matrix is suspicious if the share of its values that are missing exceeds this threshold. By
+     * default, scenarios leave out the nodes of such rows.
      */
     private static final double MAX_MISSING_SHARE = 0.1;
 

@@ -23,7 +23,10 @@ public enum OtherTable {
     private static final String END = "down|down_m?s|end|end_m?s|stop|leave|logout|event_(stop|end)(_time)?";
     private static final String PEERSIM = "\\S+[\\s,;][01][\\s,;]\\d{9,14}[\\s,;][+-]?\\d{1,2}[\\s,;].*";
 
-    /** The number of lines examined. A file with a line longer than {@link #MAX_LINE_LENGTH} is a matrix. */
+    /**
+     * The number of lines that are examined to classify a file. A file with a line longer than
+     * {@link #MAX_LINE_LENGTH} is assumed to be a matrix.
+     */
     private static final int RECOGNITION_LINES = 20;
 
     private static final int MAX_LINE_LENGTH = 10_000;
@@ -34,7 +37,10 @@ public enum OtherTable {
         this.description = description;
     }
 
-    /** Classifies a file by its header; returns null if it may be a network. */
+    /**
+     * Returns which kind of accompanying table a file is, judging by its header; null if the file may hold
+     * measurements of a network.
+     */
     public static @Nullable OtherTable of(DataFile file) {
         if (file.beginning().isBlank()) {
             return null;

@@ -47,7 +47,10 @@ final class PairListFormat implements Form {
         return read(SeriesColumns.isIn(file) ? SeriesColumns.toRows(file) : file, wanted, name());
     }
 
-    /** Reads a table, or a file converted to one, and reports it under the name of its format. */
+    /**
+     * Reads a list of pairs from a table, or from a file that was converted to a table. The summary names the file's
+     * original format.
+     */
     static Measurements read(DataFile file, Wanted wanted, String formatName) {
         try {
             return new PairListReader(PairTable.open(file, wanted.selection()), wanted).read(formatName);

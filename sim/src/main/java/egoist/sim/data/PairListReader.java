@@ -24,7 +24,10 @@ final class PairListReader {
     private final PairValues pairs;
     private final ServerNames servers;
 
-    /** Whether each sender is written only in its first row, as pivot tables and merged cells have it. */
+    /**
+     * Whether the table names each sender only in the first of that sender's rows and leaves the cell empty below, as
+     * pivot tables and merged cells do.
+     */
     private final boolean fillDown;
 
     private final Set<Integer> senders = new LinkedHashSet<>();

@@ -69,7 +69,10 @@ final class PairSamples {
         }
     }
 
-    /** Returns the matrix of each pair's statistic, and reports what was combined or removed. */
+    /**
+     * Returns a matrix in which each pair's measurements are combined into one value by the chosen statistic. Also
+     * reports which measurements were combined or removed.
+     */
     int[][] reduce(int size, ValueScale scale, List<String> notes, List<String> warnings) {
         Arrays.sort(samples, 0, count);
         if (IntStream.range(1, count)
@@ -135,7 +138,10 @@ final class PairSamples {
         return before - count;
     }
 
-    /** Removes the zeros of pairs whose other measurements are too large to be rounded to zero. */
+    /**
+     * Removes a pair's zero measurements if its other measurements are too large for a zero to be a rounded value.
+     * Such zeros are lost probes.
+     */
     private void removeStrayZeros(ValueScale scale, List<String> warnings) {
         double resolution = Math.min(scale.factor(), values().reduce(0, ZeroMeaning::gcd));
         int kept = 0;

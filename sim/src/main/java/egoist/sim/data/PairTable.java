@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * to such a table, so that all of them share the rules for choosing columns.
  */
 final class PairTable {
-    /** The rows that are read to find the header and to distinguish a list from a matrix. */
+    /** The number of rows that are read to find the header and to distinguish a list of pairs from a matrix. */
     private static final int PREVIEW_ROWS = 200;
 
     private static final int MAX_SAMPLE_CELLS = 40_000;

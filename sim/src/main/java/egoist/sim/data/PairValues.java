@@ -81,7 +81,10 @@ public final class PairValues {
         notes.add(sentence);
     }
 
-    /** Adds a warning, which should name the setting that resolves it. */
+    /**
+     * Adds a warning to the summary of the file. The text should name the reader setting with which the user can
+     * resolve the problem.
+     */
     public void warn(String sentence) {
         warnings.add(sentence);
     }

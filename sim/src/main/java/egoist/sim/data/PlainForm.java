@@ -21,7 +21,7 @@ import java.util.List;
 public final class PlainForm {
     private PlainForm() {}
 
-    /** Returns the path at which the reader looks for the labels of a matrix. */
+    /** Returns the path of the file in which the reader looks for the node names and locations of a matrix file. */
     public static Path labels(Path file) {
         Path name = file.getFileName();
         return file.resolveSibling(String.valueOf(name).replaceFirst("(?i)\\.csv$", "") + ".nodes.csv");

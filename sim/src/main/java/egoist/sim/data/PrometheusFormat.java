@@ -14,7 +14,10 @@ final class PrometheusFormat implements Form {
     private static final Pattern SERIES = Pattern.compile("(" + NAME + ")?\\s*+\\{(.*)}");
     private static final Pattern LABEL = Pattern.compile("(" + NAME + ")\\s*+=\\s*+" + QUOTED);
 
-    /** A series, its value, and optionally a timestamp. */
+    /**
+     * Matches a line of Prometheus' text format: the name and labels of a time series, its value, and optionally a
+     * timestamp.
+     */
     private static final Pattern SAMPLE = Pattern.compile("(" + NAME + "\\{.*})\\s++(\\S++)(?:\\s++\\S++)?");
 
     private static final Pattern TEXT_FORMAT =
@@ -83,7 +86,8 @@ final class PrometheusFormat implements Form {
             while (lines.next()) {
                 Matcher sample = SAMPLE.matcher(lines.text());
                 Map<String, String> row = sample.matches() ? labels(sample.group(1)) : Map.of();
-                // A series with fewer than two labels beside its name cannot describe a pair.
+                // A time series with fewer than two labels, apart from its name, cannot identify both a sender and a
+                // receiver.
                 if (row.size() > 2) {
                     row.put("value", sample.group(2));
                     table.add(row);

@@ -57,7 +57,7 @@ public record ReadChoices(
                 Stream.concat(columnsLeftOut.stream(), columns.stream()).toList());
     }
 
-    /** Returns the clauses that the summary line shows. */
+    /** Returns the phrases that describe the reader's choices in the one-line summary of a file. */
     List<String> clauses() {
         List<String> clauses = new ArrayList<>();
         if (!from.isEmpty()) {

@@ -35,7 +35,7 @@ final class RowFilter {
         }
     }
 
-    /** The cells by which a column reports a lost probe, in lower case. */
+    /** The cell texts, in lower case, with which a status column marks a row as a lost probe. */
     private record LossMarker(int index, Set<String> cells) {}
 
     private final List<Condition> conditions = new ArrayList<>();
@@ -77,7 +77,7 @@ final class RowFilter {
         return RECEIVED.matcher(heading).matches() ? Set.of("0", "0.0") : Set.of();
     }
 
-    /** Returns whether a condition refers to this column. */
+    /** Returns whether one of the conditions for selecting rows refers to this column. */
     boolean covers(Column column) {
         return conditions.stream().anyMatch(condition -> condition.column.index == column.index);
     }
@@ -101,7 +101,7 @@ final class RowFilter {
         return false;
     }
 
-    /** Returns the conditions as the setting {@code where} spells them. */
+    /** Returns the conditions for selecting rows, written in the syntax of the setting {@code where}. */
     String text() {
         return conditions.stream().map(Condition::text).collect(Collectors.joining(","));
     }

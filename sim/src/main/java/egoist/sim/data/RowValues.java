@@ -117,7 +117,7 @@ final class RowValues {
         return scale;
     }
 
-    /** Returns whether the unit is read from this column. */
+    /** Returns whether this column supplies the unit of each row's measurement. */
     boolean isUnitColumn(Column other) {
         return other.equals(unitColumn);
     }

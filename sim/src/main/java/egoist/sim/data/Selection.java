@@ -31,14 +31,17 @@ public record Selection(
         @Nullable String sheet,
         @Nullable Boolean transpose,
         @Nullable Boolean shortestPaths) {
-    /** Leaves every choice to the reader. */
+    /** The default selection, with which the reader detects the format, columns and rows itself. */
     public static final Selection AUTO = new Selection(null, null, null, null, Map.of(), null, null, null);
 
     public Selection {
         where = Collections.unmodifiableMap(new LinkedHashMap<>(where));
     }
 
-    /** Returns the keys of the given settings that only some formats support; see {@link Form#settings}. */
+    /**
+     * Returns the names of the settings that the user gave and that only some file formats support; see
+     * {@link Form#settings}.
+     */
     List<String> formatSpecificKeys() {
         List<String> keys = new ArrayList<>();
         if (from != null) {
@@ -59,7 +62,10 @@ public record Selection(
         return keys;
     }
 
-    /** Returns whether a setting refers to a column, which makes a table a list of pairs. */
+    /**
+     * Returns whether one of the user's settings names a column. If so, the table is read as a list of pairs rather
+     * than as a matrix.
+     */
     boolean namesColumns() {
         return from != null || to != null || value != null || !where.isEmpty();
     }

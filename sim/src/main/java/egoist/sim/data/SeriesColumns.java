@@ -26,7 +26,10 @@ final class SeriesColumns {
         }
     }
 
-    /** Returns the labels of each column after the first, or an empty list if one of them is not a series. */
+    /**
+     * Returns the labels, such as source and target, in the heading of each column after the first. The list is empty
+     * if one of these headings does not describe a time series.
+     */
     private static List<Map<String, String>> series(Table.@Nullable Row header) {
         List<Map<String, String>> series = new ArrayList<>();
         for (int column = 1; header != null && column < header.size(); column++) {

@@ -22,7 +22,10 @@ final class ServerNames {
         this.servers = servers;
     }
 
-    /** Returns the servers that accompany a file with {@code pings} in its name; empty if there is no such file. */
+    /**
+     * Reads the server names and locations that accompany a measurement file with {@code pings} in its name. The
+     * result is empty if there is no accompanying file of servers.
+     */
     static ServerNames beside(DataFile pings) {
         String name = pings.name();
         int at = name.indexOf("pings");

@@ -8,7 +8,7 @@ import java.util.Locale;
  * are NaN if nothing was measured.
  */
 public record Spread(double minimum, double median, double maximum, String unit) {
-    /** Returns the spread of values that are already in the display unit. */
+    /** Returns the smallest, median and largest of values that are already in the display unit. */
     public static Spread of(double[] values, String unit) {
         double[] sorted = values.clone();
         Arrays.sort(sorted);

@@ -29,7 +29,10 @@ record Spreadsheet(byte[] csv, String description) {
     /** The first four bytes of a workbook of Excel 2003 and earlier. */
     static final int XLS_MAGIC = 0xd0cf11e0;
 
-    /** A longer run of empty columns separates the table from notes beside it, and is dropped. */
+    /**
+     * The maximum distance between two neighbouring used columns. A wider gap is taken to separate the table from
+     * notes beside it, and its empty columns are dropped.
+     */
     private static final int MAX_GAP = 100;
 
     /**

@@ -83,7 +83,9 @@ public final class Table implements Closeable {
         return new Row(line, cells);
     }
 
-    /** Returns whether a row or column with this name summarizes the others. */
+    /**
+     * Returns whether a row or column with this name holds totals of the other rows or columns, as in a pivot table.
+     */
     static boolean isTotal(String name) {
         return name.length() < 12 && TOTALS.contains(name.toLowerCase(Locale.ROOT));
     }

@@ -105,7 +105,10 @@ record TableDialect(
         return best;
     }
 
-    /** Returns the corner cell, and the text of header rows that repeat one word such as a unit above every column. */
+    /**
+     * Returns the table's top left cell, and the text of any header row that repeats one word, such as a unit, above
+     * every column.
+     */
     private static String headerText(List<List<String>> rows) {
         StringBuilder text = new StringBuilder();
         boolean corner = true;
@@ -256,7 +259,7 @@ record TableDialect(
                 || MISSPLIT.matcher(cell).matches();
     }
 
-    /** Returns the number of lines above the first one that has about the usual width. */
+    /** Returns the number of title lines: the lines above the first one that has about as many cells as most rows. */
     private static int titles(List<String> lines, char separator) {
         int width = width(lines.stream()
                 .filter(TableDialect::isData)

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * @param firstRow the header row as written, by which a repeated header in concatenated files is recognized
  */
 record TableHeader(List<String> titles, int lastLine, List<String> firstRow) {
-    /** A header must start within this many rows. */
+    /** The number of rows at the top of a table that are searched for the start of its header. */
     static final int MAX_ROWS_ABOVE = 12;
 
     /** @param rows the first rows of the table, at least one */
@@ -86,7 +86,10 @@ record TableHeader(List<String> titles, int lastLine, List<String> firstRow) {
         return unmistakable || (possible && !alike && !recurs(row, below));
     }
 
-    /** Returns whether one of the first two cells of a row reappears in those columns, as the name of a node does. */
+    /**
+     * Returns whether one of the first two cells of a row reappears in the first two columns of other rows. If so, the
+     * cell is a node name rather than a heading.
+     */
     private static boolean recurs(Table.Row row, List<Table.Row> below) {
         Set<String> names = new HashSet<>(List.of(row.text(0), row.text(1)));
         names.remove("");

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * the locations of its ends; see {@link GeographicLinks}.
  */
 final class Topology {
-    /** The settings that apply to every topology. */
+    /** The reader settings that a user may give for any topology format. */
     static final Set<String> SETTINGS = Set.of("paths");
 
     private final DataFile file;
@@ -40,7 +40,7 @@ final class Topology {
     /** Nodes that only mark where cables meet. */
     private final BitSet junctions = new BitSet();
 
-    /** The uplink and downlink of nodes in kbit/s, by row. */
+    /** The upload and download bandwidth of each node in kbit/s, indexed by the node's row in the matrix. */
     private final Map<Integer, double[]> access = new TreeMap<>();
 
     private List<String> unusedAttributes = List.of();
@@ -145,12 +145,18 @@ final class Topology {
         junctions.set(row);
     }
 
-    /** Makes shortest paths the default even if every pair has a link. */
+    /**
+     * Makes the resulting matrix hold the costs of shortest paths by default, rather than those of direct links, even
+     * if every pair of nodes has a link.
+     */
     void preferShortestPaths() {
         preferShortestPaths = true;
     }
 
-    /** Names the numeric edge attributes that the error message offers if no link has a value. */
+    /**
+     * Records the names of the file's numeric edge attributes. If no link has a value, the error message suggests
+     * these attributes to the user.
+     */
     void suggest(List<String> attributes) {
         unusedAttributes = attributes;
     }
@@ -159,7 +165,9 @@ final class Topology {
         notes.add(sentence);
     }
 
-    /** Returns the network of a format that defines the unit of its links. */
+    /**
+     * Converts the topology to a matrix of measurements, for a file format that defines the unit of its link values.
+     */
     Measurements measurements(String formatName, String namesOrigin, ValueScale scale) {
         return measurements(formatName, namesOrigin, scale.text(), scale.origin());
     }
@@ -271,8 +279,9 @@ final class Topology {
 
     private int[][] applyPaths(int[][] values) {
         Boolean setting = wanted.selection().shortestPaths();
-        // If the file gives each link in only one direction, the links count for both directions, unless they already
-        // let every node reach every other, as a directed ring does.
+        // Some files list each link once although it works in both directions. If no link has a reverse link, and the
+        // links as listed do not let every node reach every other, add the reverse links. A directed ring is left
+        // unchanged.
         if (!Symmetry.isStronglyConnected(values) && Symmetry.mirror(values, 1)) {
             notes.add("each link is given in one direction, which counts for both");
         }

@@ -32,7 +32,7 @@ public record Understood(
         warnings = List.copyOf(warnings);
     }
 
-    /** Creates a summary without choices. */
+    /** Creates the summary of a file for which the reader did not have to choose columns, rows or a unit. */
     public Understood(
             String form,
             int nodes,

@@ -20,13 +20,16 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 final class ValueColumn {
-    /** How clearly a column holds the wanted quantity, best first. */
+    /**
+     * How clearly a column holds the quantity to be read, such as delay or bandwidth. The strongest evidence comes
+     * first.
+     */
     private enum Evidence {
         /** The heading names the quantity ({@code rtt}) or only a statistic ({@code mean}). */
         NAMED,
         /** The heading or the cells have a suitable unit, or the heading is {@code value}. */
         UNIT,
-        /** The cells are numbers. */
+        /** The weakest evidence: the column's cells are numbers. */
         NUMBERS,
         NONE
     }
@@ -133,7 +136,7 @@ final class ValueColumn {
     private static final Set<String> DIRECTIONS =
             Set.of("sent", "transmitted", "xmt", "snt", "received", "rcvd", "rcv", "recv", "raw");
 
-    /** Words for times that are something other than the delay of a path. */
+    /** Words in a heading that denote a time other than the delay of a network path. */
     private static final Set<String> OTHER_TIMES = Set.of(
             "queue",
             "queuing",
@@ -308,7 +311,10 @@ final class ValueColumn {
         return (unit || heading.words().contains("value")) && !otherTime ? Evidence.UNIT : Evidence.NUMBERS;
     }
 
-    /** Returns the words that describe what was measured, without those for the statistic and the direction. */
+    /**
+     * Returns the words of a heading that describe what was measured, omitting words that name a statistic or a
+     * direction.
+     */
     private static Set<String> subject(Heading heading) {
         return heading.words().stream()
                 .filter(word -> !isStatistic(word) && !FILLERS.contains(word) && !DIRECTIONS.contains(word))

@@ -30,24 +30,33 @@ record ValueScale(Wanted wanted, Unit unit, Kind kind, String origin, char decim
     /** The largest plausible median round trip of a network, in ms. */
     static final double MAX_MEDIAN_MILLIS = 3_000;
 
-    /** The minimum number of values from whose size the unit is inferred. */
+    /** The minimum number of values that a file must have for their unit to be inferred from their magnitude. */
     private static final int MIN_SAMPLE = 6;
 
     private static final Pattern POINT_GROUPING = Pattern.compile("(?<=[0-9])[.'\u00a0\u202f](?=[0-9]{3})");
     private static final Pattern COMMA_GROUPING = Pattern.compile("(?<=[0-9])[,'\u00a0\u202f](?=[0-9]{3}(\\D|$))");
 
-    /** Returns the scale of a format that defines its unit. Settings take precedence. */
+    /**
+     * Returns the conversion for a file format that defines the unit of its numbers. A unit or kind of delay that the
+     * user set overrides the format's.
+     */
     static ValueScale of(Wanted wanted, Unit unit, Kind kind) {
         return of(wanted, unit, kind, "the format");
     }
 
-    /** Returns the scale for a unit found at {@code origin}. Settings take precedence. */
+    /**
+     * Returns the conversion for a unit that was found in the file; {@code origin} says where. A unit or kind of delay
+     * that the user set overrides the file's.
+     */
     static ValueScale of(Wanted wanted, Unit unit, Kind kind, String origin) {
         Unit set = wanted.unit();
         return set == null ? written(wanted, unit, kind, origin) : written(wanted, set, kind, "the setting 'unit'");
     }
 
-    /** Returns the scale for a unit that is written with each number, which the setting {@code unit} does not override. */
+    /**
+     * Returns the conversion for numbers that are each written with their unit. The setting {@code unit} does not
+     * override such a unit.
+     */
     static ValueScale written(Wanted wanted, Unit unit, Kind kind, String origin) {
         return new ValueScale(
                 wanted, unit, wanted.kind() == null ? kind : wanted.kind(), origin, '.', wanted.factorAt(unit, kind));
@@ -134,7 +143,10 @@ record ValueScale(Wanted wanted, Unit unit, Kind kind, String origin, char decim
                 .toPlainString();
     }
 
-    /** Describes the numbers, as in {@link Understood#unit}. */
+    /**
+     * Returns a text that says how the file's numbers are interpreted, such as "round trips in ms"; see
+     * {@link Understood#unit}.
+     */
     String text() {
         return wanted.quantity() != Quantity.LATENCY
                 ? unit.toString()

@@ -43,7 +43,7 @@ public record Wanted(
         this(quantity, unit, kind, statistic, missing, named, Selection.AUTO);
     }
 
-    /** Returns a copy with another selection. */
+    /** Returns a copy with the given choice of format, columns and rows to read. */
     public Wanted with(Selection other) {
         return new Wanted(quantity, unit, kind, statistic, missing, named, other);
     }
@@ -53,7 +53,10 @@ public record Wanted(
         return factorAt(unit == null ? unitOfForm : unit, kindOfForm);
     }
 
-    /** Returns the factor for a number that is written with its unit, which no setting overrides. */
+    /**
+     * Returns the factor that converts a number written with its unit to one-way microseconds or kbit/s. The setting
+     * {@code unit} does not override such a unit.
+     */
     public double factorAt(Unit written, Kind kindOfForm) {
         boolean halved = quantity == Quantity.LATENCY && (kind == null ? kindOfForm : kind) == Kind.ROUND_TRIP;
         return halved ? written.factor() / 2 : written.factor();

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Streams the elements of an XML file in bounded memory. Document types and entities are never resolved, so no other file is opened. */
 final class XmlInput implements AutoCloseable {
-    /** The most characters in one tag, comment or text. The parser would buffer any amount. */
+    /**
+     * The maximum number of characters in one tag, comment or text. Without this limit, the XML parser would buffer
+     * any amount.
+     */
     private static final int MAX_TOKEN_LENGTH = 1 << 22;
 
     /**

@@ -6,11 +6,11 @@ import java.util.Arrays;
 enum ZeroMeaning {
     /** The pair was not measured. */
     MISSING,
-    /** The delay is below the file's resolution. */
+    /** A zero is a real measurement: the delay is too small for the precision of the file's numbers. */
     MEASURED,
     UNCLEAR;
 
-    /** The number of pairs that are sampled. */
+    /** The number of node pairs that are examined to decide what the zeros in a matrix mean. */
     private static final int SAMPLE_SIZE = 400;
 
     /**

@@ -37,7 +37,7 @@ final class Downloader {
     private final Duration retryPause;
     private final PrintWriter progress;
 
-    /** A failure that another attempt would repeat. */
+    /** A permanent download failure, for which a retry would not help. */
     static final class PermanentException extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -76,7 +76,7 @@ final class Proxies {
         return connection;
     }
 
-    /** Returns the words that name the proxy of an address in a message; empty if there is none. */
+    /** Returns a phrase for error messages that names the proxy used for an address; empty if no proxy is used. */
     String describe(URI address) {
         return variable(address).map(name -> " through the proxy in " + name).orElse("");
     }

@@ -104,8 +104,8 @@ final class BucketRing {
     }
 
     /**
-     * Shrinks the pool if most of it is free. The initial joins queue several times as many events as later traffic
-     * does.
+     * Shrinks the array of chunks if most of it is free. This saves memory after the start of a simulation, when the
+     * joining peers queue several times as many events as later traffic does.
      */
     void trim() {
         int needed = chunksUsed - chunksFree;

@@ -43,7 +43,7 @@ final class ChurnSchedule {
         }
     }
 
-    /** Records that a peer's churn event has started. */
+    /** Records that a peer has begun its next scheduled join or departure. */
     void passed(int event, int peer) {
         next[peer] = following[event];
         untilMicros[peer] = 0;
@@ -55,8 +55,8 @@ final class ChurnSchedule {
     }
 
     /**
-     * Returns the subset of the mask {@code ids} that neither joins nor leaves up to the given time. The mask covers
-     * the 64 ids from {@code 64 * word}.
+     * Returns, as a bit mask, those peers in {@code ids} that neither join nor leave up to the given time. Both masks
+     * cover the 64 peer ids that start at {@code 64 * word}.
      */
     long stable(int word, long ids, long upToMicros) {
         if (upToMicros < untilOfWord[word]) {

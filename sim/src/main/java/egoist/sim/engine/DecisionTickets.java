@@ -17,8 +17,8 @@ final class DecisionTickets {
     private int freeCount;
 
     /**
-     * Stores a peer's problem and returns its ticket: a released one if possible, otherwise {@link #end()}, which then
-     * grows.
+     * Stores the input of a peer's rewiring decision and returns its ticket, the number that identifies the decision.
+     * A released ticket is reused if there is one; otherwise the ticket is {@link #end()}, which then grows by one.
      */
     int take(WiringProblem problem, int peer, int incarnation) {
         int ticket = freeCount > 0 ? free[--freeCount] : end++;
@@ -33,7 +33,7 @@ final class DecisionTickets {
         return ticket;
     }
 
-    /** Releases a ticket for reuse. */
+    /** Releases the number (ticket) of a finished or cancelled decision, so that a later decision can use it. */
     void release(int ticket) {
         problems[ticket] = null;
         if (freeCount == free.length) {
@@ -42,7 +42,9 @@ final class DecisionTickets {
         free[freeCount++] = ticket;
     }
 
-    /** Returns the problem stored under a ticket, or null if the ticket is free. */
+    /**
+     * Returns the input of the pending decision with the given ticket number, or null if that number is not in use.
+     */
     @Nullable
     WiringProblem problem(int ticket) {
         return problems[ticket];

@@ -37,17 +37,23 @@ final class DeferredAnnouncements {
         return table;
     }
 
-    /** Returns whether the peer's queue is full. */
+    /** Returns whether the peer already has the maximum number of announcements waiting to be delivered to it. */
     boolean full(int id) {
         return count[id] == CAPACITY;
     }
 
-    /** Defers an announcement that replaces an earlier one from the same origin. */
+    /**
+     * Queues an announcement for later delivery to a peer that already held an earlier announcement from the same
+     * announcing peer.
+     */
     void add(int id, int origin) {
         waiting[id * CAPACITY + count[id]++] = origin;
     }
 
-    /** Defers the peer's first announcement from an origin. */
+    /**
+     * Queues an announcement for later delivery to a peer that held no earlier announcement from the same announcing
+     * peer.
+     */
     void addFirst(int id, int origin) {
         add(id, ~origin);
     }

@@ -163,7 +163,7 @@ public final class EventQueue {
         return size;
     }
 
-    /** Returns the memory used by the arrays, in bytes. */
+    /** Returns the memory used by the queue's arrays, in bytes. */
     public long bytes() {
         return near.bytes()
                 + far.bytes()
@@ -215,7 +215,10 @@ public final class EventQueue {
         open[low] = event;
     }
 
-    /** Opens the next non-empty bucket if it starts before step {@code until}. The open bucket must be exhausted. */
+    /**
+     * Makes the next non-empty bucket the current one, from which events are popped, if it starts before {@code until}
+     * (in half-microsecond steps). Call it only when the current bucket has no events left.
+     */
     private boolean openNext(long until) {
         if (size == 0) {
             return false;
@@ -295,7 +298,10 @@ public final class EventQueue {
         distantEnd = kept;
     }
 
-    /** Copies the {@code count} drained events into the open bucket, stably sorted by step. */
+    /**
+     * Copies the {@code count} events that were just removed from the ring of buckets into the current bucket, sorted
+     * by time. Events with equal times keep their order.
+     */
     private void sort(int count) {
         long[] events = near.drained();
         if (open.length < count) {

@@ -3,32 +3,35 @@ package egoist.sim.engine;
 import egoist.protocol.Timer;
 
 /**
- * Packs events into the queue's 54-bit payload, as a 22-bit slot and a 32-bit value. A slot of at least
- * {@link InFlight#FIRST_SLOT} means that the message stored in that slot arrives. Lower slots identify the other event
- * types.
+ * Packs events into the queue's 54-bit payload. The upper 22 bits, called the <em>slot</em>, say what happens, and the
+ * lower 32 bits hold a value. A slot number of at least {@link InFlight#FIRST_SLOT} means the arrival of the message
+ * that {@link InFlight} stores under that number. Lower slot numbers are codes for the other event types.
  */
 final class Events {
     /**
-     * The slot of the event that a rewiring decision is due; the event's value is the decision's ticket number. Lower
-     * slots are timer events, one for each {@link Timer}.
+     * Event type code: a peer's rewiring decision is due. The event's value is the number (ticket) of that decision.
+     * Lower codes stand for timer events, one for each {@link Timer}.
      */
     static final int DECIDED = 32;
-    /** The slot of the event that a peer joins for the first time; the event's value is the peer's id. */
+    /** Event type code: a peer joins the overlay for the first time. The event's value is the peer's id. */
     static final int FIRST_JOIN = 33;
     /**
-     * The slot of the event that a join or departure is due; the event's value is its index in the list of churn
+     * Event type code: a scheduled join or departure is due. The event's value is its index in the list of churn
      * events.
      */
     static final int CHURN = 34;
 
     private Events() {}
 
-    /** Packs the arrival of a message. Each id takes 16 bits. */
+    /** Encodes the arrival of a message as an event. The ids of the sender and the receiver take 16 bits each. */
     static long arrival(int slot, int from, int to) {
         return (long) slot << 32 | (long) from << 16 | to;
     }
 
-    /** Packs a timer event. Only the low 16 bits of the incarnation number are kept. */
+    /**
+     * Encodes the firing of a peer's timer as an event. Of the peer's incarnation number, which counts its joins, only
+     * the low 16 bits are kept.
+     */
     static long wakeUp(Timer timer, int peer, int incarnation) {
         return of(timer.ordinal(), peer << 16 | (incarnation & 0xFFFF));
     }
@@ -45,7 +48,7 @@ final class Events {
         return (int) event;
     }
 
-    /** Returns the upper half of the value: the sender of a message, or the peer whose timer fires. */
+    /** Returns the upper 16 bits of an event's value: the sender of a message, or the peer whose timer fires. */
     static int upper(long event) {
         return (int) event >>> 16;
     }

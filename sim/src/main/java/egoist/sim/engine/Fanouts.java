@@ -12,7 +12,8 @@ final class Fanouts {
     private static final int UNKNOWN = Integer.MAX_VALUE;
 
     /**
-     * Indexes into a fanout: the longest delay, the shortest delay, a time before which no target joins or leaves, and
+     * Positions in the array that describes the neighbours to which a peer floods announcements (its fanout). They
+     * hold the longest delay to a neighbour, the shortest delay, a time before which no neighbour joins or leaves, and
      * the first link.
      */
     static final int LONGEST = 0;
@@ -27,7 +28,10 @@ final class Fanouts {
     private final Network network;
     /** Whether peers also forward an announcement to the neighbour that sent it. */
     private final boolean forwardsToSender;
-    /** The fanout of each peer, or null if it is not cached. */
+    /**
+     * For each peer, the neighbours to which it floods announcements and the delays to them; null if they are not
+     * cached.
+     */
     private final long[] @Nullable [] fanouts;
 
     Fanouts(Population population, Network network, boolean forwardsToSender) {
@@ -45,7 +49,10 @@ final class Fanouts {
         return (int) (link >>> TARGET_BITS);
     }
 
-    /** Returns the longest delay of a fanout, ignoring the target {@code except}. */
+    /**
+     * Returns the longest delay from a peer to the neighbours to which it floods announcements, ignoring the neighbour
+     * {@code except}.
+     */
     static int longestMicros(long[] fanout, int except) {
         int longest = 0;
         for (int at = FIRST; at < fanout.length; at++) {
@@ -54,7 +61,10 @@ final class Fanouts {
         return longest;
     }
 
-    /** Returns whether no target of the fanout joins or leaves up to the given time. */
+    /**
+     * Returns whether none of the neighbours to which a peer floods announcements joins or leaves up to the given
+     * time.
+     */
     static boolean targetsStable(long[] fanout, long upToMicros, ChurnSchedule schedule) {
         return upToMicros < fanout[UNTIL] || upToMicros < lookAhead(fanout, schedule);
     }
@@ -68,13 +78,19 @@ final class Fanouts {
         return until;
     }
 
-    /** Returns a peer's fanout, building it if necessary. Its delays hold only while no fault is active. */
+    /**
+     * Returns the neighbours to which a peer floods announcements and the delays to them, computing them if they are
+     * not cached. The delays are valid only while no fault is active.
+     */
     long[] of(int id) {
         long[] fanout = fanouts[id];
         return fanout == null ? lookUp(id) : fanout;
     }
 
-    /** Returns a peer's cached fanout, or null. A peer with a cached fanout is online. */
+    /**
+     * Returns the cached neighbours to which a peer floods announcements and the delays to them, or null if they are
+     * not cached. A non-null result implies that the peer is online.
+     */
     long @Nullable [] known(int id) {
         return fanouts[id];
     }
@@ -102,7 +118,10 @@ final class Fanouts {
         return fanout;
     }
 
-    /** Invalidates a peer's fanout after its flood targets changed or it joined or left. */
+    /**
+     * Discards a peer's cached neighbours and delays. Called when the neighbours to which it floods announcements have
+     * changed, or when it has joined or left.
+     */
     void forget(int id) {
         fanouts[id] = null;
     }

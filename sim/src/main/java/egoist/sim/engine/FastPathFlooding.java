@@ -53,17 +53,26 @@ final class FastPathFlooding {
         this.table = deferred.table();
     }
 
-    /** Returns the number of skipped copies that would have arrived as duplicates by now. */
+    /**
+     * Returns the number of copies of announcements that were counted instead of queued, and that would have arrived
+     * as duplicates by now.
+     */
     long repeats(long nowMicros) {
         return repeats.arrived(nowMicros);
     }
 
-    /** Returns the number of skipped messages that would have arrived at an offline peer by now. */
+    /**
+     * Returns the number of messages that were counted instead of queued, and that would have arrived at an offline
+     * peer by now.
+     */
     long strays(long nowMicros) {
         return strays.arrived(nowMicros);
     }
 
-    /** Registers a new flood, and determines whether its delivery may be deferred and which peers must be alerted. */
+    /**
+     * Registers an announcement that starts to be flooded. Determines whether its delivery to peers may be postponed,
+     * and which peers must receive it on arrival because they may react to it.
+     */
     void begin(Flood flood) {
         Announcement announcement = flood.announcement;
         int origin = announcement.origin();

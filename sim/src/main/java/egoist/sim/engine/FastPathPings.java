@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class FastPathPings {
     private final RegularPairs regularPairs;
-    /** Each peer's most recent round of predicted pings. */
+    /**
+     * For each peer, the most recent round of pings whose outcome the engine computed in advance instead of sending
+     * them.
+     */
     private final @Nullable ForeseenPings[] last;
 
     private final MessageDelivery delivery;
@@ -22,11 +25,15 @@ final class FastPathPings {
     private final Population population;
     private final Network network;
     private final ChurnSchedule schedule;
-    /** Counts skipped pings by their arrival time, which is also when their pongs are sent. */
+    /**
+     * Counts the pings that were predicted instead of sent, by the time at which they would arrive and be answered.
+     */
     private final SkippedMessages pings = new SkippedMessages();
-    /** Counts skipped pongs by their arrival time. */
+    /**
+     * Counts the pongs (replies to pings) that were predicted instead of sent, by the time at which they would arrive.
+     */
     private final SkippedMessages pongs = new SkippedMessages();
-    /** Number of skipped pongs already added to the traffic counters. */
+    /** The number of pongs that were predicted instead of sent and have already been added to the traffic counters. */
     private long counted;
 
     FastPathPings(
@@ -153,14 +160,14 @@ final class FastPathPings {
         return regularPairs.is(member, id) && population.honest(id) && schedule.stable(id, queue.nowMicros());
     }
 
-    /** Adds to {@code traffic} the skipped pongs sent since the last call. */
+    /** Adds to {@code traffic} the pongs that were only predicted and would have been sent since the last call. */
     void count(Traffic traffic) {
         long sent = pings.arrived(queue.nowMicros());
         traffic.add(Message.Kind.PONG, MessageCodec.wireBytes(new Pong(0, 0)) * Byte.SIZE, sent - counted);
         counted = sent;
     }
 
-    /** Returns the number of skipped pings and pongs that would have arrived by now. */
+    /** Returns the number of pings and pongs that were predicted instead of sent and would have arrived by now. */
     long arrived() {
         return pings.arrived(queue.nowMicros()) + pongs.arrived(queue.nowMicros());
     }

@@ -12,7 +12,10 @@ final class Flood {
     static final int STEP_BITS = 6;
 
     private static final char UNKNOWN = Character.MAX_VALUE;
-    /** Arrivals this long or longer after the start of the flood are not recorded. */
+    /**
+     * The limit on recorded arrival times: a copy that arrives this long or longer after the flood started is not
+     * recorded.
+     */
     static final int MAX_MICROS = UNKNOWN << STEP_BITS;
 
     private static final int[] NO_PEERS = {};
@@ -20,7 +23,10 @@ final class Flood {
     final Announcement announcement;
     final int origin;
     final long startMicros;
-    /** Arrival time of the last copy, whether queued or skipped. */
+    /**
+     * The time at which the last copy of the announcement arrives, including copies that were only counted instead of
+     * queued.
+     */
     long lastMicros;
     /**
      * Whether the flood has ended and its slot in {@link InFlight} has been freed. Another flood may then be reusing
@@ -33,11 +39,17 @@ final class Flood {
 
     // Only the fast path uses the remaining fields.
 
-    /** For each peer, the earliest known arrival, in steps since the start of the flood. */
+    /**
+     * For each peer, the earliest known arrival time of the announcement, in steps of 64 microseconds since the flood
+     * started.
+     */
     final char[] firstStep;
     /** One bit per peer, set if the peer may react to the announcement and so must receive it without deferral. */
     final long[] alerted;
-    /** Whether delivery may be deferred for peers that are not in {@link #alerted}. */
+    /**
+     * Whether the engine may postpone delivering the announcement to peers that will not react to it, which are those
+     * not in {@link #alerted}.
+     */
     boolean deferrable;
     /**
      * Whether delivery may also be deferred for peers that hold the previous announcement of the same origin. If
@@ -51,7 +63,9 @@ final class Flood {
         this(announcement, startMicros, bits(peers), bits(quick ? peers : 0), new char[quick ? peers : 0]);
     }
 
-    /** Creates a flood that reuses the arrays of an ended one. */
+    /**
+     * Creates the record of a new flood. It reuses the arrays of a flood that has ended, to avoid allocating new ones.
+     */
     Flood(Announcement announcement, long startMicros, Flood ended) {
         this(announcement, startMicros, ended.seen, ended.alerted, ended.firstStep);
     }

@@ -30,14 +30,18 @@ final class FloodBatch {
     private final ChurnSchedule schedule;
     private final Traffic traffic;
 
-    /** The non-duplicate arrival events of this batch, and their times. */
+    /**
+     * The events of this batch in which an announcement reaches a peer that does not have it yet, and the times of
+     * those events.
+     */
     private final long[] arrivals = new long[MAX_ARRIVALS];
 
     private final long[] arrivalMicros = new long[MAX_ARRIVALS];
     private int arrivalCount;
     /**
-     * The collected copies. Each is a packed link (see {@link Fanouts}) whose delay counts from the start of its
-     * flood; the bits above hold the index in {@link #arrivals} of the arrival that caused it.
+     * The forwarded copies of announcements that this batch will queue. Each packs a target and a delay as in
+     * {@link Fanouts}, with the delay counted from the start of the flood. The bits above hold the index in
+     * {@link #arrivals} of the arrival that caused the copy.
      */
     private long[] copies = new long[4 * MAX_ARRIVALS];
 
@@ -190,7 +194,10 @@ final class FloodBatch {
         return events;
     }
 
-    /** Returns the number of messages that all batches accounted for: their events plus the skipped copies. */
+    /**
+     * Returns the number of messages that all batches have handled, including the copies that were only counted
+     * instead of queued.
+     */
     long messages() {
         return events + skipped;
     }

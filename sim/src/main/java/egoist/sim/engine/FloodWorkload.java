@@ -38,10 +38,10 @@ public final class FloodWorkload implements Underlay, LinkCosts {
     /** Time between two announcements of a peer, in microseconds. */
     public static final long PERIOD_MICROS = 20_000_000;
 
-    /** Start of the first period in the standard workload. */
+    /** The virtual time at which the first announcement period starts in the standard workload. */
     public static final long START_MICROS = PERIOD_MICROS;
 
-    /** Time needed to open all links before the first period. */
+    /** The virtual time that peers need to open all their links before the first announcement period starts. */
     public static final long OPENING_MICROS = 1_000_000;
 
     private static final int PHASES = 20_000;
@@ -155,7 +155,7 @@ public final class FloodWorkload implements Underlay, LinkCosts {
         return degree;
     }
 
-    /** Returns the start of the first period. */
+    /** Returns the virtual time at which the first announcement period starts. */
     public long startMicros() {
         return startMicros;
     }
@@ -190,7 +190,9 @@ public final class FloodWorkload implements Underlay, LinkCosts {
         return simulator;
     }
 
-    /** Returns the workload's link latencies as a placement. The peers have no geographic positions. */
+    /**
+     * Returns a network model whose delays are the workload's link latencies. Its peers have no geographic positions.
+     */
     public Placement placement() {
         return new Placement() {
             @Override

@@ -19,9 +19,12 @@ import org.jspecify.annotations.Nullable;
  * some time later.
  */
 final class InFlight {
-    /** The first message slot. Lower numbers identify other event types; see {@link Events}. */
+    /**
+     * The lowest number under which a message is stored. In an event, lower numbers identify other event types; see
+     * {@link Events}.
+     */
     static final int FIRST_SLOT = 64;
-    /** Slot numbers have 22 bits. */
+    /** The limit on slot numbers, under which messages are stored. An event has 22 bits for such a number. */
     private static final int MAX_SLOTS = 1 << 22;
 
     private static final int STRIDE = 4;
@@ -55,10 +58,13 @@ final class InFlight {
      * {@link #OLDER_SLOT}.
      */
     private int[] slots = new int[1024 * STRIDE];
-    /** The flood of each slot; null unless the slot holds an announcement. */
+    /**
+     * For each stored message that is an announcement, the record of its progress through the overlay; null for other
+     * messages.
+     */
     private @Nullable Flood[] floods = new @Nullable Flood[1024];
 
-    /** Total number of queued copies. */
+    /** The total number of message copies that wait in the event queue. */
     private long copies;
 
     private int slotsUsed = FIRST_SLOT;
@@ -77,8 +83,8 @@ final class InFlight {
      */
     private final int[] slotOfOrigin;
     /**
-     * Circular queue of announcement slots that have no queued copies and wait to be freed, oldest at
-     * {@code firstIdle}.
+     * Circular queue of the slots (storage positions) of announcements that have no copies left in the event queue and
+     * wait to be freed. The oldest is at {@code firstIdle}.
      */
     private int[] idle = new int[64];
 
@@ -144,13 +150,16 @@ final class InFlight {
         return lastIsNew;
     }
 
-    /** Returns the flood in a slot, or null if the slot holds no announcement. */
+    /**
+     * Returns the flooding progress of the announcement stored under the given slot number, or null if the message is
+     * not an announcement.
+     */
     @Nullable
     Flood flood(int slot) {
         return floods[slot];
     }
 
-    /** Returns the message in a slot that is in use. */
+    /** Returns the message stored under the given slot number, which must be in use. */
     Message message(int slot) {
         Message message = messages[slot];
         if (message == null) {
@@ -164,13 +173,19 @@ final class InFlight {
         keepUntil(slot, arrivalMicros);
     }
 
-    /** Adds a queued copy whose arrival time has already been passed to {@link #keepUntil}. */
+    /**
+     * Counts one more copy of a stored message as waiting in the event queue. The caller must already have passed the
+     * copy's arrival time to {@link #keepUntil}.
+     */
     void addCopy(int slot) {
         slots[slot * STRIDE]++;
         copies++;
     }
 
-    /** Keeps an announcement's slot valid until the given arrival time, even if that copy is not queued. */
+    /**
+     * Keeps an announcement stored until the given arrival time of one of its copies, even if that copy is only
+     * counted instead of queued.
+     */
     void keepUntil(int slot, long arrivalMicros) {
         Flood flood = floods[slot];
         if (flood != null) {
@@ -289,12 +304,14 @@ final class InFlight {
         return flood != null && flood.origin != from;
     }
 
-    /** Returns the total number of queued copies. */
+    /** Returns the total number of message copies that wait in the event queue. */
     long copies() {
         return copies;
     }
 
-    /** Returns the number of slots in use, including those that wait to be freed. */
+    /**
+     * Returns the number of stored messages, including those that are no longer needed but have not been freed yet.
+     */
     int size() {
         return slotsUsed - FIRST_SLOT - freeSlotCount;
     }

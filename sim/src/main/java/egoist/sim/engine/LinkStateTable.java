@@ -19,28 +19,38 @@ final class LinkStateTable {
     private static final int MASK = (1 << BITS) - 1;
     private static final int PER_LONG = Long.SIZE / BITS;
 
-    /** Code for no announcement. */
+    /** The four-bit code that means that a peer holds no announcement from a given announcing peer. */
     private static final int NONE = 0;
-    /** Code for an announcement stored in {@link #overflow} because all slots of its origin were in use. */
+    /**
+     * The four-bit code that means that a peer's announcement is stored in {@link #overflow}, because the shared
+     * storage for the announcing peer's older announcements was full.
+     */
     private static final int OVERFLOW = MASK;
-    /** Code for the latest or previous announcement. */
+    /** The four-bit code that means that a peer holds one of the announcing peer's last two announcements. */
     private static final int RECENT = MASK - 1;
-    /** Number of slots for the older announcements of an origin. Their codes start at 1. */
+    /**
+     * The number of older announcements per announcing peer that the shared table can store. The four-bit codes that
+     * refer to them start at 1.
+     */
     private static final int OLDER_SLOTS = RECENT - 1;
 
     private final int peers;
-    /** The latest and the previous announcement of each origin. */
+    /** For each announcing peer, its latest announcement and the one before that. */
     private final @Nullable Announcement[] latest;
 
     private final @Nullable Announcement[] previous;
     private final int words;
-    /** One bit set per origin: the peers that hold its latest announcement, and those that hold the previous one. */
+    /**
+     * Two bit sets for each announcing peer: the peers that hold its latest announcement, and those that hold the one
+     * before that.
+     */
     private final long[] haveLatest;
 
     private final long[] havePrevious;
     /**
-     * Whether a word of {@link #havePrevious} is non-zero, indexed by word and then by origin. Most words are zero, so a
-     * peer's database can be scanned without loading the bit sets.
+     * For each group of 64 peers and each announcing peer, whether any peer of the group holds the announcement before
+     * the latest (see {@link #havePrevious}). This is rarely so, which lets a peer's database be scanned without
+     * loading the bit sets.
      */
     private final boolean[] behind;
     /**
@@ -67,11 +77,17 @@ final class LinkStateTable {
      * is stored.
      */
     private final long[] rows;
-    /** The slots for older announcements, {@code OLDER_SLOTS} per origin. */
+    /**
+     * The stored announcements that are older than their announcing peer's last two, with {@code OLDER_SLOTS} entries
+     * per announcing peer.
+     */
     private final @Nullable Announcement[] older;
-    /** Number of peers that hold the announcement in each slot. */
+    /** For each stored older announcement, the number of peers that still hold it. */
     private final int[] holders;
-    /** Announcements that found no free slot, by peer and origin. A peer's array is null until it needs one. */
+    /**
+     * The older announcements that did not fit into the shared storage, indexed by holding peer and announcing peer. A
+     * peer's array is null until it is needed.
+     */
     private final @Nullable Announcement[] @Nullable [] overflow;
 
     private final AnnouncementColumns columns;
@@ -142,7 +158,10 @@ final class LinkStateTable {
         }
     }
 
-    /** Gives a peer an origin's latest announcement if it holds the previous one; otherwise returns false. */
+    /**
+     * Stores the latest announcement of {@code origin} in a peer's database if that database holds the announcement
+     * before it; otherwise returns false.
+     */
     boolean advance(int peer, int origin) {
         int at = origin * words + (peer >> 6);
         long bit = 1L << peer;
@@ -165,7 +184,10 @@ final class LinkStateTable {
         havePrevious[at] &= ~(1L << peer);
     }
 
-    /** Gives a peer an origin's latest announcement if it holds none from that origin; otherwise returns false. */
+    /**
+     * Stores an announcing peer's latest announcement in another peer's database if that database holds none from
+     * the announcing peer; otherwise returns false.
+     */
     boolean introduce(int peer, Announcement announcement) {
         int origin = announcement.origin();
         if (code(peer, origin) != NONE) {

@@ -108,7 +108,10 @@ final class MessageDelivery {
         return schedule;
     }
 
-    /** Allows message counts to include future arrivals until the given time. */
+    /**
+     * Declares that the message counts will not be read before the given time, so that messages arriving until then
+     * may be counted in advance.
+     */
     void countAheadUntil(long micros) {
         nextReadMicros = Math.max(nextReadMicros, micros - SkippedMessages.MICROS_PER_BUCKET);
     }
@@ -187,7 +190,10 @@ final class MessageDelivery {
         }
     }
 
-    /** Returns whether the fast path has counted this copy, so that it need not be queued. */
+    /**
+     * Returns whether this copy of a message need not be queued, because its arrival would have no effect and it has
+     * already been counted.
+     */
     private boolean trySkip(FastPathFlooding quick, int slot, int to, long nowMicros, long atMicros) {
         Flood flood = inFlight.flood(slot);
         if (flood == null) {
@@ -214,7 +220,10 @@ final class MessageDelivery {
         return pings == null ? 0 : pings.foresee(id, wanted, traffic, nextReadMicros);
     }
 
-    /** Records whether {@code member} is regular to peer {@code id}; see {@link RegularPairs}. */
+    /**
+     * Records whether peer {@code id} considers {@code member} alive and awaits no reply from it; see
+     * {@link RegularPairs}.
+     */
     void setRegular(int id, int member, boolean regular) {
         if (pings != null && regular) {
             pings.regular(id, member);

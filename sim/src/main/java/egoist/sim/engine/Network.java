@@ -25,7 +25,10 @@ final class Network {
     private final long bootstrapMicros;
     private final List<Fault> faults;
     private final long seed;
-    /** The underlay drops a message if its 53-bit {@link #hash} is below this value. */
+    /**
+     * The threshold that implements random loss: a message is dropped if its 53-bit pseudo-random {@link #hash} is
+     * below this value.
+     */
     private final long lossThreshold;
 
     private final boolean steady;

@@ -23,7 +23,10 @@ final class Population {
     private final PeerConfig oddConfig;
     private final SeedStreams seeds;
     private final SimEnvironment[] environments;
-    /** The announcements whose delivery is deferred, or null without the fast path. */
+    /**
+     * The announcements that the engine has stored for peers but not yet delivered to them; null if the fast path (the
+     * engine's shortcuts for predictable messages) is off.
+     */
     private final @Nullable DeferredAnnouncements deferred;
     /** The shared table of announcements, or null if each peer has its own store. */
     private final @Nullable LinkStateTable table;

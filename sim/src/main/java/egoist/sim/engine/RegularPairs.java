@@ -33,7 +33,7 @@ final class RegularPairs {
         this.everIrregular = new boolean[peers];
     }
 
-    /** Records that some peer reported the member as irregular. */
+    /** Records that some peer considers the member possibly dead, or is waiting for a reply from it. */
     void markIrregular(int member) {
         everIrregular[member] = true;
     }
@@ -58,13 +58,17 @@ final class RegularPairs {
     }
 
     /**
-     * Returns a mask of the ids that are mutually regular with {@code peer}, for the 64 ids from {@code 64 * word}.
+     * Returns a bit mask of the members that {@code peer} considers regular (alive, with no reply outstanding) and
+     * that consider {@code peer} regular too. The mask covers the 64 ids that start at {@code 64 * word}.
      */
     long mutual(int peer, int word) {
         return members[peer * words + word] & peers[peer * words + word];
     }
 
-    /** Forgets which members a peer considered regular, after the peer left or rejoined. */
+    /**
+     * Forgets which members a peer considered alive with no reply outstanding. Called after the peer has left or
+     * rejoined.
+     */
     void forget(int peer) {
         Arrays.fill(members, peer * words, (peer + 1) * words, 0);
         long rest = ~(1L << peer);

@@ -117,7 +117,7 @@ public final class Simulator implements AutoCloseable {
         return network;
     }
 
-    /** Makes a peer adopt a wiring without consulting its policy. Does nothing if the peer is offline. */
+    /** Makes a peer use the given set of links without consulting its policy. Does nothing if the peer is offline. */
     public void impose(int id, Wiring wiring) {
         Peer peer = population.peer(id);
         if (peer != null) {
@@ -328,7 +328,10 @@ public final class Simulator implements AutoCloseable {
         return population.present(id);
     }
 
-    /** Returns the peer's current incarnation, or null if it is offline. The caller must not modify it. */
+    /**
+     * Returns the running instance of a peer, which is created anew at each join, or null if the peer is offline. The
+     * caller must not modify it.
+     */
     public @Nullable Peer peer(int id) {
         return population.peer(id);
     }
@@ -384,7 +387,10 @@ public final class Simulator implements AutoCloseable {
         return traffic().originatedBits(kind) + traffic().forwardedBits(kind);
     }
 
-    /** Returns the number of events processed. The fast path needs fewer events for the same run. */
+    /**
+     * Returns the number of events processed. The same run takes fewer events with the fast path, which skips events
+     * that have no effect.
+     */
     public long events() {
         return events + delivery.batchedEvents();
     }

@@ -30,7 +30,7 @@ final class SkippedMessages {
         arrived += copies;
     }
 
-    /** Undoes {@link #add} for a message that is queued after all. */
+    /** Undoes {@link #add} for a message that was to be only counted but is now put into the event queue. */
     void remove(long nowMicros, long atMicros) {
         arrived(nowMicros);
         coming[(int) (atMicros / MICROS_PER_BUCKET) & (BUCKETS - 1)]--;

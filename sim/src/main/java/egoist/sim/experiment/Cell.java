@@ -22,12 +22,15 @@ import java.util.Map;
 @Internal
 public record Cell(int index, Point point, int peers, String metric, int degree, int policy, String label, int seed)
         implements Serializable {
-    /** Creates a cell of an experiment that has no sweep over further parameters. */
+    /** Creates a single run (cell) of an experiment that varies only the policy, k, n, metric and seed. */
     public Cell(int index, int peers, String metric, int degree, int policy, String label, int seed) {
         this(index, Point.NONE, peers, metric, degree, policy, label, seed);
     }
 
-    /** Returns the cell's values under the names that {@code where} and {@code --only} use. */
+    /**
+     * Returns this run's parameters, such as policy, k and seed, keyed by the names that conditions in {@code where}
+     * and {@code --only} use.
+     */
     public Map<String, String> names() {
         Map<String, String> names = new LinkedHashMap<>();
         names.put("policy", label);

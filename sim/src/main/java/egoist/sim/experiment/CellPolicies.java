@@ -7,7 +7,10 @@ import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Creates new instances of the user's policies for one cell, so that no state carries over between cells. */
+/**
+ * Creates new instances of the user's policies for each single run (cell) of an experiment, so that no state carries
+ * over from one run to the next.
+ */
 final class CellPolicies implements AutoCloseable {
     private final List<CheckedPolicy> made = new ArrayList<>();
 

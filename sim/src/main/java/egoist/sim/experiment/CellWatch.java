@@ -18,7 +18,7 @@ public interface CellWatch {
     /** A watch that ignores progress and keeps no checkpoints. */
     CellWatch NONE = new CellWatch() {};
 
-    /** Called when a cell starts; not called for cells with stored results. */
+    /** Called when a single run (cell) starts. It is not called for a run whose stored results are reused. */
     default void began(Cell cell) {}
 
     /** Called when a cell has finished, stopped or failed. */
@@ -27,7 +27,7 @@ public interface CellWatch {
     /** Reports the run time of a cell that ran on another machine. */
     default void ranElsewhere(Cell cell, double seconds) {}
 
-    /** Returns the progress listener for a cell's game. */
+    /** Returns the listener that receives the progress of a run that is played as a wiring game. */
     default GameWatch game(Cell cell) {
         return GameWatch.NONE;
     }

@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class Experiment implements CellRun {
     /**
-     * A run on a full mesh, in which every peer links to all others, logs its rewirings only if each peer has fewer
-     * links than this.
+     * A run on a full mesh, in which every peer links to all others, logs its changes of links only if the number of
+     * links per peer is below this limit.
      */
     private static final int SMALL_MESH = 10;
 
@@ -50,7 +50,7 @@ public final class Experiment implements CellRun {
     private final Worlds worlds;
     private final CellWatch watch;
     private final int threads;
-    /** The number of cells that are running or still to be run. */
+    /** The number of single runs (cells) that are in progress or have not started yet. */
     private final AtomicInteger left;
 
     /**
@@ -166,7 +166,7 @@ public final class Experiment implements CellRun {
                         .silent());
     }
 
-    /** Evaluates the scenario's applications on the final wiring. */
+    /** Measures how well the final overlay serves the scenario's applications, such as file transfer or games. */
     private static List<Measured> tried(Scenario scenario, Surroundings surroundings) {
         List<Measured> measured = new ArrayList<>();
         for (Application application : scenario.applications()) {
@@ -344,7 +344,8 @@ public final class Experiment implements CellRun {
     }
 
     /**
-     * Returns whether a cell logs its rewirings. Only cells with seed 0 do, unless their overlay is a large full mesh.
+     * Returns whether a run logs every change of links. Only the first replication (seed number 0) does, and not if
+     * its overlay is a large full mesh.
      */
     private boolean keepsRewirings(Cell cell) {
         return cell.seed() == 0 && grid.links(cell) < Math.max(cell.peers() - 1, SMALL_MESH);

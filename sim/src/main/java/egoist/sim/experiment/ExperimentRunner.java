@@ -35,7 +35,10 @@ public final class ExperimentRunner {
          */
         void done(int cells, int total);
 
-        /** Delivers the next result in cell order. */
+        /**
+         * Delivers the result of the next run. Results come in the order in which the experiment lists its runs, not
+         * in the order in which they finish.
+         */
         void result(Replication replication);
 
         /** Reports a failed cell, which will have no result. */

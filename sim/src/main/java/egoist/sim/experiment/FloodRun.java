@@ -20,7 +20,10 @@ final class FloodRun {
     private final Cell cell;
     private final FloodWorkload workload;
 
-    /** Prepares a cell's workload. The generator's seed is the scenario's seed plus the cell's. */
+    /**
+     * Prepares the flooding benchmark for one run. Its random generator is seeded with the scenario's seed plus the
+     * run's replication number.
+     */
     FloodRun(Scenario scenario, Cell cell) {
         this.scenario = scenario;
         this.cell = cell;

@@ -115,7 +115,8 @@ final class GameRun {
                 shared.seeds);
         Map<String, WiringPolicy> policies = new LinkedHashMap<>();
         scenario.policies().stream()
-                // A fixed wiring lists no links for newcomers.
+                // A policy with a fixed list of links has no links for peers that join later, so it cannot be used for
+                // them.
                 .filter(choice -> !(choice.made() instanceof FixedWirings))
                 .forEach(choice -> policies.put(choice.label(), choice.made()));
         return study.measure(policies, atMicros);

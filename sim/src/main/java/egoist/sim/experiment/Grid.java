@@ -47,7 +47,7 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
         return new Grid(Map.of(Point.NONE, scenario), Condition.ALL);
     }
 
-    /** Returns the scenario that a cell belongs to. */
+    /** Returns the scenario of a single run (cell), with the swept parameters set to that run's values. */
     public Scenario scenario(Cell cell) {
         Scenario scenario = scenarios.get(cell.point());
         if (scenario == null) {
@@ -62,9 +62,9 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
     }
 
     /**
-     * Returns all cells, with another number of seeds for some settings.
+     * Returns all runs (cells), where some combinations of parameters have their own number of replications.
      *
-     * @param seeds the number of replications for each setting that differs from its scenario
+     * @param seeds the number of replications for each combination that does not use the number in its scenario
      */
     public List<Cell> cells(Map<Setting, Integer> seeds) {
         List<Cell> cells = new ArrayList<>();
@@ -101,7 +101,7 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
         }
     }
 
-    /** Returns the cells with consecutive indices from 0. */
+    /** Returns the given runs (cells), renumbered consecutively from 0. */
     public static List<Cell> renumbered(List<Cell> cells) {
         List<Cell> renumbered = new ArrayList<>();
         for (Cell cell : cells) {
@@ -119,8 +119,8 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
     }
 
     /**
-     * Returns, for each cell, the index of its <em>twin</em>: the first cell that must have the same outcome, because
-     * the policy ignores k. Most cells are their own twin.
+     * Returns, for each run (cell), the index of its <em>twin</em>: the first run that must have the same outcome,
+     * because the two differ only in k and the policy ignores k. For most runs, that is the run's own index.
      */
     public int[] twins(List<Cell> cells) {
         Map<Twin, Integer> first = new HashMap<>();

@@ -25,7 +25,10 @@ final class ObservationState {
     Wiring[] wirings;
 
     Overlay overlay;
-    /** The efficiency of routing with the peers' own views; null if not requested. */
+    /**
+     * The routing efficiency that peers achieve when each routes by its own, possibly outdated, knowledge of the
+     * overlay; null if it was not requested.
+     */
     @Nullable
     RoutingViews views;
     /** The costs of misbehaving and of honest peers. */

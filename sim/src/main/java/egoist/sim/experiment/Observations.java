@@ -40,7 +40,10 @@ final class Observations implements Observer {
     private ObservationState seen;
     /** Whether paths are computed in the background while the simulation continues. */
     private boolean inBackground;
-    /** The sample that is being computed in the background and is not yet in {@link #seen}. */
+    /**
+     * The measurement of the overlay that a background thread is still computing, and that is therefore not yet in
+     * {@link #seen}.
+     */
     private @Nullable BackgroundValue<EpochSample> pending;
 
     /**
@@ -88,7 +91,10 @@ final class Observations implements Observer {
         inBackground = true;
     }
 
-    /** Also measures the efficiency that peers achieve by routing with their own, possibly stale, views. */
+    /**
+     * Makes the observer also measure the routing efficiency that peers achieve when each routes by its own, possibly
+     * outdated, knowledge of the overlay.
+     */
     Observations withViews() {
         seen.views = new RoutingViews();
         return this;

@@ -36,7 +36,7 @@ public record Replication(
         List<Measured> measures,
         int mostRelays) {
 
-    /** Creates the result of a run without messages. */
+    /** Creates the result of a run that simulates no messages and therefore has no measured traffic. */
     public Replication(
             Cell cell,
             Map<ResultColumn, Double> figures,
@@ -47,7 +47,10 @@ public record Replication(
         this(cell, figures, samples, wirings, overlay, traceHash, List.of(), List.of(), WiringPolicy.ANY_RELAYS);
     }
 
-    /** Creates a result with only figures and measures, as read from a stored cell. */
+    /**
+     * Creates a result that has only its summary numbers, without samples, links or traffic. It is used for a run that
+     * is read back from stored results.
+     */
     public Replication(Cell cell, Map<ResultColumn, Double> figures, long traceHash, List<Measured> measures) {
         this(
                 cell,
@@ -79,7 +82,10 @@ public record Replication(
                 cell, figures, samples, wirings, overlay, traceHash, traffic, List.copyOf(all), mostRelays);
     }
 
-    /** Returns a copy for another cell that must have the same outcome. */
+    /**
+     * Returns a copy of this result for another run (cell) that is known to have the same outcome and need not be
+     * executed.
+     */
     Replication as(Cell twin) {
         return new Replication(twin, figures, samples, wirings, overlay, traceHash, traffic, measures, mostRelays);
     }

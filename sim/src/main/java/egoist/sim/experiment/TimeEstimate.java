@@ -18,7 +18,10 @@ import java.util.Map;
  */
 @Internal
 public record TimeEstimate(double seconds, int known) {
-    /** The fixed overhead of a cell: creating its world and writing its rows. */
+    /**
+     * The estimated time that every run takes regardless of its length, for generating its network and writing its
+     * results.
+     */
     private static final double MIN_SECONDS = 0.005;
 
     /**

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Applies links and preferences from files to the world of a cell. */
+/** Applies links and traffic preferences that are read from files to the peers of a run's simulated network. */
 final class WorldWirings {
     private WorldWirings() {}
 

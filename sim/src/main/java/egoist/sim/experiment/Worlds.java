@@ -31,7 +31,7 @@ final class Worlds {
         }
     }
 
-    /** One world and its cached tables. */
+    /** One simulated network and its cached cost tables, shared by all runs that use that network. */
     static final class Shared {
         final World world;
         /** The network of all peers, including the newcomers that join only after a game has ended. */
@@ -63,7 +63,10 @@ final class Worlds {
                             new VivaldiCosts(world.delays(), seeds.random("coordinates", 0)), metric.algebra()));
         }
 
-        /** Returns the default penalty M: n times the most expensive link, which exceeds the cost of any path. */
+        /**
+         * Returns the default cost of an unreachable target (the penalty M). It is the number of peers times the cost
+         * of the most expensive link, which exceeds the cost of any path.
+         */
         synchronized long penalty(Metric metric) {
             if (metric.algebra() == PathAlgebra.BOTTLENECK) {
                 return 0;
@@ -74,7 +77,7 @@ final class Worlds {
     }
 
     /**
-     * Counts the cells of each world.
+     * Counts how many runs (cells) use each simulated network, so that a network can be released after its last run.
      *
      * @param cells all cells that will be run, once each
      */
@@ -85,7 +88,7 @@ final class Worlds {
         }
     }
 
-    /** Returns the world of a cell, creating it if necessary. */
+    /** Returns the simulated network of a run, generating it if no other run has needed it yet. */
     Shared of(Cell cell) {
         Key key = Key.of(cell);
         synchronized (shared) {
@@ -93,7 +96,7 @@ final class Worlds {
         }
     }
 
-    /** Records that a cell has finished, and drops its world if no other cell needs it. */
+    /** Records that a run has finished, and releases its simulated network if no remaining run needs that network. */
     void release(Cell cell) {
         Key key = Key.of(cell);
         synchronized (shared) {

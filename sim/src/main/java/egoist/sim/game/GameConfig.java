@@ -40,13 +40,16 @@ public record GameConfig(
         int filter,
         int newcomers) {
 
-    /** The start in which every peer has k random links. */
+    /** The value of {@code start} with which every peer begins the game with k random links. */
     static final String RANDOM = "random";
 
-    /** The start in which peers join one by one, each linking to those already present. */
+    /** The value of {@code start} with which peers join the game one by one, each linking to those already present. */
     static final String JOINS = "joins";
 
-    /** The start in which peers have chosen their links from a small random sample of candidates. */
+    /**
+     * The value of {@code start} with which each peer begins the game with links chosen from a small random sample of
+     * candidates.
+     */
     static final String SAMPLED = "sampled";
 
     private static final int SAMPLED_EPOCHS = 2;

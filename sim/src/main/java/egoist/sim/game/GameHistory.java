@@ -7,7 +7,10 @@ import java.util.List;
 
 /** Records the epochs of a game, and detects convergence and cycles. */
 final class GameHistory {
-    /** A game that cannot be proved stable counts as converged after this many epochs without a change. */
+    /**
+     * The number of consecutive epochs without a change of links after which a game counts as converged. It applies to
+     * games in which one unchanged epoch does not prove convergence.
+     */
     private static final int QUIET_EPOCHS = 10;
 
     private final List<EpochSample> samples = new ArrayList<>();
@@ -47,7 +50,10 @@ final class GameHistory {
         return quiet >= Math.max(1, Math.min(QUIET_EPOCHS, samples.size() / 2));
     }
 
-    /** Returns the number of epochs since the current wirings last occurred, or 0 if they are new. */
+    /**
+     * Returns how many epochs ago all peers last had exactly their current links, or 0 if that has not happened
+     * before.
+     */
     int period() {
         int last = states.size() - 1;
         int before = states.subList(0, last).lastIndexOf(states.get(last));

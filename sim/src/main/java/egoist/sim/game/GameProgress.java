@@ -23,16 +23,17 @@ public record GameProgress(int epochs, int planned, boolean mayRest, int turns, 
     private static final int MORE_EPOCHS = 2;
 
     /**
-     * The time of the first epoch relative to a later one. It is longer because every peer finds many better links.
+     * The duration of the first epoch as a multiple of that of a later epoch. The first epoch takes longer because
+     * every peer finds many better links.
      */
     private static final double FIRST_EPOCH = 5;
 
-    /** Creates the progress of a cell's only game. */
+    /** Creates the progress of a run that consists of a single game. */
     GameProgress(int epochs, int planned, boolean mayRest, int turns, int players) {
         this(epochs, planned, mayRest, turns, players, 0, 1);
     }
 
-    /** Returns this progress as part of a sequence of games. */
+    /** Returns a copy that also says how many games the run has and how many of them are finished. */
     public GameProgress among(int gamesBefore, int gamesInAll) {
         return new GameProgress(epochs, planned, mayRest, turns, players, gamesBefore, gamesInAll);
     }

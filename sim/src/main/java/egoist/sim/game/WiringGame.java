@@ -81,7 +81,9 @@ public final class WiringGame {
      * decisions while peers join one by one; null if they cannot be used.
      */
     private @Nullable PathSums paths;
-    /** The peers that have decided on the current links and would decide the same again. */
+    /**
+     * The peers that have made a decision since the overlay last changed, and that would make the same decision again.
+     */
     private final BitSet settled = new BitSet();
 
     /**
@@ -379,7 +381,7 @@ public final class WiringGame {
         return CandidateFilter.candidates(peer, row, config.filter(), present, current.toArray(), seed);
     }
 
-    /** Installs a wiring and records the change. */
+    /** Gives a peer a new set of links and records the change. */
     private void install(int peer, Wiring wiring, Rewiring.Cause cause, int[] present, long nowMicros) {
         Overlay overlay = links.overlay();
         RewiringLog.Standing before = log == null ? null : log.standing(peer, wirings[peer], overlay, present);

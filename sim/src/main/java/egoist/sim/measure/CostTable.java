@@ -14,7 +14,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 @Internal
 public final class CostTable {
     /**
-     * The maximum number of peers for caching. Above it, the memory (4 bytes per pair) is not worth the time saved.
+     * The maximum number of peers for which link costs are cached. With more peers, the memory (4 bytes per pair) is
+     * not worth the time saved.
      */
     public static final int REMEMBERED_PEERS = 4_096;
 

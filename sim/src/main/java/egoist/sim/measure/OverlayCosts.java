@@ -35,8 +35,8 @@ public record OverlayCosts(
         double directedLinks) {
 
     /**
-     * Creates costs without a separate path cost and penalty. If every pair has a path, the whole mean is path cost;
-     * otherwise both parts are NaN.
+     * Creates a result from a mean cost that is not split into the cost of paths and the penalty for unreachable
+     * targets. If every pair has a path, the whole mean is path cost; otherwise both parts are NaN.
      */
     public OverlayCosts(double mean, double[] perMember, double efficiencyMean, long unreachablePairs) {
         this(

@@ -31,7 +31,7 @@ public final class PathQuantiles {
 
     private PathQuantiles() {}
 
-    /** Returns the quantile levels of {@link #of}, ascending from 0 to 1. */
+    /** Returns the probabilities at which {@link #of} computes quantiles, ascending from 0 to 1. */
     public static double[] levels() {
         return LEVELS.clone();
     }

@@ -85,7 +85,10 @@ public record Misbehaviour(
                 parameters.number("tolerance"));
     }
 
-    /** Returns {@code config} with this block's audit, or unchanged if the block has none. */
+    /**
+     * Returns {@code config} with the method of checking announced costs (the audit) that this block specifies, or
+     * unchanged if the block specifies none.
+     */
     public PeerConfig audited(PeerConfig config) {
         return audit == PeerConfig.Audit.NONE ? config : config.withAuditing(new PeerConfig.Auditing(audit, tolerance));
     }

@@ -30,17 +30,17 @@ public final class EveryCopy {
     private final EventQueue events = new EventQueue();
 
     private enum Kind {
-        /** The event that a copy of the message has left its sender's uplink. */
+        /** Event type: a peer has finished transmitting one copy of the message. */
         LEAVES,
         ARRIVES,
-        /** The event that a peer has validated the message and forwards it. */
+        /** Event type: a peer has finished validating the message and now forwards it. */
         READY,
-        /** An announcement of the message reaches a peer. */
+        /** Event type: a peer receives an announcement that a neighbour has the message. */
         HEARS,
-        /** A peer requests the message that was announced to it. */
+        /** Event type: a peer requests the message from a neighbour that announced it. */
         ASKS,
         REQUESTED,
-        /** A peer sends the message to all peers whose requests arrived at this instant. */
+        /** Event type: a peer sends the message to all peers whose requests arrived at this instant. */
         SERVES
     }
 
@@ -78,7 +78,10 @@ public final class EveryCopy {
         this.order = order;
     }
 
-    /** Sends one message from each source at the same time, and returns how each one spread. */
+    /**
+     * Sends one message from each source peer at the same time, and returns for each message when it reached each
+     * peer.
+     */
     public Spread[] from(int[] sources, long startMicros) {
         Message[] messages = new Message[sources.length];
         for (int i = 0; i < sources.length; i++) {

@@ -78,7 +78,7 @@ public final class FirstArrivals {
         this.busyUntil = new long[peers];
     }
 
-    /** Returns how a message from the given source spreads. */
+    /** Returns when a message from the given source reaches each peer, and how many copies of it are sent. */
     public Spread from(int source) {
         int peers = links.peers();
         long[] arrival = new long[peers];

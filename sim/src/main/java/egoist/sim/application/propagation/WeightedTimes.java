@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /** Computes weighted quantiles of arrival times. */
 final class WeightedTimes {
-    /** Maximum weight of one arrival. */
+    /** The largest weight that one arrival time may have in the weighted quantiles. */
     static final int MAX_WEIGHT = (1 << 20) - 1;
 
     private static final int WEIGHT_BITS = 20;
