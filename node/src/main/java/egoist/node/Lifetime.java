@@ -55,7 +55,10 @@ final class Lifetime {
         saver.start();
     }
 
-    /** Stops saving and waits for a write in progress, because the data directory is unlocked next. */
+    /**
+     * Stops saving the clock's value and waits for a write in progress. No write may follow, because the node then
+     * releases its lock on the data directory.
+     */
     void end() {
         saver.end();
         saver.join();

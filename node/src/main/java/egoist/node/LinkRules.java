@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * its id, or by the name that the node chose.
  */
 public final class LinkRules {
-    /** No rules. */
+    /** The empty set of rules, which excludes no node and changes no cost. */
     public static final LinkRules NONE = new LinkRules(List.of());
 
     private static final Pattern ADDED = Pattern.compile("([+-])(.+)");

@@ -194,7 +194,8 @@ public final class Node implements NodeView, AutoCloseable {
     }
 
     /**
-     * Starts a node whose peer's environment is wrapped by {@code lens}. Tests use this to create misbehaving nodes.
+     * Starts a node for a test. The function {@code lens} wraps the interface through which the node's peer sends
+     * messages, so that the test can make the node misbehave.
      */
     static Node start(NodeSettings settings, NodeListener listener, UnaryOperator<Environment> lens)
             throws IOException {
@@ -257,7 +258,10 @@ public final class Node implements NodeView, AutoCloseable {
         announcer.happened(NodeEvent.Kind.WARNING, "", "peer-failed", e + (trace.length > 0 ? " at " + trace[0] : ""));
     }
 
-    /** Returns whether a local id belongs to no member in the latest snapshot, and can therefore be reused. */
+    /**
+     * Returns whether a local id, the small integer by which this node numbers another, belongs to no member in the
+     * latest snapshot and can therefore be reused.
+     */
     private boolean unknown(int local) {
         NodeSnapshot now = snapshot.get();
         if (now == null) {

@@ -186,7 +186,7 @@ public final class NodeThreads {
         return "egoist " + name + " " + purpose;
     }
 
-    /** Returns the purposes of the long-lived threads that have died without being stopped. */
+    /** Returns a description of the job of each long-lived thread that has died without being stopped. */
     public List<String> missing() {
         return standing.stream()
                 .filter(one -> !one.thread.isAlive())

@@ -56,8 +56,8 @@ final class Readiness {
         } else if (status.measured() < others) {
             missing = "it has measured " + status.measured() + " of " + others + " members";
         }
-        // A node that knows no other members needs no links. It must still not count as having its links when it finds
-        // a member again.
+        // A node that knows no other members needs no links. But if it has lost several members it is cut off, so this
+        // period must not count as time during which it had its links.
         boolean cutOff = others == 0 && known > 1;
         if (links > 0 || (wanted == 0 && !cutOff)) {
             linkedMicros = nowMicros;

@@ -3,7 +3,10 @@ package egoist.node;
 import egoist.node.transport.NodeTransport;
 import egoist.protocol.LinkBias;
 
-/** Looks up the operator's link rules by local id, the kind of id that the peer uses. */
+/**
+ * Looks up the operator's exclusions and cost biases for a node by its local id, the small integer by which the
+ * protocol code identifies that node.
+ */
 final class RuleBook {
     private final NodeTransport transport;
     private volatile LinkRules rules = LinkRules.NONE;

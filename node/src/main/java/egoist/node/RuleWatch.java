@@ -4,7 +4,10 @@ import egoist.node.transport.Reporter;
 import egoist.node.view.NodeEvent;
 import java.util.List;
 
-/** Reports each warning about the operator's rules once, and again if it returns after it was resolved. */
+/**
+ * Reports each warning about the operator's link and stream rules only once. A warning is reported again only if its
+ * cause disappears and later returns.
+ */
 final class RuleWatch {
     private final Reporter reporter;
     private List<String> reported = List.of();

@@ -7,8 +7,8 @@ import egoist.protocol.message.RttVector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards the transport's inputs to the peer's driver. The driver is created after the transport, and inputs that
- * arrive before that are dropped.
+ * Forwards messages and other input from the network to the driver, the event loop that runs the peer. The driver is
+ * created after the network transport, and input that arrives before the driver exists is dropped.
  */
 final class ToDriver implements Delivery {
     private final Measured measured;

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A change in a node's stream roles must reach all members promptly, not only its neighbours and the nodes that ping
- * it next.
+ * When a node starts or stops exposing services or relaying, all members must learn of it promptly, not only its
+ * neighbours and the nodes that ping it next.
  */
 @Timeout(600)
 class ChangedRecordTest {

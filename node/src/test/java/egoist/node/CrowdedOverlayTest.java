@@ -21,7 +21,10 @@ class CrowdedOverlayTest {
     @TempDir
     private Path directory;
 
-    /** With UDP blocked, probing needs a connection to each member in turn. Overlay links must take priority. */
+    /**
+     * With UDP blocked, a node must open a TCP connection to each member in turn to ping it. The connections of
+     * overlay links must take priority over those for pings.
+     */
     @Test
     void linksTakePriorityAndNoNodeExceedsItsLimit() throws Exception {
         Duration silence = Duration.ofSeconds(1);

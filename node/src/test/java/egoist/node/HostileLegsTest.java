@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Non-members reach no service and no relay, whatever their connection starts with. */
+/**
+ * Checks that a client that is not a member of the overlay can use neither a service nor a relay, whatever bytes it
+ * sends first.
+ */
 @Timeout(600)
 class HostileLegsTest {
     private static final Duration LONG = Await.DEADLINE;
@@ -54,7 +57,7 @@ class HostileLegsTest {
         try {
             assertEquals(-1, socket.getInputStream().read(), "an answer");
         } catch (SocketException e) {
-            // Closed with unread input, which causes a reset.
+            // The node closed the connection with input still unread, which this end sees as a reset.
         }
     }
 

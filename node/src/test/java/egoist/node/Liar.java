@@ -12,15 +12,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The environment of a node that lies about its links: it announces a tenth of each real cost, and invents cheap links
- * to all nodes it knows. The lies are consistent and validly signed.
+ * Makes a node lie about its links, by wrapping the interface through which its peer sends messages. The node
+ * announces a tenth of each real cost, and invents cheap links to all nodes it knows. The lies are consistent and
+ * validly signed.
  */
 class Liar implements Environment {
     private static final int SHARE = 10;
     private static final int INVENTED_MICROS = 1000;
     private static final int MAX_LINKS = 40;
 
-    /** The real environment. */
+    /** The wrapped interface, which really sends the messages. */
     final Environment world;
 
     private final Map<Integer, Boolean> known = new TreeMap<>();

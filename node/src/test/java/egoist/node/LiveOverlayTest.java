@@ -90,8 +90,8 @@ class LiveOverlayTest {
     }
 
     /**
-     * Only one node answers in time for the first links. The remaining links must not wait for the next epoch, which
-     * is an hour away.
+     * When a node chooses its first links, only one other node has answered its pings. The node must add the remaining
+     * links as measurements arrive, and not wait for its next periodic rewiring, which is an hour away.
      */
     @Test
     void linksComeWithTheMeasurementsNotWithTheEpoch() throws Exception {
@@ -240,7 +240,10 @@ class LiveOverlayTest {
                 .allMatch(member -> member.self() || member.probedBy().equals(way));
     }
 
-    /** Local ids differ between nodes, so the ring must be ordered by global ids. */
+    /**
+     * Each node numbers the members differently, so the ring of links that keeps the overlay connected must be ordered
+     * by the ids that all nodes share.
+     */
     @Test
     void allNodesFollowOneRing() throws Exception {
         PeerRecipe ring = new PeerRecipe(

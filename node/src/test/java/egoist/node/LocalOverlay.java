@@ -203,7 +203,10 @@ final class LocalOverlay implements AutoCloseable {
         return start(settings, UnaryOperator.identity());
     }
 
-    /** Starts a node whose peer's environment is wrapped by {@code lens}. */
+    /**
+     * Starts a node that a test can make misbehave: the function {@code lens} wraps the interface through which the
+     * node's peer sends messages.
+     */
     Node start(NodeSettings settings, UnaryOperator<Environment> lens) throws IOException {
         String name = settings.credentials().identity().name();
         NodeListener keep = event -> {

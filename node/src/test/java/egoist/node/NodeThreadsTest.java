@@ -63,7 +63,7 @@ class NodeThreadsTest {
         assertEquals(1, counted("thread-failed"));
     }
 
-    /** Checks the thread's class name, because Java 17 has no {@code Thread.isVirtual}. */
+    /** Recognizes a virtual thread by its class name, because Java 17 has no {@code Thread.isVirtual}. */
     @Test
     void tasksUseVirtualThreadsFromJava24() throws Exception {
         CompletableFuture<String> ranOn = new CompletableFuture<>();

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Streams between real nodes change their relay without their applications noticing. The direct route from n1 to n2 is cut, so
- * that no measurement decides the route.
+ * Checks that streams between real nodes change their relay without their applications noticing. The direct route from
+ * node n1 to node n2 is blocked, so that streams must use a relay whatever round-trip times are measured.
  */
 @Timeout(600)
 class RelayedStreamsTest {

@@ -48,7 +48,8 @@ class ReleasedNodesTest {
             }
             processes.startAll();
             processes.whole("all joined", 60);
-            // With two links among three other nodes, every node has a link to the other version.
+            // Each node links to two of the three other nodes, so at least one of its neighbours runs the other
+            // version.
             processes.await(
                     "everybody's links are announced to everybody",
                     60,
@@ -92,7 +93,10 @@ class ReleasedNodesTest {
         return measured == MEMBERS - 1;
     }
 
-    /** A released node would reject a stream connection and count it, so none may be attempted. */
+    /**
+     * A node of the released version would reject a connection for a stream and count the rejection, so nodes of this
+     * version must not attempt one.
+     */
     @Test
     void releasedNodesAreNeverAskedToCarryStreams() throws Exception {
         Times times = new Times("streams beside a released node", directory.resolve("times.csv"));

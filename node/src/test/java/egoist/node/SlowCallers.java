@@ -46,7 +46,7 @@ final class SlowCallers implements AutoCloseable {
                 try {
                     open.add(new Socket(target.host(), target.port()));
                 } catch (IOException e) {
-                    return; // the node refuses further connections, as it should
+                    return; // The node refused a further connection, which is expected once its limit is reached.
                 }
             }
         }
@@ -66,7 +66,7 @@ final class SlowCallers implements AutoCloseable {
             try {
                 socket.close();
             } catch (IOException e) {
-                // The socket is unusable either way.
+                // A failure to close can be ignored, because the socket is not used again.
             }
         }
         open.clear();

@@ -118,7 +118,8 @@ class StreamGainTest {
 
     private static List<Measured> measure(
             LocalOverlay overlay, int service, List<Pair> pairs, int[][] decided, int[][] later) throws Exception {
-        Set<Integer> free = new LinkedHashSet<>(); // the same port may be returned twice
+        // Collect the ports in a set, because the search for a free port may return the same port twice.
+        Set<Integer> free = new LinkedHashSet<>();
         while (free.size() < pairs.size()) {
             free.add(StreamOverlay.freePort());
         }

@@ -30,7 +30,10 @@ final class Times {
         this.file = file;
     }
 
-    /** Records a time. It does not check the bound, because the preceding wait has already done so. */
+    /**
+     * Records how long a step took. Does not check the time against its bound, because the test's wait for that step
+     * has already failed if the bound was exceeded.
+     */
     void note(String what, long millis, int boundSeconds) throws IOException {
         rows.add(String.format(Locale.ROOT, "%s,%s,%.2f,%d", setting, what, millis / 1000.0, boundSeconds));
         System.out.println(rows.get(rows.size() - 1));

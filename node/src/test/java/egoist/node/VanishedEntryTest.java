@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All packets between the two ends of a stream are dropped silently. */
+/**
+ * Tests what happens to a stream when all packets between the client's node and the service's node are dropped
+ * silently.
+ */
 @Tag("live")
 @Timeout(120)
 class VanishedEntryTest {

@@ -86,7 +86,9 @@ public final class OwnEndpoints {
         Endpoint now = Endpoint.of(MachineAddresses.plain(address), called ? at.getPort() : listen.port());
         Endpoint old = seen.remove(observer);
         if (old != null && !old.equals(now)) {
-            seen.values().removeIf(old::equals); // the address has changed, so other reports of the old one are stale
+            // The reporting node sees this node at a new address, so other nodes' reports of the old address are
+            // stale.
+            seen.values().removeIf(old::equals);
         }
         seen.put(observer, now);
         earlier.remove(observer);

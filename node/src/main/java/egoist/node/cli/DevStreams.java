@@ -77,7 +77,8 @@ final class DevStreams implements AutoCloseable {
             HttpURLConnection connection =
                     (HttpURLConnection) URI.create(address()).toURL().openConnection();
             connection.setReadTimeout(TIMEOUT_MILLIS);
-            // close the connection, because an open stream would not switch to a better route
+            // Close the connection after each fetch, so that the next fetch opens a new stream on the route that is
+            // best by then.
             connection.setRequestProperty("Connection", "close");
             try (InputStream in = connection.getInputStream()) {
                 in.readAllBytes();

@@ -159,7 +159,8 @@ final class EventLog implements NodeListener {
      */
     private static String about(NodeEvent event) {
         if (event.peer().isEmpty()) {
-            // Each warning about a rule is reported only once, so one must not suppress another.
+            // Each warning about a link or stream rule is reported only once, so two different warnings must not be
+            // treated as duplicates.
             return event.reason().equals("rule")
                     ? event.detail()
                     : event.detail().split(" ", 2)[0];

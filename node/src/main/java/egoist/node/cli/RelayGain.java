@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
  * The round-trip time that one node's streams would save if all members were willing to relay.
  *
  * @param members the number of other members with a known round-trip time
- * @param nearer the number of those for which a relay beats the direct route by enough to be used
+ * @param nearer the number of members to which a relayed route is so much faster than the direct route that streams
+ *     would use it
  * @param meanMicros the mean saving over the {@code nearer} members
  */
 record RelayGain(int members, int nearer, double meanMicros) {

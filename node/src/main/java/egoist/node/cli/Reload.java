@@ -118,7 +118,7 @@ final class Reload implements Orders {
             lines.add("the configuration was reloaded and is unchanged");
             log.info(lines.get(0));
         }
-        lines.addAll(node.checkRules()); // the node logs these warnings itself
+        lines.addAll(node.checkRules()); // not logged here, because checkRules logs the warnings
         return new Outcome(closedPorts.isEmpty(), List.copyOf(lines));
     }
 
@@ -130,7 +130,7 @@ final class Reload implements Orders {
         try {
             String changes = node.readSecrets();
             if (!changes.isEmpty()) {
-                lines.add(changes); // the node logs these changes itself
+                lines.add(changes); // not logged here, because readSecrets logs the changes
             }
         } catch (IOException e) {
             lines.add(FileTrouble.text(e));

@@ -65,7 +65,10 @@ record RoundTrips(List<String> names, long[][] micros) {
         return text.toString();
     }
 
-    /** Returns the members' names in row order, as the CSV file that the simulator reads next to a matrix. */
+    /**
+     * Returns the text of a CSV file with the index and the member's name for each row of the matrix. The simulator
+     * reads this file together with the matrix.
+     */
     String labels() {
         StringBuilder text = new StringBuilder("index,name\n");
         for (int row = 0; row < names.size(); row++) {

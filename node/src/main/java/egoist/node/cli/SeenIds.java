@@ -7,7 +7,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/** Assigns local numbers to global ids in order of first appearance. */
+/**
+ * Numbers the node ids that occur in decoded frames, in order of first appearance. The message decoder needs a small
+ * integer for each id.
+ */
 final class SeenIds implements IdMap {
     private static final int DIGITS = 8;
 

@@ -36,7 +36,9 @@ final class ServiceRun {
     private static final int RULE_CHECK_SECONDS = 3;
     private static final int JOIN_SECONDS = 15;
 
-    /** The conventional exit code after SIGINT; the next constant is that after SIGTERM. */
+    /**
+     * The conventional exit code of a process that was ended by SIGINT. {@link #TERMINATED} is the code for SIGTERM.
+     */
     private static final int INTERRUPTED = 130;
 
     private static final int TERMINATED = 143;
@@ -120,7 +122,8 @@ final class ServiceRun {
         for (long second = 1; !leaveRequested.await(1, TimeUnit.SECONDS); second++) {
             log.catchUp();
             accessLog.flush();
-            // A node that is still joining does not know the members yet.
+            // Postpone checking the names in the rules while the node is joining, because it does not know all members
+            // yet.
             if (second % RULE_CHECK_SECONDS == 0
                     && (second >= JOIN_SECONDS || node.status().ready())) {
                 node.checkRules();

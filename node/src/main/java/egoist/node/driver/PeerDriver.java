@@ -169,7 +169,10 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         add(() -> machine.receive(from, new Pong(nowMicros - roundTripMicros, loadThousandths, anew)));
     }
 
-    /** Reports a lost connection to the peer as if the other node had closed the links in both directions. */
+    /**
+     * Tells the peer that its connection to another node was lost. The peer sees the loss as if that node had closed
+     * the overlay links in both directions.
+     */
     @Override
     public void partnerLost(int local) {
         add(() -> {

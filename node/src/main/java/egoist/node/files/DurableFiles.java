@@ -30,7 +30,10 @@ public final class DurableFiles {
 
     /** The users that may read a written file. */
     public enum Readers {
-        /** Only the owner, plus the group if the replaced file was readable by its group but not by all users. */
+        /**
+         * Only the file's owner may read it. The file's group may read it too if the replaced file was readable by its
+         * group but not by all users.
+         */
         OWNER,
         EVERYONE
     }
@@ -102,7 +105,7 @@ public final class DurableFiles {
                 view.setGroup(old.group());
             }
         } catch (FileSystemException e) {
-            return; // only root may change the owner; the writer keeps the file
+            return; // Only root may change a file's owner, so the new file stays owned by the user who wrote it.
         }
         String permissions = PosixFilePermissions.toString(old.permissions());
         if (readers == Readers.OWNER && permissions.matches("...r..---")) {

@@ -60,7 +60,10 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
     private final Timer streamsOpened;
     private final OverlayMetrics overlay;
     private final StreamMetrics streams;
-    /** The counters registered so far. Each is registered when its label value first appears. */
+    /**
+     * The counters that are already registered with Prometheus. A counter is registered when its label value first
+     * appears.
+     */
     private final Set<Meter.Id> registered = ConcurrentHashMap.newKeySet();
 
     NodeMetrics(NodeView view, LastPicture snapshot, About about, PathHistory paths) {

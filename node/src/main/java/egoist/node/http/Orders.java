@@ -11,7 +11,7 @@ import java.util.List;
  */
 @Internal
 public interface Orders {
-    /** Rejects every request; for a node that has no configuration to reload. */
+    /** An implementation that rejects every request, for a node that has no configuration to reload. */
     Orders NONE = new Orders() {
         @Override
         public Outcome reload() {

@@ -32,7 +32,9 @@ final class Router {
     private static final int MAX_PARAMETERS = 8;
     private static final String PROMETHEUS = "text/plain; version=0.0.4";
 
-    /** The state-changing paths, which require POST and the token. */
+    /**
+     * The API paths that change the node's state. A request for one of them must use POST and present the API token.
+     */
     private static final Set<String> POST_PATHS = Set.of("/v1/leave", "/v1/reload", "/v1/loglevel", "/v1/forget");
 
     private final NodeView view;

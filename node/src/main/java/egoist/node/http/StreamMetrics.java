@@ -79,7 +79,7 @@ final class StreamMetrics {
                 .orElse(0);
     }
 
-    /** Registers a counter for each failure reason that has none yet. */
+    /** Registers a Prometheus counter for each reason for a stream failure that has no counter yet. */
     void registerReasons() {
         for (String reason : view.carried().sums().failed().keySet()) {
             if (reasons.add(reason)) {

@@ -67,10 +67,10 @@ public final class CertificateFiles {
     }
 
     /**
-     * Reloads the files if they have changed and have been stable since the previous check. Returns the new contents,
-     * or null if there are none.
+     * Reloads the files if they differ from those last loaded but have not changed since the previous check, which
+     * suggests that copying has finished. Returns the new contents, or null if nothing was reloaded.
      *
-     * @param atOnce whether to reload without waiting for the files to be stable
+     * @param atOnce whether to reload changed files without waiting for a second check
      * @throws IOException if a file cannot be used; the message names it
      */
     synchronized Credentials.@Nullable Certified changed(Credentials.Certified before, DenyList denied, boolean atOnce)

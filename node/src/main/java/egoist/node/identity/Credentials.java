@@ -223,13 +223,17 @@ public final class Credentials {
         return new NodeTrust(overlay, certified.authorities(), denyList, clock);
     }
 
-    /** Returns an HMAC of the parts for each overlay key, or an empty list if admission is not by overlay key. */
+    /**
+     * Returns proofs that this node knows the shared overlay keys: one HMAC of the given byte arrays for each key. The
+     * list is empty if admission is not by overlay key.
+     */
     public List<byte[]> proofs(byte[]... parts) {
         return keys == null ? List.of() : keys.proofs(parts);
     }
 
     /**
-     * Returns whether one of the proofs is a valid HMAC of the parts. Always true if admission is not by overlay key.
+     * Returns whether one of another node's proofs is the HMAC of the given byte arrays under a shared overlay key.
+     * Always true if admission is not by overlay key.
      */
     public boolean admits(List<byte[]> proofs, byte[]... parts) {
         return keys == null || keys.accept(proofs, parts);

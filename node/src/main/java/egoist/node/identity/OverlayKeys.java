@@ -98,12 +98,16 @@ public final class OverlayKeys {
         return keys.size();
     }
 
-    /** Returns the HMAC-SHA256 of the parts under each key. */
+    /**
+     * Returns one HMAC-SHA256 of the given byte arrays for each overlay key. Each HMAC proves knowledge of its key.
+     */
     List<byte[]> proofs(byte[]... parts) {
         return keys.stream().map(key -> hmac(key, parts)).toList();
     }
 
-    /** Returns whether any of the proofs is the HMAC of the parts under any of the keys. */
+    /**
+     * Returns whether any of another node's proofs is the HMAC of the given byte arrays under any of the overlay keys.
+     */
     boolean accept(List<byte[]> proofs, byte[]... parts) {
         boolean good = false;
         for (byte[] own : proofs(parts)) {

@@ -7,7 +7,7 @@ import java.util.Locale;
 
 /** Compares names of members like host names, and recognizes prefixes of ids. */
 public final class NameMatching {
-    /** Shorter prefixes of ids match no member. */
+    /** The minimum number of digits in a prefix of a node id. A shorter prefix matches no member. */
     public static final int MIN_DIGITS = 4;
 
     /** Length of an id prefix that no other member has by chance. The command line prints ids with this length. */

@@ -70,8 +70,8 @@ final class CoreLock {
     }
 
     /**
-     * Makes the calling thread the writer of the circuit. Returns false if the thread did not call
-     * {@link #runAsWriter}, or was already assigned a circuit.
+     * Assigns the calling thread to write the pending frames of a connection (circuit) after it has released the lock.
+     * Returns false if the thread did not call {@link #runAsWriter}, or was already assigned a circuit.
      */
     synchronized boolean assignWriter(SocketCircuit circuit) {
         boolean accepted = volunteering && assigned == null;

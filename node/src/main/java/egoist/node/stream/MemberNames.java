@@ -139,8 +139,8 @@ final class MemberNames {
         }
         if (!named.isEmpty()) {
             GlobalId found = only(preferred(named, word), word);
-            // A name this long does not equal another member's id prefix by chance, so reject the name as ambiguous if
-            // it does.
+            // A name this long does not match the start of another member's id by chance. If it does match, reject the
+            // name as ambiguous.
             if (word.length() >= NameMatching.SAFE_DIGITS) {
                 for (Member other : withPrefix(all, word)) {
                     if (!id(other).equals(found)) {

@@ -36,7 +36,7 @@ abstract class SocketApplication implements Application {
      * of the connection to the other node.
      */
     private static final int BULK_IDLE_MILLIS = 6000;
-    /** A read of fewer bytes than this marks the end of a bulk transfer. */
+    /** A read from the application that returns fewer bytes than this shows that a bulk transfer has ended. */
     private static final int BULK_END_BYTES = 256;
 
     private static final long WRITE_RESULT_MILLIS = 1000;
@@ -237,7 +237,10 @@ abstract class SocketApplication implements Application {
         return write(() -> socket.shutdownOutput());
     }
 
-    /** Calls {@link #greet}, unless a write of data to the application has already done so or is doing so. */
+    /**
+     * Calls {@link #greet}, the hook that runs before the first data are written to the socket, unless a write of data
+     * has already called the hook or is calling it.
+     */
     void deliverGreeting() {
         if (writing.tryLock()) {
             try {

@@ -79,7 +79,10 @@ final class SocketCircuit implements CircuitEnd.Io {
         }
     }
 
-    /** Returns a buffer for that many bytes. A ping shows that the circuit is quiet, so a large buffer is dropped then. */
+    /**
+     * Returns a buffer for a frame of the given length. A ping or its reply shows that the connection is carrying
+     * little data, so a large buffer is then replaced by a small one.
+     */
     private static byte[] fit(byte[] buffer, FrameType type, int length) {
         if (length > buffer.length) {
             return new byte[FrameType.HEADER + FrameType.MAX_BODY];

@@ -228,7 +228,7 @@ final class StreamRegistry {
         }
     }
 
-    /** Returns the number of streams opened from this node, by kind of route. */
+    /** Returns the number of streams opened from this node, counted separately for direct and relayed routes. */
     Map<String, Long> opened() {
         return sums(opened);
     }
@@ -244,7 +244,10 @@ final class StreamRegistry {
         return sums;
     }
 
-    /** Returns the bytes sent towards services in finished streams, by this node's role. */
+    /**
+     * Returns the bytes sent towards services in finished streams, for each role that this node had in a stream, such
+     * as the client's or the service's end.
+     */
     Map<String, Long> sentBytes() {
         return Map.of(
                 Role.ENTRY.label(),
@@ -253,7 +256,10 @@ final class StreamRegistry {
                 moved(Role.EXIT).received.sum());
     }
 
-    /** Returns the bytes received from services in finished streams, by this node's role. */
+    /**
+     * Returns the bytes received from services in finished streams, for each role that this node had in a stream, such
+     * as the client's or the service's end.
+     */
     Map<String, Long> receivedBytes() {
         return Map.of(
                 Role.ENTRY.label(),

@@ -56,7 +56,7 @@ public final class Streams implements AutoCloseable {
     @GuardedBy("this")
     private NodeThreads.@Nullable Standing housekeeper;
 
-    /** Creates the streams of a node that excludes no relay. */
+    /** Creates the component that carries a node's application streams, with no member excluded as a relay. */
     public Streams(StreamGround ground) {
         this(ground, member -> false);
     }
@@ -116,7 +116,8 @@ public final class Streams implements AutoCloseable {
      */
     public synchronized List<String> follow(StreamRules rules) {
         if (rules.equals(registry.rules())) {
-            return listen(rules); // a port that was busy may be free now
+            // The rules are unchanged, but retry their ports: a port that was in use earlier may be free now.
+            return listen(rules);
         }
         registry.rules(rules);
         relay.limit(rules.limits());

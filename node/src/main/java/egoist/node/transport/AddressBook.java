@@ -120,7 +120,10 @@ final class AddressBook implements AutoCloseable {
         node.endpoints().forEach(endpoint -> names.doubt(endpoint.host()));
     }
 
-    /** Forgets a node whose local id is being reassigned. */
+    /**
+     * Discards the working address of a node, because its local id (its number at this node) is being given to another
+     * node.
+     */
     void forget(GlobalId id) {
         good.remove(id);
     }

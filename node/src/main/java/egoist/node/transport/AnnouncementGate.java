@@ -29,8 +29,8 @@ final class AnnouncementGate {
     private static final int MAX_LINKS = 64;
     private static final int MAX_DELAY_MICROS = 10_000_000;
     /**
-     * The number of random low bits in an announcement's epoch. The higher bits are the origin's start time in
-     * microseconds.
+     * The number of random low bits in an announcement's epoch, the number that identifies one run of the announcing
+     * node. The higher bits are that node's start time in microseconds.
      */
     private static final int EPOCH_RANDOM_BITS = 10;
 
@@ -241,7 +241,10 @@ final class AnnouncementGate {
         return announcement;
     }
 
-    /** Forgets an origin whose local id is being reassigned. */
+    /**
+     * Discards the state kept for an announcing node, because its local id (its number at this node) is being given to
+     * another node.
+     */
     void forget(GlobalId origin) {
         newest.remove(origin);
         quarantine.remove(origin);
@@ -270,7 +273,10 @@ final class AnnouncementGate {
                         "signed two announcements with the number " + known.epoch() + ":" + known.sequence()));
     }
 
-    /** Returns the counter key of the first invalid field in the announcement, or null if it is valid. */
+    /**
+     * Returns the name of the error counter for the first invalid field in the announcement, or null if the
+     * announcement is valid.
+     */
     private @Nullable String violation(Announcement announcement) {
         if (announcement.epoch() <= 0
                 || announcement.epoch() >>> EPOCH_RANDOM_BITS > context.clock().latestMicros() + DAY_MICROS) {

@@ -20,8 +20,9 @@ final class Chirper {
     private static final int MAX_BYTES = 1000;
     private static final long SHARE = 50;
     /**
-     * The gap before the second packet, which is 1 Mbit/s with full packets. Each later gap shrinks by the factor
-     * {@code SHRINK}, reaching 1.2 Gbit/s at the end.
+     * The time between the first two packets of a train, which corresponds to a rate of 1 Mbit/s with full-size
+     * packets. Each later gap is {@code SHRINK} times the previous one, so that the rate reaches 1.2 Gbit/s at the end
+     * of the train.
      */
     private static final long FIRST_GAP_NANOS = 8_000_000;
 
@@ -91,7 +92,10 @@ final class Chirper {
         }
     }
 
-    /** Forgets a local id that is being reassigned. */
+    /**
+     * Discards the measurement state of a node, because its local id (its number at this node) is being given to
+     * another node.
+     */
     void forget(int local) {
         reportedKbps.remove(local);
         lastNanos.remove(local);

@@ -159,7 +159,7 @@ final class Connection implements FrameLink {
         return heardNanos;
     }
 
-    /** Takes one token from this neighbour's allowance of signature checks; returns false if none is left. */
+    /** Counts one signature check against the rate limit for this neighbour. Returns false if the limit is reached. */
     boolean mayVerify() {
         return verifications.tryTake(1);
     }
@@ -246,7 +246,9 @@ final class Connection implements FrameLink {
             while (true) {
                 Outgoing outgoing = outbox.poll();
                 if (outgoing == null) {
-                    out.flush(); // the last write may have skipped its flush for a frame that has since been removed
+                    // The last write skipped its flush if another frame was queued, and that frame may have been
+                    // removed since.
+                    out.flush();
                     outgoing = outbox.take();
                 }
                 if (outgoing == null) {

@@ -108,7 +108,8 @@ final class Dialler {
                 throw new ConnectionQuota.AddressLimitException(at.getAddress());
             }
             try {
-                // At the last address, any node is accepted: it may have replaced the expected one.
+                // Accept any node at the last address to try, because a new node may have replaced the expected one
+                // there.
                 KnownNode node = callee.node();
                 Connection connection =
                         handshaker.shake(socket, callee, node == null || addresses.isEmpty() ? null : node.id());
@@ -134,7 +135,8 @@ final class Dialler {
     }
 
     /**
-     * Records a late refusal: the other end admitted this node, and then found another running node with the same key.
+     * Records a refusal that arrived after a successful handshake: the other end admitted this node, and then found
+     * another running node with the same key.
      */
     void runsTwice(Connection connection) {
         Endpoint at = connection.calledAt();
@@ -142,7 +144,7 @@ final class Dialler {
         refusals.refused(at == null ? connection.node().endpoint() : at, "refused-duplicate-id", text);
     }
 
-    /** Returns the refusals that currently delay dials. */
+    /** Returns the recent refusals by other nodes that make this node wait before it dials those nodes again. */
     List<Refusal> refusals() {
         return refusals.all();
     }

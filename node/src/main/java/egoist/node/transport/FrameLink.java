@@ -2,7 +2,10 @@ package egoist.node.transport;
 
 /** The sending side of a connection to another node. No method blocks. */
 interface FrameLink {
-    /** Returns the record that the other end presented. */
+    /**
+     * Returns the node record, the signed statement of keys and addresses, that the other end presented in the
+     * handshake.
+     */
     KnownNode node();
 
     /** Returns the local id of the other end. */

@@ -69,7 +69,10 @@ final class Handshake {
             this.byOther = byOther;
         }
 
-        /** Returns the reason as a counter key, such as {@code overlay} or {@code clock-skew}. */
+        /**
+         * Returns the reason for the refusal as the name under which it is counted, such as {@code overlay} or
+         * {@code clock-skew}.
+         */
         String reason() {
             return reason.name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
@@ -84,7 +87,8 @@ final class Handshake {
         }
 
         /**
-         * Describes the refusal in one sentence. Most reasons are mutual, and are worded as the other end's refusal.
+         * Describes the refusal in one sentence. For most reasons, such as different overlays, each end refuses the
+         * other; the sentence then says that the other end refused this node.
          */
         String text(String called) {
             String who = name.isEmpty() ? called : name;

@@ -8,7 +8,10 @@ import java.security.cert.CertificateException;
 import java.util.List;
 import javax.net.ssl.SSLException;
 
-/** Classifies the exceptions of failed connections as counter keys and as messages. */
+/**
+ * Translates the exception of a failed connection into a short reason for the failure counters and into a message for
+ * the log.
+ */
 final class HandshakeFailures {
     private HandshakeFailures() {}
 

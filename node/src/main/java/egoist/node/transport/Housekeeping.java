@@ -10,7 +10,10 @@ import java.nio.file.Path;
  */
 final class Housekeeping {
     private static final long HOUSEKEEPING_MILLIS = 1000;
-    /** The number of rounds between saves of the known nodes. Each save costs two disk syncs. */
+    /**
+     * The number of one-second rounds of periodic work between two saves of the known nodes. Each save costs two disk
+     * syncs.
+     */
     private static final int ROUNDS_BETWEEN_SAVES = 5;
 
     private final LinkContext context;

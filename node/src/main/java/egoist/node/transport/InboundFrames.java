@@ -158,7 +158,8 @@ final class InboundFrames implements Connection.FrameReceiver {
         } else if (message instanceof DatabaseSync sync) {
             delivery.message(sender, checked(from, session, sync));
         } else if (message instanceof Ping || message instanceof Pong) {
-            // pings on a connection must use the link-layer frames
+            // Reject the message: a ping on a connection must be sent as a link-layer frame, not as a protocol
+            // message.
             refuse(from, "ping-on-link", "sent a ping as a peer message instead of a link-layer frame");
         } else if (message instanceof JoinRequest join && join.newcomer()) {
             joinRequest(from, session, join);
@@ -182,7 +183,10 @@ final class InboundFrames implements Connection.FrameReceiver {
         later(from, session, "too many join requests", waitMillis);
     }
 
-    /** Handles a request for announcements, limiting those whose reply needs more than one frame. */
+    /**
+     * Handles another node's request for link-state announcements. Requests whose reply needs more than one frame are
+     * limited.
+     */
     private void syncRequest(Connection from, Session session, SyncRequest sync) {
         boolean copy = sync.origins().length == 0 || sync.origins().length > Limits.SYNC_PART;
         if (copy && !session.copies.tryTake(1)) {

@@ -40,7 +40,10 @@ record KnownNode(
         this(id, publicKey, probeKey, name, List.of(endpoint), issuedMicros, roster, signed);
     }
 
-    /** Returns the bit set of the node's roles in streams (see {@link Legs}), or 0 if it has none. */
+    /**
+     * Returns the flags that say whether the node exposes services and relays streams (see {@link Legs}), or 0 if it
+     * does neither.
+     */
     int carries() {
         try {
             return NodeRecord.parseFrom(signed.getPayload()).getCarries();

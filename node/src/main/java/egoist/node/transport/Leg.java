@@ -88,7 +88,10 @@ public final class Leg implements AutoCloseable {
         return errand;
     }
 
-    /** Returns the circuit's entry for a {@link Errand#CALL}, and its exit for an {@link Errand#OPEN}. */
+    /**
+     * Returns the id of the node that this connection's request names: the node that opened the stream for a
+     * {@link Errand#CALL}, and the node with the service for an {@link Errand#OPEN}.
+     */
     public GlobalId about() {
         return about;
     }

@@ -43,8 +43,8 @@ public final class Legs {
 
     private static final int RATE_UNIT_KBITS = 100;
     /**
-     * The rate limit in kbit/s assumed for relays that do not advertise one. It equals the default limit of such
-     * relays.
+     * The rate limit in kbit/s that is assumed for a relay that advertises no limit. The versions that advertise none
+     * use this limit by default.
      */
     private static final long DEFAULT_RELAY_KBITS = 100_000;
 
@@ -119,7 +119,10 @@ public final class Legs {
         return node == null ? 0 : node.carries() & ((1 << RATE_SHIFT) - 1);
     }
 
-    /** Returns {@link #RELAYS} combined with a rate limit, for {@link #take}. */
+    /**
+     * Returns the value that advertises this node as a relay with the given rate limit: the flag {@link #RELAYS}
+     * combined with the limit. Pass the value to {@link #take}.
+     */
     public static int relaying(int kbits) {
         long units = (kbits + RATE_UNIT_KBITS - 1L) / RATE_UNIT_KBITS;
         return RELAYS | (int) Math.min(units, Integer.MAX_VALUE >> RATE_SHIFT) << RATE_SHIFT;

@@ -50,7 +50,7 @@ record LinkContext(
     /** The file in the data directory that stores the known nodes' records. */
     static final String CACHE = "nodes";
 
-    /** The counter key for file errors. */
+    /** The name of the counter of failed file operations. */
     static final String FILE = "file";
 
     /**

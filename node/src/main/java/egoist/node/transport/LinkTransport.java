@@ -209,7 +209,10 @@ public final class LinkTransport implements AutoCloseable {
         }
     }
 
-    /** Stores the record from the handshake. If this node knows a newer record of the other end, sends it there. */
+    /**
+     * Stores the signed node record that the other end presented in the handshake. If this node already knows a newer
+     * record of that node, sends the newer record to it.
+     */
     private void storeRecord(Connection connection) {
         KnownNode shown = connection.node();
         KnownNode known = context.directory().record(shown.id());
@@ -303,7 +306,10 @@ public final class LinkTransport implements AutoCloseable {
         return true;
     }
 
-    /** Returns this transport as the senders of frames see it. */
+    /**
+     * Returns a view of this transport with only the operations that the classes that send frames need: finding and
+     * dialling connections.
+     */
     FrameLinks frameLinks() {
         return new FrameLinks() {
             @Override
@@ -360,7 +366,7 @@ public final class LinkTransport implements AutoCloseable {
         dialler.runsTwice(connection);
     }
 
-    /** Returns the refusals that currently delay dials. */
+    /** Returns the recent refusals by other nodes that make this node wait before it dials those nodes again. */
     List<Refusal> refusals() {
         return dialler.refusals();
     }

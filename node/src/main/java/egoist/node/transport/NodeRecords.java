@@ -51,7 +51,10 @@ final class NodeRecords {
         }
     }
 
-    /** Sets the stream roles that this node's future records advertise. Returns false if they are unchanged. */
+    /**
+     * Sets the flags with which this node's future records advertise that it exposes services or relays streams.
+     * Returns false if the flags are unchanged.
+     */
     synchronized boolean carries(int streams) {
         boolean differs = carries != streams;
         carries = streams;

@@ -164,7 +164,10 @@ public class NodeTransport implements AutoCloseable {
         }
     }
 
-    /** Sends the echo of a path probe as a datagram, or over a connection if UDP is blocked. */
+    /**
+     * Sends an echo, the confirmation that a path probe has passed this node. The echo travels as a datagram, or over
+     * a connection if UDP is blocked.
+     */
     private void echo(int to, KnownNode node, PathEcho echo) {
         if (pinger.streams(to)) {
             messages.send(to, echo);
@@ -283,7 +286,10 @@ public class NodeTransport implements AutoCloseable {
         return secrets.poll(true);
     }
 
-    /** Sets the test for which local ids may be reassigned. The id of a connected node never is. */
+    /**
+     * Sets the predicate that decides which local ids may be given to other nodes. The local id of a connected node is
+     * never reassigned.
+     */
     public void reuse(IntPredicate allowed) {
         context.directory().reuse(id -> links.link(id) == null && allowed.test(id));
     }
@@ -305,7 +311,7 @@ public class NodeTransport implements AutoCloseable {
         return context.directory().self().endpoints();
     }
 
-    /** Returns the refusals that currently delay dials to other nodes. */
+    /** Returns the recent refusals by other nodes that make this node wait before it dials those nodes again. */
     public List<Refusal> refusals() {
         return links.refusals();
     }
@@ -330,7 +336,8 @@ public class NodeTransport implements AutoCloseable {
     }
 
     /**
-     * Returns a node's position on the ring. It is derived from the global id, so that all nodes agree on the order.
+     * Returns the number by which a node is sorted into the ring of links that keeps the overlay connected. The number
+     * is derived from the global id, so that all nodes agree on the order.
      */
     public long place(int local) {
         return ByteBuffer.wrap(context.directory().globalId(local)).getLong();

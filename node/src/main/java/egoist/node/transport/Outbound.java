@@ -84,7 +84,10 @@ final class Outbound {
         start(dial);
     }
 
-    /** Sends or dials for the queued frames of a node whose record has arrived, or which has connected. */
+    /**
+     * Sends the frames queued for a node, dialling it first if necessary. Called when the node's addresses have become
+     * known or the node has connected.
+     */
     void learned(int local) {
         Dial dial;
         synchronized (this) {
@@ -151,7 +154,10 @@ final class Outbound {
         }
     }
 
-    /** Passes the waiting frames to a connection if there is one. Otherwise returns the dial that is due, if any. */
+    /**
+     * Passes the frames queued for a node to its connection, if there is one. Otherwise returns the connection attempt
+     * that the caller should start now, if any.
+     */
     @GuardedBy("this")
     private @Nullable Dial advance(int to) {
         Waiting queue = waiting.get(to);
@@ -214,7 +220,7 @@ final class Outbound {
     }
 
     private synchronized void dialled(int to, @Nullable FrameLink dialled) {
-        // The other node may have connected meanwhile, and then its connection may be the one in use.
+        // The other node may have connected to this one during the dial, so look up which connection is in use.
         FrameLink link = links.link(to);
         if (link != null) {
             flush(to, link);

@@ -125,12 +125,15 @@ final class Pinger {
         return path != null && path.misses.get() >= MISSES_BEFORE_STREAM;
     }
 
-    /** Forgets a local id that is being reassigned. */
+    /**
+     * Discards the ping state of a node, because its local id (its number at this node) is being given to another
+     * node.
+     */
     void forget(int local) {
         paths.remove(local);
     }
 
-    /** Sends a ping of the peer. */
+    /** Sends a ping that this node's protocol peer has requested. */
     void ping(int to, KnownNode node, Ping ping) {
         sweep();
         Path path = path(to);

@@ -27,9 +27,15 @@ record ProbeRecord(byte type, GlobalId from, long nonce, long t1, long t2) {
     static final int BYTES = 64;
     static final byte PING = 1;
     static final byte PONG = 2;
-    /** A packet of a bandwidth-measuring train, padded beyond 64 bytes on the wire. */
+    /**
+     * The type of a packet in a burst (train) that measures bandwidth. Such a packet is padded beyond the usual 64
+     * bytes.
+     */
     static final byte CHIRP = 3;
-    /** Carries the sender's record after the header, for a receiver that may not know the sender yet. */
+    /**
+     * The type of a datagram that carries the sender's signed keys and addresses after the header, for a receiver that
+     * may not know the sender yet.
+     */
     static final byte INTRODUCTION = 4;
 
     /** Confirms that the path probe with this nonce has passed the sender. */

@@ -58,7 +58,10 @@ final class ReadAhead extends InputStream {
         return given;
     }
 
-    /** Resizes the empty buffer according to the last read. */
+    /**
+     * Resizes the buffer, which must be empty: enlarges it if the last read filled it, and shrinks it if that read
+     * used little of it.
+     */
     private void fit() {
         if (end == SMALL && buffer.length == SMALL) {
             buffer = new byte[MEDIUM];

@@ -3,8 +3,9 @@ package egoist.node.transport;
 import java.util.List;
 
 /**
- * Floods a record that supersedes an older one: each node sends it once to all connected nodes. A change therefore
- * reaches all members promptly, including those that rarely exchange pings with its owner.
+ * Floods a node's updated record, the signed statement of its keys and addresses: each node forwards the new record
+ * once to all connected nodes. A change therefore reaches all members promptly, including those that rarely exchange
+ * pings with the record's owner.
  */
 final class RenewedRecords {
     /**

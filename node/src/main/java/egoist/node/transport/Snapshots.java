@@ -16,7 +16,10 @@ final class Snapshots {
     /** The time after which a rejected node should retry. */
     static final int RETRY_MILLIS = 1000;
 
-    /** The age at which an unanswered request is assumed lost and stops counting. */
+    /**
+     * The age after which a request for the link-state database that is still unanswered is assumed lost, and no
+     * longer counts towards the limit on transfers.
+     */
     private static final long MAX_AGE_NANOS = 60_000_000_000L;
 
     private final LongSupplier nanoClock;

@@ -106,7 +106,10 @@ public final class WallClock {
         return wallMillis() - steadyMillis();
     }
 
-    /** Returns the microseconds by which an earlier run's times were ahead of the machine's clock at startup, or 0. */
+    /**
+     * Returns how far the latest timestamp of this node's previous runs was ahead of the machine's clock at startup,
+     * in microseconds; 0 if it was not ahead.
+     */
     public long formerLifeAheadMicros() {
         return startMicros - readMicros;
     }

@@ -18,7 +18,8 @@ public final class ControlTraffic {
     private static final double PATH_PROBE_BITS =
             216 * 8; // a 90-byte probe, plus TLS, TCP and IP headers and acknowledgements
     private static final double MICROS = 1e6;
-    // copies of each announcement per link, since connections are used in both directions
+    // The mean number of copies of each announcement per link. It exceeds 1 because a link's connection carries
+    // announcements in both directions.
     private static final double COPIES = 1.5;
 
     private ControlTraffic() {}

@@ -19,8 +19,8 @@ public final class LastPicture {
     private long drawn;
 
     /**
-     * The inputs of a snapshot. The node returns the same list objects until it updates them, so comparing is usually
-     * fast.
+     * The members, links and announcements from which a snapshot was computed. The node returns the same list objects
+     * until it updates them, so checking for a change is usually fast.
      */
     private record Known(List<Member> members, List<Announced> database, List<Link> links) {}
 

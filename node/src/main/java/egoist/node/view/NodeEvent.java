@@ -35,7 +35,7 @@ public record NodeEvent(Kind kind, String peer, String reason, String detail) {
         IN_LINK_OPENED,
         /** The link of another node to this one ended. */
         IN_LINK_CLOSED,
-        /** A decision changed this node's wiring. */
+        /** A rewiring decision changed the set of neighbours that this node links to. */
         REWIRED,
         /** Overlay keys, certificates or the deny list were reloaded. */
         CREDENTIALS,

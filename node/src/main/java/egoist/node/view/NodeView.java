@@ -48,9 +48,10 @@ public interface NodeView {
     }
 
     /**
-     * Unpins a name from the member that it referred to when it was first used for a stream.
+     * Forgets which member a name referred to when it was first used for a stream, so that the name may refer to
+     * another member from now on.
      *
-     * @return whether the name was pinned
+     * @return whether a member was remembered for the name
      * @throws IOException if the change cannot be saved
      */
     default boolean forgetName(String name) throws IOException {
@@ -60,7 +61,10 @@ public interface NodeView {
     /** Returns the state of each open connection to another node. */
     List<LinkHealth> linkHealth();
 
-    /** Returns the purposes of the node's threads that have died unexpectedly. The list is empty on a healthy node. */
+    /**
+     * Returns a description of the job of each thread of the node that has died unexpectedly. The list is empty on a
+     * healthy node.
+     */
     default List<String> missingThreads() {
         return List.of();
     }

@@ -30,7 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code events -f} outlives its connections and delivers each event once. */
+/**
+ * Checks that the command {@code events -f} reconnects when its connection ends, and delivers each event exactly once.
+ */
 @Timeout(120)
 class EventFollowerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

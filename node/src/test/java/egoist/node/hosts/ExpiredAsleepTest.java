@@ -59,7 +59,8 @@ class ExpiredAsleepTest {
     }
 
     /**
-     * Returns whether the node has a link with any of the others. The remaining links come only with the next epoch.
+     * Returns whether the node has a link with at least one of the other nodes. One link is enough, because the
+     * remaining links are made only at the next periodic rewiring.
      */
     private static boolean linked(HostNode node, List<HostNode> others) throws Exception {
         for (HostNode other : others) {

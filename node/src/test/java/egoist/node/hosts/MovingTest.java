@@ -24,7 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 class MovingTest {
     private static final Map<String, String> BOTH_BY_UDP = Map.of("n1", "udp", "n3", "udp");
     private static final int SOON = 30;
-    /** The time after which both ends have closed a connection on a vanished address. */
+    /**
+     * The time in milliseconds after which both ends have closed a connection that went silent because one end's
+     * address no longer exists.
+     */
     private static final int SILENCE_MILLIS = 18_000;
 
     @TempDir

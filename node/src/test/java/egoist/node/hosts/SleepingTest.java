@@ -78,7 +78,8 @@ class SleepingTest {
                     awake,
                     List.of("laptop", "stopped"));
             paused.set(LONG, Duration.ZERO);
-            // Require no links here: after a refusal, the two nodes link again only some epochs later.
+            // Do not require any links here: after one node has refused the other, the two link again only several
+            // rewiring periods later.
             await("a paused machine whose clock was set", SOON_SECONDS, awake, List.of("paused"), 0);
             for (Sleeper one : asleep) {
                 awaitReady(one.node);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WaysTest {
     private static final int JOINING = 90;
     private static final int SOON = 30;
-    /** Longer than the time after which others declare a silent member failed. */
+    /** A duration longer than the time after which other nodes declare a silent member failed. */
     private static final int ASLEEP_MILLIS = 45_000;
 
     @TempDir

@@ -189,7 +189,10 @@ class ReleasedNamesTest {
         ReleasedList.of("pages.txt", today.names()).assertAllIn(today.names(), "go on answering with them");
     }
 
-    /** Reads a node in memory, for states that are rare in a real overlay: link rules, a leaving peer, a node that is not ready. */
+    /**
+     * Collects the names that the API shows for a fake node. The fake provides states that are rare in a real overlay:
+     * link rules, a leaving member, and a node that is not ready.
+     */
     private PageNames readFakeNode() throws Exception {
         FakeNode node = FakeNode.ring(6);
         node.rules(LinkRules.of("n5", "n3=+20ms"));

@@ -61,7 +61,7 @@ final class StoredNode implements AutoCloseable {
                 this::log);
     }
 
-    /** Returns a document of the API, or a missing node while the API is not up. */
+    /** Returns a JSON document from the node's API, or Jackson's {@code MissingNode} while the API does not answer. */
     private JsonNode get(String route) throws InterruptedException {
         try {
             return send(HttpRequest.newBuilder(URI.create("http://" + api + route)));

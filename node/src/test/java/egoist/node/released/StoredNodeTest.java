@@ -79,7 +79,10 @@ class StoredNodeTest {
         return node;
     }
 
-    /** Waits until the other node has accepted an announcement of the node, which must supersede its stored incarnation. */
+    /**
+     * Waits until the other node has accepted a new announcement from the restarted node. The announcement must count
+     * as newer than those of the run whose data were stored.
+     */
     private static void assertAccepted(Node node, Node other, long incarnation) throws Exception {
         String id = node.id().toString();
         Supplier<Optional<Announced>> announced = () -> other.database().stream()

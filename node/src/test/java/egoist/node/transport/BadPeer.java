@@ -59,7 +59,7 @@ final class BadPeer implements AutoCloseable {
                 clock.micros());
     }
 
-    /** Sets the stream roles in this peer's record. */
+    /** Sets the flags with which this peer advertises that it exposes services or relays streams. */
     BadPeer carrying(int streams) {
         KnownNode self = context.directory().self();
         context.verifier().carries(streams);

@@ -58,7 +58,10 @@ class CrowdedNodeTest {
         Await.until(what, condition, node::traffic);
     }
 
-    /** At 64 kbit/s the six transfers would overlap. Four start at once; two are deferred and then retry. */
+    /**
+     * Six nodes request the link-state database, and at 64 kbit/s the six transfers would overlap. Four transfers must
+     * start at once, and the other two nodes must be told to retry later.
+     */
     @Test
     void fourCopiesOfTheDatabaseAreSentAtOnce() throws Exception {
         NodeLimits slow = NodeLimits.DEFAULT.withControl(64_000, 1000);
@@ -97,7 +100,10 @@ class CrowdedNodeTest {
         }
     }
 
-    /** The rate limit applies before the MAC is checked, and therefore to any sender. */
+    /**
+     * The rate limit on datagrams applies before a datagram is authenticated, and therefore to members and strangers
+     * alike.
+     */
     @Test
     void datagramsBeyondTheRateAreDroppedUnread() throws Exception {
         try (Node node = Node.start(settings());

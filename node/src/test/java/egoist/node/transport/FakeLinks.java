@@ -32,7 +32,7 @@ final class FakeLinks implements FrameLinks {
 
     final Deque<Dial> dials = new ArrayDeque<>();
     final Map<Integer, Link> open = new TreeMap<>();
-    /** The number of further dials that may start. */
+    /** The number of connection attempts that may still be started before this fake refuses new ones. */
     int room = Integer.MAX_VALUE;
 
     Link connect(int local, KnownNode node) {

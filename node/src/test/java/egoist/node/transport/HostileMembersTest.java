@@ -214,7 +214,8 @@ class HostileMembersTest {
     void signaturesAreVerifiedAtALimitedRate() throws Exception {
         try (BadPeer flooder = member(2).connect()) {
             KnownNode self = flooder.context.directory().self();
-            // only the newest record is stored, so the older ones are verified each time
+            // The node stores only the newest of these records, so it must verify the signatures of the older ones
+            // each time they arrive.
             List<KnownNode> copies = LongStream.range(0, 100)
                     .mapToObj(i -> flooder.context
                             .verifier()

@@ -45,7 +45,10 @@ class OutboundTest {
         IntStream.rangeClosed(from, to).forEach(number -> outbound.sendFrame(first, frame(number)));
     }
 
-    /** Lets the only dial succeed, and returns the frames on its connection. */
+    /**
+     * Lets the single pending connection attempt succeed, and returns the frames that were then sent on the new
+     * connection.
+     */
     private List<String> answer() {
         assertEquals(1, links.dials.size(), "dials under way");
         FakeLinks.Link link = links.connect(first, FIRST);

@@ -43,7 +43,7 @@ class ProbeRecordTest {
         assertFalse(ProbeRecord.authentic(bytes, key), "seed " + seed);
     }
 
-    /** Nodes of released versions read and write these bytes. */
+    /** The encoding must equal these exact bytes, because nodes of released versions read and write them. */
     @Test
     void probesLookAsReleased() {
         ProbeRecord probe = new ProbeRecord(ProbeRecord.PONG, new GlobalId(1, 2), 3, 4, ProbeRecord.pack(1234, 567));

@@ -28,7 +28,10 @@ class SnapshotsTest {
         assertFalse(snapshots.mayAsk(3, true));
     }
 
-    /** Replies are sent in request order, so the transfer is complete only when the last reply has been sent. */
+    /**
+     * A node requests a small reply and then the whole database. Replies are sent in request order, so the database
+     * transfer counts as complete only after the second reply.
+     */
     @Test
     void aSmallReplyDoesNotEndAPendingTransfer() {
         assertTrue(snapshots.mayAsk(1, false));

@@ -33,7 +33,10 @@ class FormulasTest {
         assertEquals(probes + keepAlives + announcements, ControlTraffic.expectedBits(recipe.config(), 50), 1e-9);
     }
 
-    /** The node pings its three outgoing links and answers the pings on three incoming ones. */
+    /**
+     * With loss detection, a node also sends pings on its three outgoing links and answers the pings on three incoming
+     * links, which adds to its expected traffic.
+     */
     @Test
     void lossDetectionAddsTraffic() {
         PeerRecipe recipe = PeerRecipe.bestResponse(3);

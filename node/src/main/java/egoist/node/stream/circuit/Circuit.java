@@ -199,8 +199,8 @@ public final class Circuit implements AutoCloseable {
     }
 
     /**
-     * Returns whether the circuit carries a stream, after waiting for a write in progress. The previous stream's last
-     * frame may have been written without that being recorded yet.
+     * Returns whether this connection is carrying a stream. Waits first for a write in progress, because that write
+     * may be the previous stream's last frame, which frees the connection.
      */
     private boolean isBusyWhenWritten() {
         writing.lock();

@@ -114,8 +114,8 @@ public final class Splice implements StreamUser {
     // The methods below handle data from the local application.
 
     /**
-     * Adds bytes to the count of sent data. The copying thread read these bytes from the application before the stream
-     * had a circuit.
+     * Adds to the count of sent bytes those that were read from the application before the stream had a connection to
+     * the other node.
      */
     public void alreadySent(int length) {
         sent.addAndGet(length);

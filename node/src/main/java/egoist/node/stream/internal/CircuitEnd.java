@@ -98,7 +98,7 @@ public final class CircuitEnd {
         usedNanos = heardNanos;
     }
 
-    // Reading.
+    // The methods below handle received frames.
 
     /** Processes a frame. A malformed one closes the circuit. */
     public Input receive(FrameType type, byte[] bytes, int length) {
@@ -140,7 +140,9 @@ public final class CircuitEnd {
             attachment.stream.keepAlive(attachment, body.length == 0);
         } else if (!inUse && body.length <= Long.BYTES) {
             if (body.length == 0) {
-                markUsed(); // a peer with protocol version 1 is still delivering the previous stream's data
+                // A node with protocol version 1 sends such keep-alives while it still delivers the previous stream's
+                // data.
+                markUsed();
             }
             send(Output.of(FrameType.PONG, body));
         }
@@ -164,7 +166,7 @@ public final class CircuitEnd {
         }
     }
 
-    // Writing.
+    // The methods below queue and supply the frames to send.
 
     /** Returns the next frame to write, or null if the writer is done. The previous one must have been written. */
     public @Nullable Output nextOutput() {
@@ -223,7 +225,7 @@ public final class CircuitEnd {
         send(Output.of(FrameType.PING, overlay.nanos()));
     }
 
-    // Streams.
+    // The methods below attach streams to this circuit and detach them.
 
     private void beginUse() {
         inUse = true;
@@ -284,7 +286,8 @@ public final class CircuitEnd {
      */
     void maintain(long now) {
         GlobalId relay = route.relay();
-        // If the other node is on the deny list, an attached stream ends itself first, which informs that node.
+        // If the other node is on the deny list, a circuit with a stream is not closed here. The stream aborts itself
+        // and needs the circuit to tell that node.
         boolean denied = (attachment == null && overlay.denies(peer)) || (relay != null && overlay.denies(relay));
         if (denied || (attachment == null && now - heardNanos > IDLE_TIMEOUT_NANOS)) {
             close();

@@ -25,8 +25,8 @@ final class CircuitPool implements CircuitEnd.Owner {
      */
     private static final long KEEP_RELAYED_NANOS = TimeUnit.MINUTES.toNanos(1);
     /**
-     * How long idle circuits beyond {@link #MAX_IDLE} are kept. A peer that is still delivering data sends a
-     * keep-alive within this time.
+     * How long idle connections in excess of {@link #MAX_IDLE} are kept open. The other node may still be delivering
+     * the last stream's data to its application; if so, it sends a keep-alive within this time.
      */
     private static final long KEEP_SURPLUS_NANOS = 2 * CircuitEnd.KEEP_ALIVE_NANOS;
     /**
@@ -49,7 +49,7 @@ final class CircuitPool implements CircuitEnd.Owner {
 
     private record Key(GlobalId exit, Way route) {}
 
-    /** Receives what the pool learns about routes. */
+    /** Receives the successes, failures and round-trip times that the pool observes on each route. */
     interface Listener {
         void measured(GlobalId exit, Way route, long roundTripNanos);
 

@@ -29,7 +29,8 @@ public final class EntryStream extends StreamEnd {
     private @Nullable Way preferred;
     private long preferredNanos;
     /**
-     * Until this time the other node is known to be connecting to the service, so trying other routes would not help.
+     * The time until which the other node is known to be still connecting to the service. Trying other routes before
+     * this time would not speed up the stream.
      */
     private long connectingUntilNanos;
 
@@ -64,7 +65,7 @@ public final class EntryStream extends StreamEnd {
         this.connectingUntilNanos = beganNanos;
     }
 
-    // The search for a circuit.
+    // The methods below search for a connection (circuit) that can carry the stream.
 
     /** Starts, advances or stops the search for a circuit, according to the state of the stream. */
     void updateSearch(long now) {
@@ -300,12 +301,12 @@ public final class EntryStream extends StreamEnd {
         table.forget(this);
     }
 
-    /** Returns the exit's refusal if the outcome is {@link Outcome#REFUSED}. */
+    /** Returns the refusal that the service's node sent, if the stream's outcome is {@link Outcome#REFUSED}. */
     public @Nullable Refusal refusal() {
         return refusal;
     }
 
-    /** Returns why the last attempt to reach the exit failed. */
+    /** Returns why the last attempt to reach the service's node failed. */
     public String dialFailure() {
         return dialFailure;
     }

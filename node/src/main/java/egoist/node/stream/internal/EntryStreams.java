@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The streams that start at this node, with their circuits and routes. */
+/**
+ * Manages the streams that local clients open from this node, together with their routes and the encrypted connections
+ * (circuits) that carry them.
+ */
 public final class EntryStreams {
     private final Overlay overlay;
     private final StreamMemory memory;

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntSupplier;
 
-/** The circuits and streams that end at this node. */
+/**
+ * Manages the streams that other members open to this node's services, and the encrypted connections (circuits) that
+ * carry them.
+ */
 public final class ExitStreams {
     /**
      * How long the numbers of started streams are remembered, so that a request delayed by an outage cannot start its
@@ -26,7 +29,10 @@ public final class ExitStreams {
      * The number of idle circuits that are always allowed, so that members can measure routes and receive refusals.
      */
     private static final int MIN_IDLE = 8;
-    /** The limit on streams, divided by this number, is the maximum number of idle circuits of one member. */
+    /**
+     * The divisor that limits idle connections: one member may keep at most the node's limit on streams divided by
+     * this number.
+     */
     private static final int IDLE_SHARE = 4;
 
     private final Overlay overlay;

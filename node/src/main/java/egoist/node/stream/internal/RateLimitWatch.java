@@ -21,8 +21,8 @@ final class RateLimitWatch {
     private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long MAX_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(10);
     /**
-     * The share of a relay's rate limit above which the limit may be the bottleneck. It is well below 1, because other
-     * members may be using the rest.
+     * The fraction of a relay's rate limit above which a stream's throughput suggests that the limit is slowing the
+     * stream down. The fraction is well below 1, because other members may be using the rest of the relay's rate.
      */
     private static final double BUSY_SHARE = 0.4;
     /** The share of a relay's rate limit below which a stream does not count as a bulk transfer. */

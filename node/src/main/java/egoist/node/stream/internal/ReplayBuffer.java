@@ -9,7 +9,9 @@ import java.util.Iterator;
  * short the oldest bytes are dropped, so the buffer never slows the sender.
  */
 final class ReplayBuffer {
-    /** The heap bytes that a chunk takes in addition to its data. */
+    /**
+     * The memory overhead in bytes of each chunk, the object that stores the data of one read from the application.
+     */
     private static final int CHUNK_OVERHEAD = 64;
 
     private final StreamMemory memory;

@@ -82,7 +82,7 @@ final class RouteSearch implements CircuitPool.Waiter {
         return requested.isEmpty() && stream.candidates().isEmpty();
     }
 
-    /** Returns whether every route has been rejected. */
+    /** Returns whether all routes to the service's node have refused the connection, so that none is left to try. */
     boolean isExhausted() {
         return attempts.isEmpty() && requested.isEmpty();
     }

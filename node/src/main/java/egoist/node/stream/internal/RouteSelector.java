@@ -168,7 +168,7 @@ final class RouteSelector implements CircuitPool.Listener {
         return exit(id).reachedDirectly;
     }
 
-    // Reports from streams and circuits.
+    // The methods below receive reports of successes and failures from streams and their connections.
 
     /** Avoids a route's relay for one destination, because that destination has excluded the relay. */
     void avoid(GlobalId id, Way route) {
@@ -177,12 +177,12 @@ final class RouteSelector implements CircuitPool.Listener {
         }
     }
 
-    /** Demotes a route because another route, which was tried later, answered first. */
+    /** Lowers a route's rank for new streams because another route, which was tried later, answered first. */
     void wasSlow(GlobalId id, Way route) {
         pauseAndDemote(id, route, RelayPauses.Cause.NO_WAY);
     }
 
-    /** Demotes a route because a connection on it broke while carrying a stream. */
+    /** Lowers a route's rank for new streams because a connection on the route broke while carrying a stream. */
     void broke(GlobalId id, Way route) {
         if (route.relay() != null) {
             pauses.broke(route.relay(), overlay.nanos());

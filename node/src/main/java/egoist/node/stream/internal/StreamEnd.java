@@ -47,7 +47,7 @@ public abstract class StreamEnd {
     boolean open;
     boolean resumable;
     boolean finished;
-    /** When the peer was last known to be reachable. */
+    /** The last time at which the node at the other end of the stream was known to be reachable. */
     long heardNanos;
 
     private long acknowledged;
@@ -308,13 +308,13 @@ public abstract class StreamEnd {
         return received;
     }
 
-    // Circuits.
+    // The methods below manage the connections (circuits) that the stream uses.
 
     /**
-     * Records that the other node was heard on a circuit, which counts only for the current circuit and while no data
-     * are missing.
+     * Records that a frame arrived from the other node, which restarts the stream's silence timer. The frame counts
+     * only if it arrived on the connection that the stream currently uses and no earlier data are missing.
      *
-     * @param explicit whether the frame was a keep-alive, which the peer sends only while it knows the stream
+     * @param explicit whether the frame was a keep-alive, which the other node sends only while it knows the stream
      */
     void keepAlive(Attachment from, boolean explicit) {
         if (from == current && !hasGap()) {
@@ -421,7 +421,10 @@ public abstract class StreamEnd {
         }
     }
 
-    /** Runs the stream's timers. The only timeout that ends an open stream is the wait for a route. */
+    /**
+     * Runs the stream's timers. An open stream times out only if it has had no working route for longer than the
+     * configured wait.
+     */
     void maintain(long now) {
         if (application.isClosed()) {
             abort(Outcome.RESET);
@@ -433,7 +436,8 @@ public abstract class StreamEnd {
             return;
         }
         if (delivering && current != null) {
-            // not silence: the reading thread is waiting for the application and cannot hear the peer
+            // The reading thread is blocked on the application and cannot receive frames, so this time is not silence
+            // of the other node.
             heardNanos = now;
         }
         if (received > ackSent && now - ackSentNanos >= ACK_DELAY_NANOS) {

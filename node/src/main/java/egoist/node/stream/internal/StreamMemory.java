@@ -57,7 +57,10 @@ public final class StreamMemory {
         return heapBytes - Math.min(RESERVED_BYTES, heapBytes / 2);
     }
 
-    /** Returns the number of stalled streams that fit into the heap. Needs no lock. */
+    /**
+     * Returns the number of streams that fit into the heap even if all of them are blocked with full buffers. Needs no
+     * lock.
+     */
     public int capacity() {
         return (int) Math.min(Integer.MAX_VALUE, Math.max(1, (availableBytes() - MIN_REPLAY_BYTES) / CIRCUIT_BYTES));
     }
@@ -99,7 +102,10 @@ public final class StreamMemory {
         return replayBytes;
     }
 
-    /** Takes a permit to use large buffers. Returns false if there is none. */
+    /**
+     * Takes one of the limited permits that let a stream use large buffers for a bulk transfer. Returns false if no
+     * permit is left.
+     */
     public boolean beginBulk() {
         boolean granted = bulkStreams < MAX_BULK_STREAMS;
         bulkStreams += granted ? 1 : 0;

@@ -46,7 +46,7 @@ final class FairRateLimiter<K> {
         this.tokens = burst;
     }
 
-    /** Sets rate and burst. */
+    /** Sets the sustained rate and the number of bytes that may be sent in one burst. */
     void rate(double perSecond, double atOnce) {
         bytesPerSecond = perSecond;
         burst = atOnce;

@@ -225,12 +225,12 @@ public final class Relay {
         return joints;
     }
 
-    /** Returns the bytes relayed towards exits. */
+    /** Returns the number of bytes relayed from clients' nodes towards services' nodes. */
     public long bytesThere() {
         return there.sum();
     }
 
-    /** Returns the bytes relayed from exits. */
+    /** Returns the number of bytes relayed from services' nodes back to clients' nodes. */
     public long bytesBack() {
         return back.sum();
     }

@@ -14,7 +14,7 @@ public record Exposure(int service, Endpoint at, Audience to, boolean proxyProto
     private static final String PROXY_PROTOCOL = "proxy-protocol";
     private static final String SYNTAX = "write '5432 to n1 n2' or '80=127.0.0.1:8080 to all'";
 
-    /** Creates an exposure without a PROXY protocol header. */
+    /** Creates a rule that exposes a service without sending it a PROXY protocol header. */
     public Exposure(int service, Endpoint at, Audience to) {
         this(service, at, to, false);
     }

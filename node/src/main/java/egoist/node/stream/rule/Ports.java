@@ -13,7 +13,10 @@ final class Ports {
 
     private Ports() {}
 
-    /** Removes the option that follows the last port of a text, if there is one. */
+    /**
+     * Returns the text of a rule without the option word, such as {@code direct}, that may follow its last port
+     * number.
+     */
     static String withoutOption(String text, String option, String in) {
         Matcher matcher = OPTION.matcher(text);
         if (!matcher.matches()) {

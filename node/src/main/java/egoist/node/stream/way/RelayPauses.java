@@ -26,13 +26,16 @@ public final class RelayPauses {
 
     /** Why a relay is avoided. */
     public enum Cause {
-        /** The relay has reached its limit. */
+        /** The relay has reached its limit of relayed connections. */
         BUSY(30),
         /** The relay is unreachable, or cannot reach the destination. */
         NO_WAY(30),
         /** The member does not relay for this node. */
         NOT_RELAYING(600),
-        /** The measured route is longer than the reported round trips predict. */
+        /**
+         * The measured round trip through the relay is longer than was predicted from the round-trip times that
+         * members reported.
+         */
         LONGER_THAN_PROMISED(600);
 
         private final long seconds;

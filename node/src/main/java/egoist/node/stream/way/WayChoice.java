@@ -25,13 +25,16 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class WayChoice {
-    /** A route must be shorter by 10 % and 5 ms to be worth a change. */
+    /**
+     * The largest ratio of a new route's round-trip time to the current route's that justifies a change. The new route
+     * must also save at least 5 ms.
+     */
     private static final double SHARE = 0.9;
 
     private static final long MIN_GAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int PROOFS = 3;
     private static final long MIN_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
-    /** The delay that a relay adds. */
+    /** The processing time that a relay is assumed to add to a round trip, in microseconds. */
     public static final long RELAY_MICROS = 500;
 
     private static final long RELAY_NANOS = TimeUnit.MICROSECONDS.toNanos(RELAY_MICROS);
@@ -131,12 +134,14 @@ public final class WayChoice {
         return now == null || isWorthIt(promise + RELAY_NANOS, now);
     }
 
-    /** The effect of a measurement. */
+    /** The effect that a new round-trip measurement has on the choice of route. */
     public enum Outcome {
         NOTHING,
         /** New streams take another route from now on. */
         CHANGED,
-        /** The measured route is longer than predicted. */
+        /**
+         * The measured round trip through the relay is longer than was predicted from the reported round-trip times.
+         */
         BROKEN_PROMISE
     }
 

@@ -113,7 +113,7 @@ final class ModelNetwork {
         return DELAYS.getOrDefault(route, DELAYS.get(FAR));
     }
 
-    // Applications.
+    // The methods below create the simulated applications.
 
     private Pair pair(ModelApp.Plan client, ModelApp.Plan service) {
         Pair pair = new Pair(client, service);
@@ -173,7 +173,7 @@ final class ModelNetwork {
         return new Connection();
     }
 
-    // Failures.
+    // The methods below inject failures.
 
     /** Kills a relay with its circuits. */
     void kill(Way relay) {
@@ -203,7 +203,7 @@ final class ModelNetwork {
         return circuits.values().stream().filter(route::equals).count();
     }
 
-    // Time.
+    // The methods below advance virtual time.
 
     void after(double seconds, Runnable action) {
         events.add(new Event(now + (long) (seconds * 1e9), eventCount++, action));
@@ -261,7 +261,7 @@ final class ModelNetwork {
         }
     }
 
-    // Nodes.
+    // The code below simulates the nodes.
 
     private boolean isUp(Way route) {
         return !outage && !down.contains(route);

@@ -136,7 +136,9 @@ class PlainTcpDifferentialTest {
         assertTrue(whole || observed.ending() != Ending.END, () -> "a clean end after missing data: " + trial);
     }
 
-    /** Returns the plans of a client and its service. */
+    /**
+     * Returns random behaviours for a client and its service: how much each writes, when it pauses, and how it ends.
+     */
     private static Plan[] plans(Random random) {
         Plan client = plan(random, Start.AT_ONCE, Ending.END);
         return switch (random.nextInt(8)) {
