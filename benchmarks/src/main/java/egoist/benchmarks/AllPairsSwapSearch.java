@@ -122,8 +122,8 @@ final class AllPairsSwapSearch implements WiringPolicy {
     }
 
     /**
-     * Returns the part of a candidate's gain that does not depend on which link is removed, and fills {@code net} with
-     * the part that does.
+     * Returns the part of the cost reduction from linking to a candidate that is the same whichever current link is
+     * removed in exchange. Fills {@code net} with the remaining part, for each link that could be removed.
      */
     private long gain(int[] lengths, long[] losses, long[] net) {
         for (int slot = 0; slot < net.length; slot++) {

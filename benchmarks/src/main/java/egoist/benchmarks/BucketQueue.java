@@ -18,7 +18,7 @@ final class BucketQueue {
     private int bucket;
     private int largest;
 
-    /** Distance of the entry taken last. */
+    /** The distance from the search's source to the peer that was most recently removed from the queue. */
     int distance;
 
     BucketQueue(int buckets) {

@@ -31,8 +31,8 @@ final class Clock {
     }
 
     /**
-     * Records the microseconds since {@code start}, divided by {@code parts}. Negative rounds are warm-up and are not
-     * recorded.
+     * Records one sample: the CPU microseconds since {@code start}, divided by {@code parts}. A negative round number
+     * marks a warm-up run, for which nothing is recorded.
      */
     void add(int round, long start, double parts) {
         double took = (now() - start) / 1e3 / parts;

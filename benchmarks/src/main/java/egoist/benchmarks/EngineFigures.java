@@ -244,7 +244,10 @@ public final class EngineFigures {
         }
     }
 
-    /** Counts how often the local search finds the optimum, on overlays that best response has formed. */
+    /**
+     * Counts how often the local search finds a peer's best possible set of links, in overlays whose peers chose their
+     * links by best response.
+     */
     private static void optimum() {
         WiringPolicy sixStarts = new BestResponse(0, 6, SwapOrder.STEEPEST);
         for (int links : new int[] {3, 5}) {

@@ -38,7 +38,10 @@ final class Medoids {
     private final Relation<DBID> relation;
     private final DistanceQuery<DBID> distances;
 
-    /** A problem with the shortest paths of a settled overlay, with random initial medoids. */
+    /**
+     * Creates a clustering problem whose distances are the shortest paths of an overlay that has been rewired for
+     * several epochs. The initial medoids (cluster centres) are random.
+     */
     Medoids(int peers, int medoids, long seed) {
         Overlay bothWays = bothWays(
                 SettledOverlays.of("delay", peers, Math.min(5, peers - 1)).overlay());
@@ -104,7 +107,10 @@ final class Medoids {
         return both;
     }
 
-    /** Returns the problem as a peer's decision, whose current links are the initial medoids. */
+    /**
+     * Returns the clustering problem as one peer's choice of links. That peer's current neighbours are the initial
+     * medoids (cluster centres).
+     */
     WiringProblem problem() {
         return problem;
     }

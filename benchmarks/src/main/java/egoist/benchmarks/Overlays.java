@@ -36,7 +36,7 @@ public final class Overlays {
         this.wirings = new Wiring[costs.length];
     }
 
-    /** Creates a randomly wired game for the metric {@code delay} or {@code bandwidth}. */
+    /** Creates an overlay with random links for the metric {@code delay} or {@code bandwidth}. */
     public static Overlays of(String metric, int peers, int degree, long seed) {
         return switch (metric) {
             case "delay" -> delay(peers, degree, seed);
@@ -45,12 +45,14 @@ public final class Overlays {
         };
     }
 
-    /** Creates a randomly wired game of peers in a square that is 100 ms wide. */
+    /** Creates an overlay with random links between peers that lie in a square whose side is a delay of 100 ms. */
     public static Overlays delay(int peers, int degree, long seed) {
         return new Overlays(PathAlgebra.ADDITIVE, delays(peers, 0.2, seed), degree).wireAtRandom(seed);
     }
 
-    /** Creates a randomly wired game of peers with uplinks of 10 to 1000 Mbit/s and faster downlinks. */
+    /**
+     * Creates an overlay with random links between peers that have uplinks of 10 to 1000 Mbit/s and faster downlinks.
+     */
     public static Overlays bandwidth(int peers, int degree, long seed) {
         return new Overlays(PathAlgebra.BOTTLENECK, bandwidths(peers, seed), degree).wireAtRandom(seed);
     }
@@ -136,7 +138,7 @@ public final class Overlays {
         return this;
     }
 
-    /** Plays the given number of epochs, in each of which every peer rewires once. Returns this game. */
+    /** Runs the given number of epochs, in each of which every peer chooses its links once. Returns this object. */
     public Overlays settle(WiringPolicy policy, int epochs) {
         for (int epoch = 0; epoch < epochs; epoch++) {
             for (int peer : members) {
@@ -172,7 +174,7 @@ public final class Overlays {
         return !chosen.equals(before);
     }
 
-    /** Returns the problem that {@code peer} faces in the current overlay. */
+    /** Returns the input from which {@code peer} would choose its links in the current overlay. */
     public WiringProblem problem(int peer) {
         return problem(peer, members);
     }
@@ -181,7 +183,7 @@ public final class Overlays {
         return new WiringProblem(peer, degree, algebra, overlay, costs[peer], present, null, null, wirings[peer], peer);
     }
 
-    /** Returns an independent copy of this game. */
+    /** Returns an independent copy of this overlay and its peers' links. */
     public Overlays copy() {
         Overlays copy = new Overlays(algebra, costs, degree);
         for (int peer : members) {

@@ -81,7 +81,10 @@ public final class ResultsTable {
         }
     }
 
-    /** Rounds to three significant digits, or to an integer if that has more. */
+    /**
+     * Rounds to three significant digits. A number with more than three digits before the decimal point is rounded to
+     * the nearest integer instead.
+     */
     private static String digits(double value) {
         return new BigDecimal(value)
                 .round(new MathContext(Math.max(3, (int) Math.ceil(Math.log10(Math.max(1, value))))))

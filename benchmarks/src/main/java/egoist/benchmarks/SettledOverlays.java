@@ -27,14 +27,20 @@ public final class SettledOverlays {
     private static final int MAX_PROBLEMS = 200;
     private static final int EPOCHS = 2;
 
-    /** Number of peers above which the first epochs use random candidates. */
+    /**
+     * Number of peers above which, to save time, each decision in the first two epochs considers only a random sample
+     * of the peers as neighbours.
+     */
     private static final int MANY_PEERS = 2000;
 
     private static final int CANDIDATES = 300;
 
     private SettledOverlays() {}
 
-    /** Returns the settled game for the metric {@code delay} or {@code bandwidth}. */
+    /**
+     * Returns an overlay whose peers have chosen their links by best response for four epochs, for the metric
+     * {@code delay} or {@code bandwidth}.
+     */
     static Overlays of(String metric, int peers, int degree) {
         Overlays game = Overlays.of(metric, peers, degree, SEED);
         Path file = Path.of(System.getProperty("egoist.benchmarks.overlays", "benchmarks/target/overlays"))
@@ -53,7 +59,10 @@ public final class SettledOverlays {
         return game;
     }
 
-    /** Returns the problems of up to 200 random peers of a settled game with five links per peer. */
+    /**
+     * Returns the wiring problems of up to 200 random peers in an overlay that has been rewired for four epochs and
+     * has five links per peer.
+     */
     public static WiringProblem[] problems(String metric, int peers) {
         Overlays game = of(metric, peers, Math.min(LINKS, peers - 1));
         int[] ids = new SplitMix64(SEED)

@@ -41,7 +41,7 @@ public final class Bootstrap implements Machine {
         this.random = random;
     }
 
-    /** Starts the roster. Must be called first, and at most once. */
+    /** Starts the bootstrap server. Must be called before any other input, and at most once. */
     @Override
     public void start() {
         environment.wake(Timer.EXPIRE, GENERATION_MICROS);
@@ -77,7 +77,7 @@ public final class Bootstrap implements Machine {
     }
 
     /**
-     * Not supported, because the roster never requests a wiring.
+     * Not supported, because the bootstrap server has no links and so never asks a policy to choose any.
      *
      * @throws IllegalStateException always
      */
@@ -100,7 +100,7 @@ public final class Bootstrap implements Machine {
         return gone;
     }
 
-    /** Returns the ids on the roster, in ascending order. */
+    /** Returns the ids in the bootstrap server's member list, in ascending order. */
     public int[] members() {
         BitSet all = (BitSet) present.clone();
         all.or(presentBefore);

@@ -18,7 +18,9 @@ final class DecisionThrottle {
     private int taken;
     private boolean waiting;
 
-    /** @param pauseMicros the first pause; 0 for no limit */
+    /**
+     * @param pauseMicros the length of the first enforced pause between two rewiring decisions; 0 turns throttling off
+     */
     DecisionThrottle(long pauseMicros) {
         this.pauseMicros = pauseMicros;
     }

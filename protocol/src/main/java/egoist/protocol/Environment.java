@@ -39,8 +39,8 @@ public interface Environment {
     void wake(Timer timer, long delayMicros);
 
     /**
-     * Requests the next wiring, which the driver delivers once through {@link Peer#adopt}. Never called while a
-     * request is pending.
+     * Asks the simulator or node to run the policy that chooses this peer's next links. The result must be delivered
+     * exactly once, through {@link Peer#adopt}. Never called while an earlier request is pending.
      */
     void solve(WiringProblem problem);
 
@@ -75,7 +75,10 @@ public interface Environment {
      */
     default void irregular(int member) {}
 
-    /** Reports that {@link Peer#floodTargets} has changed. */
+    /**
+     * Reports that {@link Peer#floodTargets}, the list of peers to which this peer forwards announcements, has
+     * changed.
+     */
     default void floodTargetsChanged() {}
 
     /** Returns the machine's current load, like the Unix load average. The peer smooths it. */

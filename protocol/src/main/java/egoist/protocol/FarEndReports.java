@@ -32,7 +32,10 @@ final class FarEndReports {
     private final LinkProber prober;
     private final Metric metric;
     private final boolean enabled;
-    /** The factor by which a link may be better or worse than announced; 0 to object only to links that are worse. */
+    /**
+     * The factor by which the measured cost of a link to this peer may be better or worse than its announced cost
+     * before this peer disputes the announcement; 0 to dispute only links that are worse than announced.
+     */
     private final double tolerance;
 
     private final boolean usedBothWays;
@@ -53,7 +56,10 @@ final class FarEndReports {
         this.usedBothWays = config.policy().linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
     }
 
-    /** Marks the announcement's link to this peer for the next {@link #review} if that link looks wrong. */
+    /**
+     * Checks whether another peer's announcement claims a link to this peer whose existence or cost is doubtful. If
+     * so, marks that link to be checked by the next {@link #review}.
+     */
     void check(Announcement announcement) {
         int claimed = enabled ? announcement.costTo(self) : PathAlgebra.NO_LINK;
         if (claimed != PathAlgebra.NO_LINK && objection(announcement.origin(), claimed) != PathAlgebra.NO_LINK) {
@@ -150,12 +156,18 @@ final class FarEndReports {
         return Math.abs((long) one - other) > 2L * prober.noise().announceThreshold();
     }
 
-    /** Returns the owners of the links that this peer objects to as of the last review, in ascending order. */
+    /**
+     * Returns, in ascending order, the peers whose announced links to this peer were found to be nonexistent or to
+     * have a wrong cost at the last {@link #review}.
+     */
     int[] owners() {
         return owners;
     }
 
-    /** Returns the measured cost for each of the {@link #owners}; 0 if the link does not exist. */
+    /**
+     * Returns, for each peer in {@link #owners}, the cost that this peer measured for the disputed link from that
+     * peer; 0 if the link does not exist.
+     */
     int[] costs() {
         return costs;
     }

@@ -29,7 +29,10 @@ public final class ForeseenPings {
         this.mostMicros = mostMicros;
     }
 
-    /** Returns whether pings can be predicted, which requires that they only measure delays and detect failures. */
+    /**
+     * Returns whether the simulator may compute the results of pings instead of sending them. This requires that pings
+     * serve only to measure delays and detect failures.
+     */
     static boolean possible(PeerConfig config) {
         return config.metric().name().equals("delay")
                 && !config.ignoresNoise()
@@ -53,12 +56,12 @@ public final class ForeseenPings {
         return (id >> 6) - (first >> 6);
     }
 
-    /** Returns the first id of this round. */
+    /** Returns the first peer id in the range of ids that the current round of pings covers. */
     public int first() {
         return first;
     }
 
-    /** Returns one more than the last id of this round. */
+    /** Returns one more than the last peer id in the range of ids that the current round of pings covers. */
     public int end() {
         return end;
     }
@@ -73,7 +76,10 @@ public final class ForeseenPings {
         return mostMicros;
     }
 
-    /** Returns whether a ping with this round-trip time may be predicted. */
+    /**
+     * Returns whether this round-trip time is short enough for the simulator to record the ping's result directly
+     * instead of sending the ping.
+     */
     public boolean allows(long roundTripMicros) {
         return roundTripMicros > 0 && roundTripMicros < mostMicros;
     }
@@ -125,8 +131,9 @@ public final class ForeseenPings {
     }
 
     /**
-     * Reports the predicted pongs that change no cost to {@code health} as punctual, and clears them. All must have
-     * arrived.
+     * Takes the pings whose results the simulator predicted and that change no link cost, reports them to
+     * {@code health} as answered in time, and forgets them. The predicted arrival times of all their replies must have
+     * passed.
      */
     void countAnswers(LocalHealth health) {
         if (!measures) {

@@ -60,7 +60,8 @@ final class Joining {
     }
 
     /**
-     * Sends a join request to the next contact. Every second request goes to a known member instead, if there is one.
+     * Sends a join request to the next of the configured contacts (bootstrap servers or members). Every second request
+     * goes to a member that this peer has learned of instead, if there is one.
      */
     private void ask() {
         counters.joins++;

@@ -21,7 +21,7 @@ public record LinkBias(boolean excluded, int addedCost, int factorThousandths) {
     /** Supplies the bias for each peer. It is queried at every decision, and its answers may change at any time. */
     @FunctionalInterface
     public interface Source {
-        /** No preference for any peer. */
+        /** The biases of an operator who has set none: the costs of links to all peers are left unchanged. */
         Source NOBODY = id -> NONE;
 
         LinkBias to(int id);

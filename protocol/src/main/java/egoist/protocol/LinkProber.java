@@ -78,7 +78,7 @@ final class LinkProber {
         this.predictsPings = ForeseenPings.possible(context.config());
     }
 
-    /** Returns the detector of this peer's own slowness. */
+    /** Returns the component that detects when this peer itself is slow and then lengthens its timeouts. */
     LocalHealth health() {
         return health;
     }
@@ -154,7 +154,8 @@ final class LinkProber {
     }
 
     /**
-     * Sends scheduled extra pings now, within the burst limit. Called when a joining peer receives the member list.
+     * Sends the pings that are waiting outside the regular schedule now, up to the limit on such pings per second.
+     * Called when a joining peer receives the member list.
      */
     void pingNow() {
         if (config.periodMicros() > 0) {
@@ -295,7 +296,10 @@ final class LinkProber {
         unanswered.set(id);
     }
 
-    /** Records a false suspicion: a partner reached a member that this peer could not. */
+    /**
+     * Records that this peer wrongly suspected a member of having failed: a linked peer reached that member although
+     * this peer could not.
+     */
     void wasWrong(int member) {
         countForeseenAnswers();
         health.wasWrong(member, environment.nowMicros());

@@ -32,7 +32,10 @@ final class LinkState {
      */
     private static final long SUMMARY_PAUSE_MICROS = 10_000;
 
-    /** Minimum time between two replies to outdated announcements. */
+    /**
+     * Minimum time between two replies in which this peer sends a newer announcement to a peer that forwarded an
+     * outdated one.
+     */
     private static final long CORRECTION_INTERVAL_MICROS = 5_000_000;
 
     private final int self;
@@ -97,7 +100,10 @@ final class LinkState {
         }
     }
 
-    /** Updates the membership for an announcement that the simulator has already stored and forwarded. */
+    /**
+     * Updates this peer's member list for an announcement that the simulator has already stored and forwarded on this
+     * peer's behalf.
+     */
     void note(int origin, boolean first) {
         if (first) {
             database.countIntroduced();
@@ -233,7 +239,10 @@ final class LinkState {
         void accept(DatabaseSync part);
     }
 
-    /** Sends announcements in parts that fit a frame. If {@code complete}, the last part is marked as the last. */
+    /**
+     * Sends announcements in as many messages as the limit on message size requires. If {@code complete} is true, the
+     * final message tells the receiver that no more follow.
+     */
     private static void sendParts(Announcement[] announcements, int count, boolean complete, Sink sink) {
         int first = 0;
         do {

@@ -27,7 +27,10 @@ final class Links {
         boolean ownDonated;
         boolean incoming;
         boolean incomingDonated;
-        /** Number of open requests sent for the out-link, and the time of the last one. */
+        /**
+         * Number of times that this peer has asked the other peer to accept its link, and the time of the latest
+         * request.
+         */
         byte asked;
 
         long askedMicros;
@@ -108,7 +111,10 @@ final class Links {
         return List.copyOf(links);
     }
 
-    /** Must be called after any change of a link: drops partners without links, and updates the flood targets. */
+    /**
+     * Must be called after any change of a link. Forgets the peers that no longer have a link to or from this peer,
+     * and updates the list of peers to which announcements are forwarded.
+     */
     void changed() {
         links.removeIf(link -> link.own == Own.NONE && !link.incoming);
         int[] targets = new int[links.size()];
@@ -126,8 +132,8 @@ final class Links {
     }
 
     /**
-     * Returns the peers to flood to. The array is never modified, and the same one is returned until the targets
-     * change.
+     * Returns the peers to which announcements are forwarded. The array is never modified, and the same array is
+     * returned until that list changes.
      */
     int[] floodTargets() {
         return floodTargets;
@@ -173,8 +179,8 @@ final class Links {
     }
 
     /**
-     * Returns the links that carry this peer's traffic: its open out-links and, under a two-way policy, its in-links,
-     * up to the limit of an announcement.
+     * Returns the links that carry this peer's traffic. These are its open out-links and, if the policy uses links in
+     * both directions, its in-links, up to the maximum number of links that one announcement can list.
      */
     Wiring carrying() {
         return wiring(usedBothWays);

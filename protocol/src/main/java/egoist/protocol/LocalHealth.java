@@ -22,7 +22,10 @@ final class LocalHealth {
     private int late;
 
     private int heardCount;
-    /** Index of the newest responder in the circular buffer. The oldest one follows it. */
+    /**
+     * Index of the member that replied to a ping most recently, in the circular buffer of such members. The oldest
+     * entry follows it.
+     */
     private int last;
 
     private long changedMicros;
@@ -76,13 +79,19 @@ final class LocalHealth {
         }
     }
 
-    /** Records a false suspicion: a partner reached a member that this peer could not. */
+    /**
+     * Records that this peer wrongly suspected a member of having failed: a linked peer reached that member although
+     * this peer could not.
+     */
     void wasWrong(int target, long nowMicros) {
         count(target, true);
         raiseIfMostAreLate(patience + 1, nowMicros);
     }
 
-    /** Records a member as the newest responder, replacing its earlier entry or the oldest one. */
+    /**
+     * Records a member as the one that replied to a ping most recently. This replaces the member's earlier entry in
+     * the buffer, or the oldest entry if the member had none.
+     */
     private void count(int id, boolean isLate) {
         int at = 0;
         while (at < heardCount && heard[at] != id) {

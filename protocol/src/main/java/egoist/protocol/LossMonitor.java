@@ -40,7 +40,10 @@ final class LossMonitor {
     private long dueMicros = NEVER;
     private boolean lossy;
 
-    /** A monitored link: a loss bit for each recent ping, newest lowest, and the state of the ping in flight. */
+    /**
+     * The loss record of one monitored link. It has one bit for each recent ping, set if that ping was lost, with the
+     * newest ping in the lowest bit. It also tracks the ping that awaits a reply.
+     */
     private static final class Watched {
         private final int id;
         private int lost;

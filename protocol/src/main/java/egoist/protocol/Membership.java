@@ -130,7 +130,10 @@ final class Membership {
         return Arrays.copyOf(ids, kept);
     }
 
-    /** Learns of a peer from another peer's message. Schedules a ping if it is new or dead. */
+    /**
+     * Registers a peer that another peer's message mentions. Schedules a ping to the mentioned peer if it was unknown
+     * or is considered dead.
+     */
     void learn(int id) {
         if (id < 0) {
             return;
@@ -222,7 +225,7 @@ final class Membership {
         verdicts.add(id, environment.nowMicros());
     }
 
-    /** Clears a suspicion because a partner reached the peer. */
+    /** Stops suspecting a member of having failed, because a linked peer reports that the member answered its ping. */
     void onProbeReply(int target) {
         if (target >= 0 && suspected.get(target)) {
             news.wronglySuspected(target);

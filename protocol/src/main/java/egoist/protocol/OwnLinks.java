@@ -78,7 +78,10 @@ final class OwnLinks {
         }
     }
 
-    /** Announces changes that were pending because there was no partner to send them to. */
+    /**
+     * Announces changes of this peer's links that could not be announced earlier, because this peer was not linked
+     * with any peer that could receive the announcement.
+     */
     void partnerGained() {
         if (dirty) {
             changed();
@@ -116,7 +119,10 @@ final class OwnLinks {
         return false;
     }
 
-    /** Announces the links, if there is any partner to send to. */
+    /**
+     * Announces this peer's links, provided that it is linked with at least one peer that can receive the
+     * announcement.
+     */
     void announce() {
         if (links.floodTargets().length == 0) {
             return;
@@ -129,7 +135,7 @@ final class OwnLinks {
         linkState.originate(last);
     }
 
-    /** Returns the leaving status that this peer announces. */
+    /** Returns whether this peer's announcements say that it is staying, about to leave or about to restart. */
     Leaving leaving() {
         return leaving;
     }

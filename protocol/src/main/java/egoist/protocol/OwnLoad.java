@@ -17,7 +17,7 @@ final class OwnLoad {
         this.smoothing = Smoothing.overTime(tickMicros, CONSTANT_MICROS);
     }
 
-    /** Samples the load. Called once per tick. */
+    /** Adds the machine's current load to the moving average. Called once per tick of the peer's periodic timer. */
     void sense() {
         double sensed = environment.localLoad() * THOUSAND;
         int sample = sensed > 0 ? (int) Math.min(Math.round(sensed), PathAlgebra.MAX_LINK_COST) : 0;
@@ -29,7 +29,10 @@ final class OwnLoad {
         return Math.max(0, Smoothing.value(load));
     }
 
-    /** Returns the load as the cost of a link. */
+    /**
+     * Returns this machine's smoothed load as a link cost, for the metric under which every link costs its sender's
+     * load.
+     */
     int cost() {
         return Math.min(Smoothing.value(load), PathAlgebra.MAX_LINK_COST);
     }

@@ -159,7 +159,8 @@ final class PathProber {
             direct[i] = prober.cost(route[i]);
             hopCosts[i] = overlay.cost(i == 0 ? self : route[i - 1], route[i]);
         }
-        // Send only half of each random number, so that receivers cannot predict the following ones.
+        // Send only half of the bits of each random number, so that receivers cannot predict the numbers in later
+        // probes.
         PathProbe probe = new PathProbe(self, random.nextLong() >>> Integer.SIZE, route, 0);
         return new PathTrial(probe, Arrays.copyOf(hopCosts, length), direct, now);
     }

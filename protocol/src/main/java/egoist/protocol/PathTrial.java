@@ -12,13 +12,13 @@ import java.util.Arrays;
  * makes the link to itself look longer. The first link is not evaluated, because this peer measures it directly.
  */
 final class PathTrial {
-    /** The result of a trial for one link. */
+    /** The verdict of an end-to-end path test on one link of the path. */
     enum Verdict {
-        /** The trial gives no information about the link. */
+        /** The path test gave no information about the link. */
         UNKNOWN,
         /** The link is as good as announced, or only slightly worse. */
         RIGHT,
-        /** The probe took longer than announced. */
+        /** The probe took longer to cross the link than the link's announced delay. */
         LATE,
         /** Neither the link's far end nor any later peer replied. */
         SILENT
@@ -31,9 +31,9 @@ final class PathTrial {
 
     final PathProbe probe;
     private final long sentMicros;
-    /** Announced cost of the path up to each peer. */
+    /** For each peer on the tested path, the sum of the announced link costs from the testing peer to that peer. */
     private final long[] predicted;
-    /** Measured cost of a direct link to each peer. */
+    /** For each peer on the tested path, the measured cost of a direct link from the testing peer to that peer. */
     private final int[] direct;
 
     private final long[] answeredMicros;

@@ -185,8 +185,8 @@ public final class Peer extends PeerNews implements Machine {
     }
 
     /**
-     * Delivers the result of {@link Environment#solve}. A driver may also call this without a request, to impose a
-     * wiring.
+     * Changes this peer's links to the given ones, which the policy chose after a call of {@link Environment#solve}.
+     * The simulator or node may also call this method without such a request, to impose links.
      */
     @Override
     public void adopt(Wiring wiring) {
@@ -390,8 +390,8 @@ public final class Peer extends PeerNews implements Machine {
     }
 
     /**
-     * Returns the problem that the policy would receive now, with a seed of 0, so that observers can evaluate the
-     * wiring.
+     * Returns the input from which the policy would choose this peer's links now, with a random seed of 0. Observers
+     * use it to evaluate the peer's links.
      */
     public WiringProblem problem() {
         return rewirer.freeze(0);

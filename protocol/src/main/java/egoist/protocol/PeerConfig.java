@@ -71,7 +71,10 @@ public record PeerConfig(
             int indirect,
             int patience,
             boolean ignoreNoise) {
-        /** Creates settings that do not ignore noise. */
+        /**
+         * Creates ping settings with {@code ignoreNoise} set to false. A late ping is then not repeated before it
+         * counts, and even cost differences within the measurement noise affect the choice of links.
+         */
         public Probing(
                 long periodMicros,
                 long timeoutMicros,
@@ -184,7 +187,10 @@ public record PeerConfig(
         /** An announced cost is compared with the delay that network coordinates predict. */
         COORDINATES;
 
-        /** Returns the audit with this name in the settings; {@link #NONE} for any other name. */
+        /**
+         * Returns the method of checking announced link costs that has this name in a configuration file, or
+         * {@link #NONE} if no method has that name.
+         */
         public static Audit of(String name) {
             return switch (name) {
                 case "far-end" -> FAR_END;
@@ -233,17 +239,26 @@ public record PeerConfig(
         return probing.linkMicros > 0 && metric.name().equals("delay");
     }
 
-    /** Returns whether peers ignore measurement noise. This applies only to the delay metric. */
+    /**
+     * Returns whether peers repeat an unusually late ping before counting it, and treat link costs that differ by less
+     * than the measurement noise as equal. This applies only to the delay metric.
+     */
     public boolean ignoresNoise() {
         return probing.ignoreNoise && metric.name().equals("delay");
     }
 
-    /** Returns whether peers keep and announce a coordinate. */
+    /**
+     * Returns whether each peer maintains and announces a network coordinate, a position from which its delay to other
+     * peers can be predicted.
+     */
     public boolean keepsCoordinates() {
         return coordinates.decides || coordinates.filter > 0 || auditing.audit == Audit.COORDINATES;
     }
 
-    /** Returns whether peers announce objections to their in-links and apply the objections of others. */
+    /**
+     * Returns whether each peer checks the links that others claim to have to it and announces those that it disputes,
+     * and whether peers take such disputes into account when they compute paths.
+     */
     public boolean hearsFarEnds() {
         return announcing.twoWay || auditing.audit == Audit.FAR_END;
     }
@@ -267,7 +282,7 @@ public record PeerConfig(
                 bias);
     }
 
-    /** Returns a copy with a different audit of announced costs. */
+    /** Returns a copy with different settings for checking the link costs that other peers announce. */
     public PeerConfig withAuditing(Auditing other) {
         return new PeerConfig(
                 degree,
@@ -297,7 +312,7 @@ public record PeerConfig(
         return with(asking, ring, bias);
     }
 
-    /** Returns a copy with a different ring order. */
+    /** Returns a copy with a different circular order of the peers, which policies use to build rings of links. */
     public PeerConfig withRing(RingOrder order) {
         return with(joining, order, bias);
     }

@@ -18,7 +18,10 @@ abstract sealed class PeerNews permits Peer {
     /** Reports that a linked peer reached a member that this peer suspected of having failed. */
     abstract void wronglySuspected(int id);
 
-    /** A suspected member answered neither this peer nor the partners that were asked. */
+    /**
+     * Reports that a member is considered dead, because it answered neither this peer's pings nor those that linked
+     * peers sent on this peer's behalf.
+     */
     abstract void died(int id);
 
     /** Reports that a message arrived from a member that was considered dead. */

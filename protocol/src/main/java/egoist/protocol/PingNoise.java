@@ -85,7 +85,7 @@ final class PingNoise {
         return NOISE_FACTOR * sorted[count / 2];
     }
 
-    /** Returns the smallest cost change that is not noise. */
+    /** Returns the smallest change of a link's cost that is too large to be attributed to measurement noise. */
     int noticeable() {
         return Math.max(leastNoticeable, level());
     }

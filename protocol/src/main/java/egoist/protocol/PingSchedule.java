@@ -2,7 +2,10 @@ package egoist.protocol;
 
 import java.util.random.RandomGenerator;
 
-/** The schedule of regular pings. Each tick covers one slice of the id space, so no send times need to be stored. */
+/**
+ * The schedule of regular pings. At each timer tick, the peer pings the members in one range (slice) of ids. The time
+ * at which a member was pinged follows from its id, so no send times need to be stored.
+ */
 final class PingSchedule {
     private static final long MAX_TICK_MICROS = 1_000_000;
     private static final long MIN_TICK_MICROS = 10_000;
@@ -69,12 +72,15 @@ final class PingSchedule {
         return (long) ticksPerPeriod * rounds;
     }
 
-    /** Records the number of ids at the start of a tick. */
+    /**
+     * Records how many peer ids are in use at the start of a timer tick, so that the range of ids pinged at that tick
+     * can be recomputed later.
+     */
     void begin(long tick, int ids) {
         idsAtTick[(int) (tick % idsAtTick.length)] = ids;
     }
 
-    /** Returns the number of ids at a recent tick. */
+    /** Returns how many peer ids were in use at the given timer tick, which must be recent. */
     int ids(long tick) {
         return idsAtTick[(int) (tick % idsAtTick.length)];
     }
@@ -95,7 +101,7 @@ final class PingSchedule {
         return (int) (((tick + phase) % slices + further) * ids / slices);
     }
 
-    /** Returns the number of complete passes over the id space before {@code tick}. */
+    /** Returns how many times the schedule has gone through all peer ids before the given timer tick. */
     long rotation(long tick) {
         return (tick + phase) / slices(ids(tick));
     }

@@ -136,7 +136,8 @@ final class Rewirer {
     }
 
     /**
-     * Decides before the next epoch, because the overlay changed: now, or after a pause if such decisions are frequent.
+     * Chooses this peer's links again without waiting for the next epoch, because the overlay changed. The choice is
+     * made at once, or after a pause if such unscheduled choices have been frequent.
      */
     void decideSoon() {
         if (config.rewiring().epochMicros() > 0 && pace.take(environment.nowMicros())) {
@@ -179,7 +180,10 @@ final class Rewirer {
         }
     }
 
-    /** Returns whether this peer has fewer than k links because it had too few candidates, and now has another one. */
+    /**
+     * Returns whether this peer has fewer links than allowed because it knew too few possible neighbours at its last
+     * decision, and has since found another.
+     */
     boolean isShort() {
         return config.rewiring().epochMicros() > 0
                 && choice < config.degree()
@@ -188,7 +192,7 @@ final class Rewirer {
                 && view.linkable(refused, true).length > chosen.size();
     }
 
-    /** Returns the current view as a problem for the policy. */
+    /** Returns a snapshot of the overlay as this peer sees it, in the form from which the policy chooses links. */
     WiringProblem freeze(long seed) {
         return view.freeze(refused, chosen, memory, seed);
     }

@@ -26,7 +26,10 @@ public interface RingOrder {
                         .toArray();
     }
 
-    /** Returns the seed of a peer's tie-breaking order; see {@link egoist.protocol.policy.WiringProblem#tieOrder}. */
+    /**
+     * Returns the seed of the order in which the given peer prefers neighbours that are equally good; see {@link
+     * egoist.protocol.policy.WiringProblem#tieOrder}.
+     */
     default long ties(int self) {
         return place(self);
     }

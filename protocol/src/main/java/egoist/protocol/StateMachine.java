@@ -17,7 +17,7 @@ public interface StateMachine {
     /** Handles a timer set by {@link Environment#wake}. */
     void expire(Timer timer);
 
-    /** Delivers the result of {@link Environment#solve}. */
+    /** Delivers the links that the policy chose after a call of {@link Environment#solve}. */
     void adopt(Wiring wiring);
 
     /**

@@ -55,7 +55,10 @@ final class SuspectLinks {
         }
     }
 
-    /** Records that a test found the link worse than announced, at the cost {@code worth}. */
+    /**
+     * Records that an end-to-end path test found a link to be worse than announced. {@code worth} is the link's cost
+     * according to that test.
+     */
     void foundWorse(int from, int to, int worth, long now) {
         long until = now + memoryMicros;
         int at = find(from, to);

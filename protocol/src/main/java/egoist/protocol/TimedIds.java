@@ -32,7 +32,7 @@ final class TimedIds {
     private long lastMicros;
 
     /**
-     * @param asked whether entries have a requester
+     * @param asked whether each entry also stores the id of the peer that requested it
      */
     TimedIds(boolean asked) {
         this.stride = asked ? 3 : 2;
@@ -125,7 +125,10 @@ final class TimedIds {
         return count;
     }
 
-    /** Passes the requester of each entry for {@code id} to {@code asker}, and cancels those entries. */
+    /**
+     * Cancels all entries for the peer {@code id}. For each of them, passes the id of the peer that requested the
+     * entry to the callback {@code asker}.
+     */
     void answer(int id, IntConsumer asker) {
         for (int i = 0; i < count; i++) {
             int at = indexOf(i);

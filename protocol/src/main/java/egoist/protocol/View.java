@@ -148,7 +148,10 @@ final class View {
         return CandidateFilter.candidates(self, predicted, filter, members, chosen.toArray(), seed);
     }
 
-    /** Returns the announced links between members at their effective costs; see {@link LinkCheck}. */
+    /**
+     * Returns the announced links between members, after correcting or removing the links that their receiving ends
+     * dispute; see {@link LinkCheck}.
+     */
     Overlay countedLinks() {
         AnnouncementColumns announcements = database.columns();
         return overlay(members(announcements), announcements, membership.ids());

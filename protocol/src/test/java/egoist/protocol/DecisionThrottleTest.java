@@ -9,14 +9,17 @@ import egoist.protocol.message.Message;
 import egoist.protocol.policy.WiringProblem;
 import org.junit.jupiter.api.Test;
 
-/** Checks that no partner can keep a peer deciding continuously. */
+/**
+ * Checks that a neighbour that keeps accepting and closing a link cannot make a peer choose its links again without
+ * pause.
+ */
 class DecisionThrottleTest {
     private static final long SECOND = 1_000_000;
     private static final int PEERS = 8;
 
     private int decisions;
 
-    /** Counts the decisions of a peer. */
+    /** An environment that counts how often its peer asks the policy to choose links. */
     private final class Counted implements Lens {
         private final Environment world;
 
@@ -41,7 +44,7 @@ class DecisionThrottleTest {
         }
     }
 
-    /** Accepts every link and closes it at once. */
+    /** An environment that makes its peer close every incoming link immediately after accepting it. */
     private record Fickle(Environment world) implements Lens {
         @Override
         public void send(int to, Message message) {

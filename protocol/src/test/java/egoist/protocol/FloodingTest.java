@@ -187,7 +187,8 @@ class FloodingTest {
     }
 
     /**
-     * Receivers accept no sequence number beyond the last of an epoch, so a peer that reaches it begins a new epoch.
+     * Receivers reject announcements whose sequence number is above a limit. A peer that reaches the limit must
+     * increase the epoch number in its announcements and restart the sequence.
      */
     @Test
     void afterTheLastNumberOfAnEpochANewOneBegins() {

@@ -130,7 +130,10 @@ class JoinTest {
         assertEquals(Set.of(20, 30), new HashSet<>(world.receivers(LinkOpen.class)));
     }
 
-    /** A peer that all others refused does not stay alone for several epochs: it asks again, less and less often. */
+    /**
+     * If all other peers refused a peer's link requests, that peer does not stay unlinked for several epochs. It
+     * repeats the requests at growing intervals.
+     */
     @Test
     void asksAgainWhenAllRefused() {
         RecordingEnvironment world = RecordingEnvironment.of(7, Configs.of(2, "epoch", "1h", "join-retry-max", "20s"));
@@ -204,7 +207,10 @@ class JoinTest {
         assertNull(world.problem());
     }
 
-    /** Half of all messages are lost while all peers start at once, and the first epochs are an hour away. */
+    /**
+     * In this test all peers start at once, half of all messages are lost, and the first periodic rewiring is an hour
+     * away, so it cannot repair a failed join.
+     */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void aColdStartCompletesAllLinksBeforeTheFirstEpoch(long seed) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LossMonitorTest {
     private static final int PEERS = 12;
 
-    /** The loss of datagrams between two peers, in each direction. */
+    /** Simulates the random loss of datagrams between two peers, in both directions. */
     private static final class Losses {
         private final SplittableRandom random;
         private int one = -1;
@@ -68,7 +68,10 @@ class LossMonitorTest {
         return world;
     }
 
-    /** A loss of 30 % in each direction is detected within half a minute in 39 of 40 overlays. */
+    /**
+     * When a link loses 30 % of its datagrams in each direction, its owner detects the loss within half a minute in 39
+     * of 40 random overlays.
+     */
     @Test
     void aLossyLinkSoonCostsMore() {
         int detected = 0;

@@ -34,7 +34,10 @@ class OverlayRunTest {
         }
     }
 
-    /** All peers end with the same announcements, and with exactly the live peers as members. */
+    /**
+     * Checks that all peers hold the same announcements, and that each peer's member list contains exactly the peers
+     * that are running.
+     */
     private static void assertAgrees(TinyWorld world, String context) {
         for (int second = 0; disagreement(world) != null; second++) {
             assertTrue(second < 120, context + ": " + disagreement(world));

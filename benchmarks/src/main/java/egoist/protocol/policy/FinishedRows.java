@@ -3,7 +3,10 @@ package egoist.protocol.policy;
 import egoist.protocol.overlay.Wiring;
 import java.util.Arrays;
 
-/** Runs the swap search that {@link SwapEngine} uses for restarts, with all rows of path costs computed in advance. */
+/**
+ * Runs the local search that {@link SwapEngine} uses when it starts from random links. The path costs through every
+ * candidate neighbour are computed in advance, so that a benchmark can time the search alone.
+ */
 public final class FinishedRows {
     private static final int[] NONE = {};
 

@@ -123,7 +123,10 @@ public final class ConfigReader {
         return check(map, over, problems);
     }
 
-    /** Returns the sweep axes under a top-level key, ignoring errors elsewhere in the text. */
+    /**
+     * Returns the axes of a parameter sweep (the settings to vary, each with its values) that are listed under a
+     * top-level key. Errors elsewhere in the text are ignored.
+     */
     public List<Axis> axes(Source source, List<GivenSetting> over, String key) {
         List<Problem> ignored = new ArrayList<>();
         YamlValue value = YamlReader.read(source, ignored);

@@ -35,7 +35,10 @@ final class Defaults {
         return value;
     }
 
-    /** Expands a bare name such as {@code matrix} to the map {@code {model: matrix}}. */
+    /**
+     * Expands a model or policy that is given only by its name, such as {@code matrix}, to the equivalent map, such as
+     * {@code {model: matrix}}.
+     */
     static YamlValue expand(Shape.Selected selected, YamlValue value) {
         return value instanceof YamlScalar name
                 ? new YamlMap(Map.of(selected.discriminator(), new YamlMap.Entry(name.origin(), name)), name.origin())

@@ -19,7 +19,7 @@ public record GivenSetting(Source source, String path) {
         return new GivenSetting(Source.flag(flag, value), path);
     }
 
-    /** Creates the override that selects one value of a sweep axis. */
+    /** Creates the override that gives a setting one of the values that a parameter sweep lists for it. */
     public static GivenSetting axis(Axis axis, String value) {
         return new GivenSetting(
                 Source.flag("axis " + axis.name(), value, axis.origin().source()), axis.key());

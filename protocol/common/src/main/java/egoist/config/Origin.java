@@ -13,7 +13,7 @@ import java.util.List;
  */
 @Internal
 public record Origin(Source source, int line, int column, int length) {
-    /** The location given to default values. */
+    /** The placeholder location of default values, which are not written in any file or argument. */
     public static final Origin DEFAULT = new Origin(Source.DEFAULTS, 0, 0, 1);
 
     private static final int EXCERPT_WIDTH = 100;

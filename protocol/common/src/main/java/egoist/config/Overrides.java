@@ -222,7 +222,10 @@ final class Overrides {
                 : Set.of();
     }
 
-    /** Sets a sweep axis. The remaining parts of the key, joined by dots, are the name of the axis. */
+    /**
+     * Applies an override that sets an axis of a parameter sweep, that is, a setting to vary and its values. The
+     * remaining parts of the override's key, joined by dots, are the name of the axis.
+     */
     private static YamlValue putAxis(@Nullable YamlValue old, List<Part> parts, KeyPath path, YamlValue value) {
         KeyPath name = KeyPath.ROOT;
         List<Part> rest = parts.subList(path.parts().size(), parts.size());

@@ -28,7 +28,10 @@ public record Program(
         facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
     }
 
-    /** Returns a copy of this program that applies {@code change} to every instance it creates. */
+    /**
+     * Returns a copy of this user program that passes every policy, metric or model that it creates through the
+     * function {@code change}.
+     */
     public Program with(UnaryOperator<Object> change) {
         Registry.Entry<?> changed = new Registry.Entry<>(
                 entry.name(),

@@ -13,7 +13,10 @@ import java.util.Map;
  */
 @Internal
 public interface Programs {
-    /** The additional keys that a reference to a Java program accepts. */
+    /**
+     * The keys that a configuration may give beside the path of a user's Java file or jar, in addition to that
+     * program's own parameters.
+     */
     List<Key> JAVA_KEYS = List.of(
             new Key(
                     "jars",
@@ -30,7 +33,10 @@ public interface Programs {
                     false,
                     "the class to use, if the file has several"));
 
-    /** The additional keys that a reference to a script accepts. */
+    /**
+     * The keys that a configuration may give beside the path of a user's script, in addition to that script's own
+     * parameters.
+     */
     List<Key> SCRIPT_KEYS = List.of(new Key(
             "decision-timeout",
             new Shape.Scalar(Parameter.duration("decision-timeout", null, "1s", "1d", "time limit for one decision")),

@@ -17,7 +17,10 @@ public final class RangeText {
     private static final String ONE = "([0-9]{1,9})(?: *\\.\\. *([0-9]{1,9})(?: +step +([0-9]{1,9}))?)?";
     private static final String MANY = ONE.replace("([0-9]", "(?:[0-9]");
 
-    /** The regular expression of the notation, which the JSON Schema also uses. */
+    /**
+     * The regular expression for a set of integers written as a range or list, such as {@code 2..8} or {@code 2,4,8}.
+     * The JSON Schema uses it too.
+     */
     public static final String PATTERN = "^ *" + MANY + "(?: *, *" + MANY + ")* *$";
 
     private static final Pattern COMPILED = Pattern.compile(PATTERN);

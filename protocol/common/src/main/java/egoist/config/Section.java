@@ -29,7 +29,10 @@ public final class Section {
     private final KeyPath path;
     private final Set<KeyPath> bad;
 
-    /** The objects that validation created from registry entries, by path. */
+    /**
+     * The policies, models and other objects that were created while the configuration was validated, by the path of
+     * the key that selects each.
+     */
     private final Map<KeyPath, Object> made;
 
     Section(Shape.Block shape, YamlMap map, KeyPath path, Set<KeyPath> bad, Map<KeyPath, Object> made) {
@@ -119,7 +122,10 @@ public final class Section {
                 : 0;
     }
 
-    /** Returns the sweep axes under a key; empty if the key was omitted. */
+    /**
+     * Returns the axes of a parameter sweep (the settings to vary, each with its values) that are listed under a key;
+     * empty if the key was omitted.
+     */
     public List<Axis> axes(String key) {
         return map.get(key) == null ? List.of() : new AxisReader(new ArrayList<>()).read(value(key), path.child(key));
     }

@@ -32,7 +32,8 @@ public record Selection(
     }
 
     /** Creates the selected policy, model or other object with the given parameters. */
-    @SuppressWarnings("unchecked") // a program is opened for one registry and creates objects of that registry's type
+    // the cast is safe: a user program is loaded as one kind of object, such as a policy, and creates only that kind
+    @SuppressWarnings("unchecked")
     public <T> T create(Registry<T> registry) {
         return program == null
                 ? registry.get(name).create(values)

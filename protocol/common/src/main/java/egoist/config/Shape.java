@@ -73,7 +73,7 @@ public sealed interface Shape {
                     + (example.isEmpty() ? "" : ", or " + example);
         }
 
-        /** Whether the text is one of the keywords. */
+        /** Whether the text is one of the keywords that this setting accepts in place of numbers. */
         boolean isWord(String text) {
             return !words.isEmpty() && text.strip().matches(words);
         }
@@ -110,7 +110,10 @@ public sealed interface Shape {
             return "the name of a " + registry.kind() + ", or a map with '" + discriminator + ":' and its parameters";
         }
 
-        /** Returns the discriminator key as a parameter whose choices are the registry's names. */
+        /**
+         * Returns the declaration of the key that names the selected entry, such as {@code model}. Its allowed values
+         * are the names in the registry.
+         */
         Parameter name() {
             return Parameter.choice(
                     discriminator, null, List.copyOf(registry.names()), "name of the " + registry.kind());
@@ -125,7 +128,9 @@ public sealed interface Shape {
             try {
                 return Optional.ofNullable(open(value)).map(Program::entry);
             } catch (InvalidProgramException | InvalidPathException e) {
-                return Optional.empty(); // validation (ValueCheck) reports why the program cannot be opened
+                // the exception can be ignored here, because ValueCheck tells the user why the program cannot be
+                // opened
+                return Optional.empty();
             }
         }
 
@@ -236,7 +241,9 @@ public sealed interface Shape {
         }
     }
 
-    /** Returns the item shape of a list, and this shape for anything else. */
+    /**
+     * Returns the shape (value type) of the items if this shape describes a list; otherwise returns this shape itself.
+     */
     default Shape single() {
         return this instanceof Several several ? several.item() : this;
     }

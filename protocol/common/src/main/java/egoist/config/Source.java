@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Source {
-    /** Where the text comes from. */
+    /** The kinds of places that settings can come from, such as a file or an environment variable. */
     public enum Kind {
         DEFAULT,
         FILE,

@@ -115,7 +115,10 @@ final class ValueCheck {
         unknown.forEach(key -> found(path.child(key), violations.unknownKey(map, path, key, reportedShape)));
     }
 
-    /** Checks a registry entry that is selected by its bare name. */
+    /**
+     * Checks a policy, model or other registry entry that the configuration selects by its name alone, without
+     * parameters.
+     */
     private void name(Shape.Selected selected, Shape reportedShape, YamlScalar name, KeyPath path) {
         if (!(name.value() instanceof String text)) {
             found(path, violations.wrongType(name, path, reportedShape));

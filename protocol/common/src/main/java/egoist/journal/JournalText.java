@@ -22,7 +22,10 @@ final class JournalText {
 
     private final MessageCodec codec = new MessageCodec(new SmallIds(), Signatures.NONE);
 
-    /** Encodes a peer's local id in the 16 bytes that the wire format uses for a global id. */
+    /**
+     * Encodes a peer's local id (its small number within this process) in the 16 bytes that the wire format reserves
+     * for the peer's global id.
+     */
     private static final class SmallIds implements IdMap {
         @Override
         public byte[] globalId(int localId) {
@@ -56,7 +59,10 @@ final class JournalText {
         throw new IllegalArgumentException("unknown message type");
     }
 
-    /** Removes the original signed bytes from announcements, because those bytes contain global ids. */
+    /**
+     * Removes from announcements the signed encoding in which they were received. That encoding names peers by their
+     * global ids, whereas a journal uses this process's local ids.
+     */
     private static Message unsigned(Message message) {
         if (message instanceof Announcement announcement) {
             return unsigned(announcement);

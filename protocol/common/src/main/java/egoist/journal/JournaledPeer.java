@@ -38,10 +38,10 @@ public final class JournaledPeer implements StateMachine {
      */
     static final String ORPHAN_TURNS = "orphan-turns";
 
-    /** Prefix of a line that records the position of a peer on the ring. */
+    /** Prefix of a journal line that records a peer's position on the ring, the circular order of all peers. */
     static final String PLACE = "place ";
 
-    /** Prefix of a line that records the operator's bias for links to a peer. */
+    /** Prefix of a journal line that records the operator's adjustment (bias) of the cost of links to a peer. */
     static final String BIAS = "bias ";
 
     private final Peer peer;
@@ -150,8 +150,8 @@ public final class JournaledPeer implements StateMachine {
     }
 
     /**
-     * Logs each ring position when the peer first reads it or when it changes, so that a replay can supply the same
-     * value.
+     * Logs a peer's position on the ring (the circular order of all peers) when the wrapped peer first reads that
+     * position and when it changes, so that a replay can supply the same value.
      */
     private final class Places implements RingOrder {
         private final RingOrder order;
@@ -183,7 +183,10 @@ public final class JournaledPeer implements StateMachine {
         }
     }
 
-    /** Logs each link bias when it changes. Most peers have no bias and cause no line. */
+    /**
+     * Logs the operator's adjustment (bias) of a link's cost whenever it changes. Most links have no adjustment, so
+     * nothing is logged for them.
+     */
     private final class Biases implements LinkBias.Source {
         private final LinkBias.Source source;
         private final Map<Integer, LinkBias> written = new HashMap<>();

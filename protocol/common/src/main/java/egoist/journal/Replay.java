@@ -98,14 +98,19 @@ public final class Replay {
             String input = next();
             String outputs = readRecordedValues();
             if (outputs == null) {
-                break; // the recorder stopped between an input and its result
+                // the journal ends after an input, because the recording process stopped before it logged that input's
+                // result
+                break;
             }
             difference = feed(peer, world, config, input, outputs);
         }
         return new Outcome(inputs, decisions, difference, peer.peer().status());
     }
 
-    /** Reads the logged ring positions and biases, and returns the next line; null at the end. */
+    /**
+     * Reads the journal lines that record peers' positions on the ring and the operator's adjustments of link costs.
+     * Returns the first line after them, or null at the end of the journal.
+     */
     private @Nullable String readRecordedValues() {
         while (lines.hasNext()) {
             String entry = next();
@@ -244,7 +249,9 @@ public final class Replay {
     private @Nullable String differentDecision(PeerConfig config, String adopted) {
         WiringProblem asked = problem;
         if (asked == null) {
-            return null; // the peer had not asked for a decision, so there is nothing to compare
+            // the replayed peer has not asked its policy for new links, so there is no choice to compare with the
+            // logged one
+            return null;
         }
         problem = null;
         decisions++;

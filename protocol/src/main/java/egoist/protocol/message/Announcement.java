@@ -201,7 +201,10 @@ public final class Announcement implements Message {
         return newCoordinate == null && coordinate == null ? this : with(leaving, newCoordinate, null);
     }
 
-    /** Returns this announcement with the given leaving status. */
+    /**
+     * Returns a copy of this announcement that says whether the announcing peer is staying, about to leave or about to
+     * restart.
+     */
     public Announcement with(Leaving intent) {
         return intent == leaving ? this : with(intent, coordinate, null);
     }
@@ -350,7 +353,10 @@ public final class Announcement implements Message {
         return Arrays.equals(neighbours, other.neighbours);
     }
 
-    /** Returns the origin's coordinate, or null if it announces none. */
+    /**
+     * Returns the announcing peer's network coordinate, from which delays to that peer can be predicted, or null if it
+     * announces none.
+     */
     public @Nullable Coordinate coordinate() {
         return coordinate;
     }

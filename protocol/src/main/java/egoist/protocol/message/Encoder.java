@@ -16,7 +16,10 @@ final class Encoder implements MessageHandler {
     private final IdMap ids;
     private final Signatures signatures;
     private Envelope.Builder envelope = Envelope.newBuilder();
-    /** The announcement signed last. It is kept because it is usually sent to several partners. */
+    /**
+     * The announcement that was signed most recently. It is cached to avoid signing it again, because the same
+     * announcement is usually sent to several peers.
+     */
     private @Nullable Announcement lastSigned;
 
     private @Nullable Signed lastSignature;

@@ -20,7 +20,10 @@ public final class Limits {
     public static final int OBJECTIONS = 64;
     /** Maximum number of announcements in a {@link DatabaseSync}. */
     public static final int SYNC_PART = 64;
-    /** A {@link DatabaseSync} is full once its announcements reach this many bytes, so that it always fits a frame. */
+    /**
+     * No more announcements are added to a {@link DatabaseSync} once those in it take this many bytes, so that the
+     * message never exceeds the maximum frame size.
+     */
     public static final int SYNC_PART_BYTES = 32_768;
     /** Maximum number of peers listed in a {@link DatabaseSummary} or a {@link SyncRequest}. */
     public static final int SUMMARY = 1_024;

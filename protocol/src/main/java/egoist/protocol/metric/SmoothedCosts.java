@@ -133,7 +133,10 @@ public final class SmoothedCosts {
         }
     }
 
-    /** Frees the memory for ids from {@code ids} on. None of them may have a state. */
+    /**
+     * Frees the memory for the peer ids from {@code ids} upwards. No moving average may be stored for any of those
+     * ids.
+     */
     public void trim(int ids) {
         if (ids < capacity) {
             resize(ids);

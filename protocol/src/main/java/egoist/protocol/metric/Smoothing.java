@@ -6,7 +6,7 @@ package egoist.protocol.metric;
  * the average in sixteenths of the unit. An average too large for that is stored in whole units with the sign bit set.
  */
 public final class Smoothing {
-    /** State of a series without samples. */
+    /** The encoded state of a moving average that has not received any sample yet. */
     public static final int NONE = -1;
 
     private static final int FRACTION_BITS = 4;
@@ -57,7 +57,10 @@ public final class Smoothing {
         return (average + (1 << (FRACTION_BITS - 1))) >> FRACTION_BITS;
     }
 
-    /** Returns the average a state stands for, or {@link PathAlgebra#NO_LINK} for {@link #NONE}. */
+    /**
+     * Decodes the state of a moving average into its value. Returns {@link PathAlgebra#NO_LINK} if the state is
+     * {@link #NONE}, that is, if there has been no sample.
+     */
     public static int value(int state) {
         if (state == NONE) {
             return PathAlgebra.NO_LINK;

@@ -20,7 +20,10 @@ public final class AnnouncementColumns {
     private final long[] epochs;
     private final long[] sequences;
     private final int[] degrees;
-    /** (neighbour, cost) pairs, with room for {@link #stride} links per origin. */
+    /**
+     * The announced links of all peers as (neighbour id, cost) pairs, with room for {@link #stride} links per
+     * announcing peer.
+     */
     private int[] links = {};
 
     private int stride;
@@ -72,7 +75,7 @@ public final class AnnouncementColumns {
         return origin >= 0 && origin < marks.length && (marks[origin] & mark) != 0;
     }
 
-    /** Returns whether that origin has an announcement other than its departure. */
+    /** Returns whether an announcement of the given peer is stored and does not say that the peer has left. */
     public boolean isLive(int origin) {
         return marked(origin, LIVE);
     }
@@ -87,12 +90,15 @@ public final class AnnouncementColumns {
         return marked(origin, DRAINING);
     }
 
-    /** Returns the epoch of an origin that has an announcement. */
+    /**
+     * Returns the epoch number in the given peer's announcement, which increases each time that peer starts. The
+     * announcement must exist.
+     */
     public long epoch(int origin) {
         return epochs[origin];
     }
 
-    /** Returns the sequence number of an origin that has an announcement. */
+    /** Returns the sequence number in the given peer's announcement, which must exist. */
     public long sequence(int origin) {
         return sequences[origin];
     }

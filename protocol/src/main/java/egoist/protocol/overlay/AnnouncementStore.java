@@ -29,8 +29,8 @@ public interface AnnouncementStore {
     }
 
     /**
-     * Returns all announcements as columns. The result is valid until this store changes or another store of the same
-     * driver is used.
+     * Returns all announcements with their fields copied into parallel arrays, for fast scans. The result is valid
+     * until this store changes or another peer's store in the same simulation is used.
      */
     default AnnouncementColumns columns() {
         return new AnnouncementColumns(ids()).read(this);

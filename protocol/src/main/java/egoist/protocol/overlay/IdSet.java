@@ -20,8 +20,8 @@ public final class IdSet {
     /** The bitmap; null while the ids fit the sorted array. */
     private long @Nullable [] bitmap;
     /**
-     * While the sorted array is in use, its number of ids. With a bitmap, the number of words omitted before
-     * {@link #bitmap}.
+     * While the ids are stored in the sorted array, the number of ids. Once they are stored in {@link #bitmap}, the
+     * number of leading all-zero 64-bit words that the bitmap leaves out.
      */
     private int count;
     /**

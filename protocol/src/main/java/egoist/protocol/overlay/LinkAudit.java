@@ -64,7 +64,10 @@ public final class LinkAudit {
         return one != PathAlgebra.NO_LINK && other != PathAlgebra.NO_LINK && one > tolerance * other;
     }
 
-    /** Returns the announced links at the costs believed after comparing the reports of both ends. */
+    /**
+     * Returns the announced links with corrected costs. Where the two ends of a link report different costs, the cost
+     * from the end with fewer disputes per link is used.
+     */
     public static Overlay believed(Overlay announced, FarEnds farEnds) {
         int peers = announced.peers();
         int[] disputes = new int[peers];

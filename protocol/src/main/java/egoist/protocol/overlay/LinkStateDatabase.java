@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * same way, so its tombstone outlasts all copies of earlier announcements.
  */
 public final class LinkStateDatabase {
-    /** The result of offering an announcement. */
+    /** What the database did with an announcement that was passed to it. */
     public enum Verdict {
-        /** Accepted as the first announcement of an unknown or departed origin. */
+        /** The announcement was stored, and comes from a peer that was unknown or had left. */
         FIRST,
         /** Accepted in place of an older announcement. */
         NEWER,
@@ -124,7 +124,10 @@ public final class LinkStateDatabase {
         return origin >= 0 && origin < newest.ids() && newest.has(origin, epoch, sequence);
     }
 
-    /** Returns all announcements as columns, for fast scans. The caller must not retain the result. */
+    /**
+     * Returns all announcements with their fields copied into parallel arrays, for fast scans. The caller must not
+     * retain the result.
+     */
     public AnnouncementColumns columns() {
         return newest.columns();
     }

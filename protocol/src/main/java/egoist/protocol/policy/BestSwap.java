@@ -16,7 +16,7 @@ final class BestSwap {
 
     private int leaving;
 
-    /** Resets the result to "no swap". */
+    /** Forgets the best swap found so far, so that a new search can begin. */
     void none() {
         reach = 0;
         sum = 0;
@@ -24,8 +24,8 @@ final class BestSwap {
     }
 
     /**
-     * Returns whether this swap is at least as good as any swap that brings in {@code peer} and gains at most the
-     * given amounts.
+     * Returns whether the best swap found so far is at least as good as any swap that adds a link to {@code peer} and
+     * improves the cost by at most the given amounts.
      */
     boolean beats(long otherReach, long otherSum, int peer) {
         if (otherReach != reach) {
@@ -34,7 +34,9 @@ final class BestSwap {
         return otherSum < sum || (otherSum == sum && (entering < 0 || entering < peer));
     }
 
-    /** Replaces the result if the given swap is better. */
+    /**
+     * Records the given swap (the exchange of one link for another) if it is better than the best one found so far.
+     */
     void offer(long newReach, long newSum, int peer, int fromSlot, int leavingPeer) {
         boolean tied = newReach == reach && newSum == sum;
         boolean better = tied

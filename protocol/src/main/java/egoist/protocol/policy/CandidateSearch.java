@@ -17,7 +17,9 @@ import java.util.Arrays;
 final class CandidateSearch {
     private ResidualGraph graph = new ResidualGraph();
     /**
-     * The length to beat at each peer: that of the second-best path for a swap, or of the best path for an added link.
+     * For each peer, the length that a path through the candidate must be shorter than to be of use. This is the
+     * length of the current second-best path if a link is to be replaced, and of the best path if a link is to be
+     * added.
      */
     private int[] cutoff = {};
     /**
@@ -38,10 +40,10 @@ final class CandidateSearch {
     private int count;
     private boolean overflowed;
     private long lead;
-    /** The candidate's gains, as computed by the last call of {@link #split}. */
+    /** The cost reductions from linking to the candidate, as computed by the last call of {@link #split}. */
     final SwapGains gains = new SwapGains();
 
-    /** Starts a decision on the given graph. */
+    /** Prepares for one peer's choice of links. The given graph is the overlay without that peer's own links. */
     void open(ResidualGraph residual) {
         graph = residual;
         overflowed = false;
@@ -52,7 +54,7 @@ final class CandidateSearch {
         }
     }
 
-    /** Prepares to evaluate swaps against the current links. */
+    /** Prepares to evaluate candidates as replacements for one of the deciding peer's current links. */
     void start(TargetLengths now, int slots) {
         gains.start(graph, now, slots);
         startFrom(now.second);
@@ -226,7 +228,10 @@ final class CandidateSearch {
         found.count = listed;
     }
 
-    /** Computes {@link #gains} from the paths in {@link #found}. */
+    /**
+     * Computes how much a link to the candidate would reduce the deciding peer's cost, from the paths in
+     * {@link #found}, and stores the result in {@link #gains}.
+     */
     void split() {
         gains.clear();
         gains.addShorter(found.paths, 0, found.count, cutoff);

@@ -40,8 +40,8 @@ final class FirstHops {
     }
 
     /**
-     * Searches from all first hops at once. This is a FIFO label-correcting search: a peer is revisited whenever its
-     * length decreases.
+     * Computes the best path to every peer as if the deciding peer had links to all candidates at once. Peers are
+     * processed in FIFO order, and a peer is processed again whenever a shorter path to it is found.
      */
     void search(ResidualGraph residual) {
         open(residual);

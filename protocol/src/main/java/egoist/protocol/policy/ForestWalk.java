@@ -42,7 +42,10 @@ final class ForestWalk {
 
     private int count;
 
-    /** Builds the forest. The arguments are those of {@link PathForest#read}. */
+    /**
+     * Arranges the deciding peer's current paths as the forest that later searches from candidates use. The arguments
+     * are those of {@link PathForest#read}.
+     */
     void start(ResidualGraph graph, int[] cutoff, int[] least) {
         forest.read(graph, cutoff, least);
         if (leads.length <= graph.peers) {
@@ -75,7 +78,10 @@ final class ForestWalk {
         list(found);
     }
 
-    /** Links the queue entries from index {@code from} into their buckets, and returns a bit mask of those buckets. */
+    /**
+     * Inserts the queue entries from index {@code from} onwards into the linked lists of their priority buckets.
+     * Returns a bit mask of the buckets that received an entry.
+     */
     private long bucket(int from) {
         long buckets = 0;
         for (int at = from; at < tail; at++) {

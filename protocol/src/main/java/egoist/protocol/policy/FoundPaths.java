@@ -1,8 +1,14 @@
 package egoist.protocol.policy;
 
-/** The paths through one candidate that beat the current ones, at most one per target. */
+/**
+ * The paths that a link to one candidate neighbour would give the deciding peer and that are shorter than the current
+ * paths they are compared with. There is at most one path per target.
+ */
 final class FoundPaths {
-    /** Each entry has the path length in the upper 32 bits and the target in the lower. */
+    /**
+     * The paths found through the candidate neighbour. Each entry has the path's length in the upper 32 bits and the
+     * id of its target in the lower.
+     */
     final long[] paths;
 
     int count;

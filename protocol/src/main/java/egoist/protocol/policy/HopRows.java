@@ -15,7 +15,7 @@ final class HopRows {
     private boolean[] found = {};
     private boolean started;
 
-    /** Starts a decision and discards the cached rows. */
+    /** Prepares for a new choice of links, and discards the path lengths that were cached for the previous one. */
     void open(ResidualGraph residual) {
         graph = residual;
         started = false;

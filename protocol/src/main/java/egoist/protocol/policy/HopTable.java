@@ -15,7 +15,10 @@ import java.util.Arrays;
 final class HopTable {
     private static final long UNREACHABLE = Long.MAX_VALUE / 2;
 
-    /** The possible first hops, in ascending order. */
+    /**
+     * The ids of the peers that the deciding peer could link to, and so use as the first hop of a path, in ascending
+     * order.
+     */
     final int[] hops;
 
     private final WiringProblem problem;
@@ -84,8 +87,8 @@ final class HopTable {
     }
 
     /**
-     * Returns the links with the best one added, preferring the smallest id on a tie; {@code links} itself if none can
-     * be added.
+     * Returns {@code links} plus the one new link that lowers the cost most, preferring the smallest peer id on a tie.
+     * Returns {@code links} itself if no link can be added.
      */
     int[] bestAdded(int[] links) {
         int[] best = links;

@@ -12,10 +12,16 @@ final class LinkGrowth {
     private int count;
     private long[] boundReach = {};
     private long[] boundSum = {};
-    /** Whether every candidate has an upper bound on its gain from the search for an earlier link. */
+    /**
+     * Whether the search for an earlier link has left an upper bound, for every candidate neighbour, on how much a
+     * link to that candidate can lower the cost.
+     */
     private boolean bounded;
 
-    /** Starts a decision whose candidates are the first {@code candidateCount} elements of {@code mayEnter}. */
+    /**
+     * Prepares for one peer's choice of links. The candidate neighbours are the first {@code candidateCount} elements
+     * of {@code mayEnter}.
+     */
     void start(int[] mayEnter, int candidateCount) {
         candidates = mayEnter;
         count = candidateCount;

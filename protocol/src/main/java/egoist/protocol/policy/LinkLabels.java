@@ -133,7 +133,10 @@ final class LinkLabels {
         propagate();
     }
 
-    /** Updates the paths after the deciding peer added a link in an empty slot (position in its list of links). */
+    /**
+     * Updates the best and second-best path to each target after the deciding peer added a link at an unused position
+     * (slot) in its list of links.
+     */
     void add(int slot, int peer) {
         tail = 0;
         relaxDirect(peer, slot);
@@ -257,7 +260,10 @@ final class LinkLabels {
         }
     }
 
-    /** Links the queue entries from index {@code from} into their buckets, and returns a bit mask of those buckets. */
+    /**
+     * Inserts the queue entries from index {@code from} onwards into the linked lists of their priority buckets.
+     * Returns a bit mask of the buckets that received an entry.
+     */
     private long bucket(int from) {
         long buckets = 0;
         for (int at = from; at < tail; at++) {

@@ -9,18 +9,27 @@ import java.util.Arrays;
  * (donated) links, then those that may be swapped. Slots may be empty.
  */
 final class LinkSlots {
-    /** Marks an empty slot. */
+    /** The value that marks an unused position (slot) in the deciding peer's list of links. */
     static final int EMPTY = -1;
 
-    /** The peer in each slot, or {@link #EMPTY}. */
+    /**
+     * The neighbour at each position (slot) in the deciding peer's list of links, or {@link #EMPTY} for an unused
+     * position.
+     */
     int[] peers = {};
-    /** For each slot, whether the next swap may remove its link. */
+    /**
+     * For each position in the deciding peer's list of links, whether the search may replace the link at that position
+     * in its next step.
+     */
     boolean[] removable = {};
-    /** Number of slots. */
+    /** Number of positions (slots) in the deciding peer's list of links, including unused ones. */
     int count;
-    /** Number of slots whose links are fixed and cannot be swapped out. These slots come first. */
+    /**
+     * Number of links that the search must keep because they are donated to keep the overlay connected. These links
+     * come first in the list.
+     */
     int fixed;
-    /** Number of links above the limit; negative if links are missing. */
+    /** The deciding peer's number of links minus the number that it should have; negative if it has too few. */
     int excess;
     /** For each peer id, whether the deciding peer has a link to that peer in some slot. */
     boolean[] linked = {};
@@ -78,7 +87,10 @@ final class LinkSlots {
         linked[peer] = true;
     }
 
-    /** Sets a slot to a peer or {@link #EMPTY}. */
+    /**
+     * Puts a link to the given peer at the given position in the list of links. {@link #EMPTY} leaves the position
+     * unused.
+     */
     void put(int slot, int peer) {
         if (peers[slot] != EMPTY) {
             linked[peers[slot]] = false;
@@ -120,7 +132,10 @@ final class LinkSlots {
         return slot;
     }
 
-    /** Returns the slot of the non-fixed link with the given rank by peer id, counting from 0. */
+    /**
+     * Returns the position in the list of links of the replaceable link that has the given rank, counting from 0, when
+     * those links are sorted by neighbour id.
+     */
     int slotAt(int rank) {
         for (int slot = fixed; slot < count; slot++) {
             int smaller = 0;
@@ -143,13 +158,16 @@ final class LinkSlots {
         throw new IllegalStateException("no peer left to link to");
     }
 
-    /** Lets the next swap remove only the link in {@code slot}. */
+    /** Restricts the next step of the search to replacing the link at position {@code slot} in the list of links. */
     void allowOnly(int slot) {
         Arrays.fill(removable, 0, count, false);
         removable[slot] = true;
     }
 
-    /** Lets the next swap remove any link that is not fixed. */
+    /**
+     * Allows the next step of the search to replace any link except those that are donated to keep the overlay
+     * connected.
+     */
     void allowAll() {
         for (int slot = 0; slot < count; slot++) {
             removable[slot] = slot >= fixed && peers[slot] != EMPTY;

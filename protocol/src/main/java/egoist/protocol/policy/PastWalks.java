@@ -3,13 +3,16 @@ package egoist.protocol.policy;
 import java.util.Arrays;
 
 /**
- * Caches the paths found by earlier walks (path searches from one candidate) of {@link CandidateSearch}, to bound a
- * candidate's gain after further swaps. The bounds are much tighter than those of {@link SwapBounds} and cost a
- * fraction of a new walk.
+ * Caches the results of earlier path searches so that most candidate neighbours need not be searched again. The local
+ * search repeatedly replaces one of the deciding peer's links. To evaluate a candidate, {@link CandidateSearch} runs a
+ * path search from it, called a <em>walk</em>. The cached paths give an upper bound on how much a link to that
+ * candidate can lower the cost after further replacements. This bound is much tighter than that of {@link SwapBounds}
+ * and takes a fraction of the time of a new walk.
  *
- * <p>The paths through a candidate do not depend on the deciding peer's other links. Its walk found those that beat
- * the second-best paths of that round. Every other path is at least as long as the second-best path was then. Assuming
- * exactly that length can only overstate the gain.
+ * <p>The bound is valid because the paths through a candidate do not depend on the deciding peer's other links. The
+ * earlier walk found every path through the candidate that was shorter than the second-best path to the same target at
+ * that time. For any other target, the path through the candidate is therefore at least as long as that second-best
+ * path was. Assuming that it is exactly as long can only overstate the cost reduction.
  */
 final class PastWalks {
     /** Maximum number of cached paths; they take 8 MB. */
@@ -20,8 +23,8 @@ final class PastWalks {
      */
     private static final int MAX_PATHS_PER_PEER = 256;
     /**
-     * Number of rounds for which the paths found through candidates are cached. Each round ends with one swap of a
-     * link.
+     * Number of rounds of the local search during which the paths found through candidate neighbours are cached. In
+     * each round, the search replaces one link.
      */
     private static final int ROUNDS = 32;
 
@@ -31,7 +34,10 @@ final class PastWalks {
     private TargetLengths lengths = new TargetLengths();
     private int slots;
     private final Round[] rounds = new Round[ROUNDS];
-    /** The current round, which is the number of swaps made in this search. */
+    /**
+     * The number of the current round of the local search, which equals the number of links that the search has
+     * replaced so far.
+     */
     private int round;
 
     /** The cached paths: the length in the upper 32 bits, the target in the lower. */
@@ -39,23 +45,31 @@ final class PastWalks {
 
     private int used;
     /**
-     * For each candidate, the round (number of swaps made) in which its paths were last cached, and the range of those
-     * paths in {@link #paths}.
+     * For each candidate neighbour, the round of the local search in which the paths through it were last cached. The
+     * next two arrays hold the start and end index of those paths in {@link #paths}.
      */
     private int[] walked = {};
 
     private int[] first = {};
     private int[] end = {};
     private final SwapGains gains = new SwapGains();
-    /** Workspace for the second-best paths of an earlier round that are shorter than the current ones. */
+    /**
+     * A temporary list of the targets whose second-best path has become longer since an earlier round of the search,
+     * each with the earlier length.
+     */
     private long[] lost = {};
 
-    /** The second-best path lengths of one round, that is, between two consecutive swaps. */
+    /**
+     * A snapshot of the length of the deciding peer's second-best path to each target, taken in one round of the local
+     * search, before that round replaces a link.
+     */
     private static final class Round {
         private int[] second = {};
         /**
-         * The gains of an imaginary candidate whose path lengths equal this round's second-best lengths in
-         * {@code second}, relative to the links of round {@link #evaluatedRound}.
+         * The cost reductions that an imaginary candidate neighbour would bring if its paths had exactly the lengths
+         * saved in {@code second}. They are relative to the links that the deciding peer had in round
+         * {@link #evaluatedRound}, and are the starting point for the bounds of all candidates cached with this
+         * snapshot.
          */
         private final SwapGains gains = new SwapGains();
 
@@ -83,7 +97,10 @@ final class PastWalks {
         gains.start(graph, lengths, slots);
     }
 
-    /** Saves the current second-best lengths. Must be called before each swap. */
+    /**
+     * Saves the current length of the second-best path to each target, and begins the next round. Must be called each
+     * time before the local search replaces a link.
+     */
     void endRound() {
         if (round < ROUNDS) {
             Round past = rounds[round];
@@ -113,14 +130,17 @@ final class PastWalks {
         end[candidate] = used;
     }
 
-    /** Returns whether the cache holds paths that were found through the candidate before the latest swap. */
+    /**
+     * Returns whether the cache holds paths through the candidate neighbour that were found before the local search
+     * last replaced a link.
+     */
     boolean has(int candidate) {
         return walked[candidate] != NEVER && walked[candidate] < round;
     }
 
     /**
-     * Returns upper bounds on the gains of a candidate for which {@link #has} is true. The next call overwrites the
-     * result.
+     * Returns upper bounds on how much the deciding peer's cost can fall if it replaces one of its links with a link
+     * to the candidate. The candidate's paths must be cached (see {@link #has}). The next call overwrites the result.
      */
     SwapGains gainBounds(int candidate) {
         Round past = rounds[walked[candidate]];

@@ -17,9 +17,14 @@ final class PathForest {
      * the peer in the lower.
      */
     long[] paths = {};
-    /** For each position, the first position after its subtree. */
+    /**
+     * For each peer, indexed by its position in the forest's preorder, the first position after that peer's subtree.
+     */
     int[] end = {};
-    /** For each position, the index of its first entry in {@link #links}. One extra element marks the end. */
+    /**
+     * For each peer, indexed by its position in the forest's preorder, the index of its first outgoing link in
+     * {@link #links}. One extra element marks the end of the last peer's links.
+     */
     int[] firstLink = {};
     /**
      * The links that leave their source's subtree. Each entry has the link's detour (how much longer the path over the

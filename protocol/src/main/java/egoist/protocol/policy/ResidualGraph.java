@@ -27,11 +27,17 @@ final class ResidualGraph {
     int[] costs = {};
     int self;
     boolean additive;
-    /** The XOR mask that converts a link cost to a length. */
+    /**
+     * The mask that is XORed with a link's cost to give a length, for which smaller is always better. It inverts
+     * bandwidths and leaves other costs unchanged.
+     */
     int flip;
     /** The length that means unreachable. */
     int infinity;
-    /** Longest safe path. Extending a longer one could reach {@link #infinity} and be mistaken for unreachable. */
+    /**
+     * The greatest path length that can safely be extended by another link. Extending a longer path could give
+     * {@link #infinity}, so that its target would be mistaken for unreachable.
+     */
     int longest;
     /**
      * The length that an unreachable target contributes to a sum of lengths, in addition to being counted as
@@ -48,7 +54,7 @@ final class ResidualGraph {
      */
     boolean tooWide;
 
-    /** Whether all weights are 0 or 1. */
+    /** Whether every target has a weight of 0 or 1 in the deciding peer's cost. */
     boolean uniform;
 
     void read(WiringProblem problem) {
@@ -104,7 +110,7 @@ final class ResidualGraph {
         weights[self] = 0;
     }
 
-    /** Returns the length of a link with the given cost. */
+    /** Converts a link's cost to a length, for which smaller is better under every metric. */
     int length(int linkCost) {
         return linkCost ^ flip;
     }

@@ -33,11 +33,14 @@ final class RowSearch {
      * {@link TargetLengths#secondGrowth} at that time.
      */
     private long[] leads = {};
-    /** Upper bound on each candidate's gain, valid if the candidate makes no additional target reachable. */
+    /**
+     * For each candidate neighbour, an upper bound on how much replacing a link with a link to that candidate can
+     * lower the cost. The bound is valid only if the candidate makes no additional target reachable.
+     */
     private long[] bounds = {};
     /**
-     * Whether the fast int sums apply: all weights are 0 or 1, every target has a second-best path, and sums fit an
-     * int.
+     * Whether costs can be summed by the fast loops that use int arithmetic. This requires that all target weights are
+     * 0 or 1, that every target has a second-best path, and that the sums fit an int.
      */
     private boolean summable;
     /** For each of the deciding peer's links, the lengths of the best paths to all targets without that link. */
@@ -197,7 +200,10 @@ final class RowSearch {
         return sum;
     }
 
-    /** Computes {@link #gains} for a candidate from its row of path lengths to all targets. */
+    /**
+     * Computes how much a link to a candidate would lower the cost, from the lengths of the paths through that
+     * candidate to all targets, and stores the result in {@link #gains}.
+     */
     private void split(int[] row) {
         gains.clear();
         int[] second = lengths.second;

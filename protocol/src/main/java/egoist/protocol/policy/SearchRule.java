@@ -50,7 +50,10 @@ record SearchRule(double threshold, int starts, SwapOrder order, int earlyStop) 
         return earlyStop > 0 && gain + (double) earlyStop * last <= threshold * before.sum();
     }
 
-    /** Returns the number of blocks (ranges of peer ids) among which the search looks for swaps in turn. */
+    /**
+     * Returns the number of ranges (blocks) into which the peer ids are divided. The local search looks for a better
+     * neighbour in one range at a time.
+     */
     int blocks() {
         return order == SwapOrder.BLOCK ? BLOCKS : 1;
     }

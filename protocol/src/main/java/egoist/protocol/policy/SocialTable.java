@@ -21,7 +21,10 @@ final class SocialTable {
      */
     static final long MISSING = 1L << 40;
 
-    /** The possible first hops, in ascending order. */
+    /**
+     * The ids of the peers that the deciding peer could link to, and so use as the first hop of a path, in ascending
+     * order.
+     */
     final int[] hops;
 
     private final PathAlgebra algebra;
@@ -144,7 +147,10 @@ final class SocialTable {
         return sum;
     }
 
-    /** Returns the additional total gain from adding a link to {@code hop}. */
+    /**
+     * Returns by how much the paths of all peers together would shorten if the deciding peer added a link to
+     * {@code hop}.
+     */
     long gainBy(int hop, long[] lengths) {
         long[] row = over[hop];
         long sum = 0;

@@ -18,9 +18,10 @@ final class SwapBounds {
     private LinkSlots links = new LinkSlots();
     private TargetLengths lengths = new TargetLengths();
     /**
-     * The upper bounds on the gains of swaps, indexed by candidate and then by the slot of the link to replace. Each
-     * bound is stored minus its slot's accumulated growth at that time, so adding the current growth gives a valid
-     * bound.
+     * Upper bounds on how much the cost falls if one link is replaced by a link to a candidate, indexed by the
+     * candidate and then by the position of the replaced link. For each position, a running total tracks how much such
+     * reductions can have grown. A bound is stored with that total subtracted, so adding the current total later gives
+     * a bound that is still valid.
      */
     private long[] reach = {};
 
@@ -32,7 +33,10 @@ final class SwapBounds {
     private long[] grownReach = {};
 
     private long[] grownSum = {};
-    /** Copies of the {@link TargetLengths} before the last swap. */
+    /**
+     * Copies of the best and second-best path lengths from {@link TargetLengths}, as they were before the search last
+     * replaced a link.
+     */
     private int[] nearest = {};
 
     private int[] second = {};
@@ -61,7 +65,10 @@ final class SwapBounds {
         Arrays.fill(grownSum, 0);
     }
 
-    /** Stores a candidate's gains, or upper bounds on them. */
+    /**
+     * Stores the cost reductions, or upper bounds on them, from replacing each of the deciding peer's links with a
+     * link to the given candidate.
+     */
     void store(int candidate, SwapGains gains) {
         for (int slot = 0; slot < links.count; slot++) {
             put(candidate, slot, gains.reach + gains.recoveredReach[slot], gains.sum + gains.recoveredSum[slot]);

@@ -152,7 +152,10 @@ final class SwapEngine implements SwapSearch {
                 : links.wiring();
     }
 
-    /** Returns whether a length was too large, in which case all results of this decision are invalid. */
+    /**
+     * Returns whether a link or path length was too large for this engine's 32-bit arithmetic, in which case all
+     * results of the current decision are invalid.
+     */
     private boolean overflowed() {
         return labels.overflowed() || firstHops.overflowed() || search.overflowed() || rows.overflowed();
     }
@@ -265,7 +268,10 @@ final class SwapEngine implements SwapSearch {
         }
     }
 
-    /** Searches from random wirings, and saves the best result if its gain exceeds the threshold. */
+    /**
+     * Repeats the local search from random sets of links. Saves the best set found if it lowers the peer's cost by
+     * more than the threshold for rewiring.
+     */
     private void restart(WiringProblem problem, SearchRule rule, WiringCost before, WiringCost found) {
         WiringCost bestCost = found;
         int[] shuffled = new int[links.enterableCount];
@@ -321,8 +327,9 @@ final class SwapEngine implements SwapSearch {
     }
 
     /**
-     * Finds the best swap that brings in a peer with an id from {@code from} to {@code to} (exclusive). Tries cheap
-     * bounds first.
+     * Finds the best replacement of a current link by a link to a peer with an id from {@code from} to {@code to}
+     * (exclusive). To avoid path searches, it first tries to rule out each candidate with upper bounds that are quick
+     * to compute.
      */
     private void findBest(int from, int to) {
         best.none();

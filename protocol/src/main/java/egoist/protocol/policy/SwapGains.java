@@ -13,7 +13,10 @@ final class SwapGains {
     private int slots;
     /** Weight of the currently unreachable targets that the candidate reaches. */
     long reach;
-    /** Reduction of the weighted sum of lengths if all links stay. */
+    /**
+     * The amount by which the weighted sum of path lengths falls if a link to the candidate is added and no link is
+     * removed.
+     */
     long sum;
     /**
      * For each of the deciding peer's links, the weight of the targets that are reachable only through that link or
@@ -37,7 +40,7 @@ final class SwapGains {
         }
     }
 
-    /** Resets the gains to zero for the next candidate. */
+    /** Resets the computed cost reductions to zero, so that the next candidate neighbour can be evaluated. */
     void clear() {
         reach = 0;
         sum = 0;
@@ -45,7 +48,7 @@ final class SwapGains {
         Arrays.fill(recoveredSum, 0);
     }
 
-    /** Copies the gains of {@code other}. */
+    /** Replaces the cost reductions stored in this object with those stored in {@code other}. */
     void set(SwapGains other) {
         reach = other.reach;
         sum = other.sum;
@@ -84,7 +87,10 @@ final class SwapGains {
         sum += gained;
     }
 
-    /** Adds the gain for a target that has no second-best path, or no path at all. */
+    /**
+     * Adds the benefit of the candidate's path to a target that the deciding peer currently reaches through only one
+     * of its links, or not at all.
+     */
     void addReached(int target, int length) {
         long weight = graph.weights[target];
         int near = lengths.nearest[target];

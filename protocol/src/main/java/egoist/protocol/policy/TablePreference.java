@@ -9,7 +9,7 @@ public final class TablePreference implements Preference {
     private static final double SCALE = TOTAL / 2.0;
 
     private final double[][] rows;
-    /** For each peer its row and column in the table. */
+    /** For each peer id, the index of that peer's row, and also of its column, in the table of weights. */
     private final int[] entries;
 
     /**

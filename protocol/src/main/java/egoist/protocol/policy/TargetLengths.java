@@ -4,8 +4,10 @@ import egoist.protocol.metric.PathAlgebra;
 import java.util.Arrays;
 
 /**
- * The lengths of the best and second-best paths to every target, and the <em>loss</em> from removing each link (step 3
- * of {@link SwapEngine}). It is recomputed after every swap.
+ * The lengths of the deciding peer's best and second-best paths to every target. The second-best path is the shortest
+ * one that starts with a different link than the best path. From these lengths follows the <em>loss</em> of each link:
+ * how much the peer's paths lengthen in total, and the weight of the targets that become unreachable, if that link is
+ * removed. This is step 3 of {@link SwapEngine}, and is repeated each time the search replaces a link.
  */
 final class TargetLengths {
     /** Length of the best path to each peer; 0 for the deciding peer itself. */
@@ -27,24 +29,26 @@ final class TargetLengths {
     long[] lossSum = {};
 
     /**
-     * Total increase of the second-best lengths over all targets since the decision started, ignoring decreases. No
-     * candidate's lead (its total advantage over the second-best paths) can have grown by more than this amount.
+     * The sum, over all targets, of every increase in the length of the second-best path since the decision started.
+     * It is used to keep cached bounds valid: the total amount by which the paths through a candidate are shorter than
+     * the second-best paths cannot have grown by more than this sum has.
      */
     long secondGrowth;
 
     /**
-     * If a candidate's lead (its total advantage over the second-best paths) is below this value, the candidate cannot
-     * reach any target that lacks a second-best path.
+     * A threshold for ruling out candidate neighbours. If the paths through a candidate are shorter than the current
+     * second-best paths by less than this value in total, the candidate has no path to any target that the deciding
+     * peer now reaches through only one link or not at all.
      */
     private long minLeadToReach;
 
     private int longestSecond;
-    /** The previous second-best lengths, during an update. */
+    /** The lengths of the second-best paths before the current update, kept to compute by how much they grew. */
     private int[] former = {};
 
     /**
-     * Recomputes the path lengths, and the loss from removing each link, from the two best paths that
-     * {@link LinkLabels} found for each target.
+     * Recomputes the best and second-best path length to each target, and the cost increase from removing each link,
+     * from the paths that {@link LinkLabels} found.
      */
     void read(ResidualGraph graph, LinkLabels labels, int slots) {
         open(graph, slots);
@@ -65,8 +69,8 @@ final class TargetLengths {
     }
 
     /**
-     * Recomputes the path lengths, and the loss from removing each link, from the rows of {@link HopRows} for the
-     * current links.
+     * Recomputes the best and second-best path length to each target, and the cost increase from removing each link,
+     * from the path lengths through each current neighbour that {@link HopRows} provides.
      */
     void read(ResidualGraph graph, HopRows rows, LinkSlots links) {
         open(graph, links.count);
@@ -162,12 +166,13 @@ final class TargetLengths {
     }
 
     /**
-     * Returns whether the bounds prove that no swap with a candidate beats {@code best}. Always false unless all
-     * weights are 0 or 1.
+     * Returns whether the given upper bounds prove that no replacement of a link by a link to the candidate is better
+     * than {@code best}. Always false unless all target weights are 0 or 1.
      *
-     * @param lead an upper bound on the candidate's lead, that is, its unweighted total advantage over the second-best
-     *     paths
-     * @param gain an upper bound on its net gain in length, valid if it makes no additional target reachable
+     * @param lead an upper bound on the total amount by which the paths through the candidate are shorter than the
+     *     current second-best paths, ignoring weights
+     * @param gain an upper bound on how much the replacement reduces the sum of path lengths, valid if the candidate
+     *     makes no additional target reachable
      */
     boolean prunes(ResidualGraph graph, long lead, long gain, BestSwap best, int peer) {
         return graph.uniform && lead < minLeadToReach && (best.reach > 0 || best.beats(0, gain, peer));

@@ -172,7 +172,9 @@ public record WiringProblem(
                 ties);
     }
 
-    /** Returns a copy with a different seed for the tie order. */
+    /**
+     * Returns a copy with a different seed for the order in which the deciding peer prefers equally good neighbours.
+     */
     public WiringProblem withTies(long own) {
         return new WiringProblem(
                 self,

@@ -9,7 +9,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SmoothedCostsTest {
-    /** Tries states small enough for the packed form, and larger ones up to the maximum int. */
+    /**
+     * Tests moving averages whose encoded state fits the compact 22-bit storage, and larger ones up to the maximum
+     * int.
+     */
     @ParameterizedTest
     @CsvSource({"1, 1000", "2, 16777215", "3, 16777216", "4, 16777300", "5, 2147483647"})
     void isAMapFromIdsToStates(long seed, int bound) {

@@ -44,7 +44,10 @@ class RowSearchTest {
         assertTrue(tooLong < SEEDS / 4, "too many with paths too long for an int: " + tooLong);
     }
 
-    /** Returns the problem with a random current wiring of the allowed size. */
+    /**
+     * Returns a copy of the wiring problem in which the deciding peer starts with the allowed number of links to
+     * random peers.
+     */
     private static WiringProblem drawn(WiringProblem problem, long seed) {
         int[] shuffled = problem.linkable().clone();
         int count = Math.min(problem.degree(), shuffled.length);

@@ -206,7 +206,10 @@ class SwapEngineTest {
         }
     }
 
-    /** Peers join one by one. Precomputed path sums must give the same first links as searching does. */
+    /**
+     * Peers join one by one. Each must choose the same first links from precomputed sums of path costs as it would by
+     * searching the graph.
+     */
     @Test
     void pathSumsDoNotChangeANewcomersChoice() {
         SwapEngine engine = new SwapEngine();

@@ -56,7 +56,7 @@ final class Neighbours {
         return free.length < picked.length ? linkable : free;
     }
 
-    /** Whether the wiring has the allowed number of links. */
+    /** Whether the set of neighbours being built has reached the allowed number of links. */
     boolean full() {
         return count == picked.length;
     }

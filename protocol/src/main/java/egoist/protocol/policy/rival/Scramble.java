@@ -61,8 +61,8 @@ public final class Scramble implements WiringPolicy {
     }
 
     /**
-     * Returns the number of scored links that are kept in each round instead of being replaced by links to random
-     * peers.
+     * Returns how many of the best-scoring neighbours are kept after each round. The other scored neighbours are
+     * replaced by random peers.
      */
     private int kept(int degree, int closest) {
         int fresh = (int) Math.ceil(Math.max(1, Math.round(random * degree)) / 2.0);
