@@ -13,7 +13,10 @@ public final class Effort {
         return THOROUGH ? thorough : byDefault;
     }
 
-    /** Returns the seeds of a test that is repeated only in a thorough run; for {@code @MethodSource}. */
+    /**
+     * Returns the seeds for a parameterized test, for {@code @MethodSource}. The test is repeated with several seeds
+     * only under the Maven profile {@code thorough}.
+     */
     public static LongStream seeds() {
         return LongStream.rangeClosed(1, cases(1, 3));
     }

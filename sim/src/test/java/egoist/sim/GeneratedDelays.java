@@ -24,7 +24,8 @@ public final class GeneratedDelays {
             for (int j = 0; j < i; j++) {
                 double distance = StrictMath.hypot(x[i] - x[j], y[i] - y[j]);
                 micros[i][j] =
-                        2 * (int) (1000 + distance * random.nextDouble(0.5, 0.75)); // an even round trip halves exactly
+                        // An even round-trip time can be halved to a one-way delay without rounding.
+                        2 * (int) (1000 + distance * random.nextDouble(0.5, 0.75));
                 micros[j][i] = micros[i][j];
             }
         }

@@ -3,7 +3,7 @@ package egoist.sim.network;
 import java.util.Arrays;
 import java.util.List;
 
-/** Draws cities at random from a cumulative distribution. */
+/** Draws the cities in which peers are placed at random, with a given probability for each city. */
 final class CityMix {
     /**
      * The number of nodes per region in the paper's deployment, in the order of {@link City#REGIONS} (EGOIST, CoNEXT

@@ -116,7 +116,7 @@ public final class DataSettings {
         return new Parameter(name, Parameter.Kind.TEXT, AUTO, (double) min, (double) max, List.of(), description);
     }
 
-    /** Concatenates the settings of a model. */
+    /** Joins several lists of settings into the single list that a model declares. */
     static List<Parameter> join(List<Parameter> first, List<Parameter> second, List<Parameter> third) {
         return Stream.of(first, second, third).flatMap(List::stream).toList();
     }
@@ -193,7 +193,10 @@ public final class DataSettings {
         return text.equals(AUTO) ? null : text;
     }
 
-    /** Parses {@code a=1,b=2}. A comma belongs to the value unless another condition follows it. */
+    /**
+     * Parses a list of conditions such as {@code a=1,b=2}. A comma separates two conditions only if another condition
+     * follows; any other comma is part of a value.
+     */
     private static Map<String, String> conditions(@Nullable String where) {
         Map<String, String> conditions = new LinkedHashMap<>();
         for (String condition : where == null ? new String[0] : where.split(",(?=[^,=]+=)", -1)) {

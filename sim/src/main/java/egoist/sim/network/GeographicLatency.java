@@ -120,7 +120,7 @@ final class GeographicLatency implements LatencyModel {
         return new CityPlacement(this, city, access, seed, routes(seed));
     }
 
-    /** Returns the one-way delays in microseconds between all pairs of cities, for one world. */
+    /** Returns the one-way delays in microseconds between all pairs of cities in the network of one seed. */
     private int[] routes(long seed) {
         int count = cities.size();
         int[] micros = new int[count * count];

@@ -15,7 +15,7 @@ public final class LatencyModels {
 
     private LatencyModels() {}
 
-    /** Rejects more than {@link #MAX_PEERS} peers. */
+    /** Throws an exception if a generated network is asked to place more than {@link #MAX_PEERS} peers. */
     static void requireRoom(int peers) {
         if (peers > MAX_PEERS) {
             throw new IllegalArgumentException("a network has at most " + MAX_PEERS + " peers, not " + peers);

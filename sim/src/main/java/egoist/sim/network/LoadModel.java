@@ -37,7 +37,7 @@ public interface LoadModel {
             return false;
         }
 
-        /** Wraps loads so that {@link #changes} returns true. */
+        /** Returns the same loads, marked as varying over time: {@link #changes} returns true for the result. */
         static Loads changing(Loads loads) {
             return new Loads() {
                 @Override

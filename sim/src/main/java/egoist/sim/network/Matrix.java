@@ -60,7 +60,7 @@ final class Matrix {
         }
     }
 
-    /** Returns a copy with one more note in its summary. */
+    /** Returns a copy of this matrix with a note added to the description of how its file was read. */
     Matrix noted(String note) {
         return read == null
                 ? this

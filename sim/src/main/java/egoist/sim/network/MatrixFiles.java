@@ -71,7 +71,10 @@ final class MatrixFiles {
                 .orElseGet(() -> Matrix.read(DataSettings.file(parameters, model), wanted(parameters, Map.of())));
     }
 
-    /** Reads the snapshots of a data set up to the parameter {@code last}. */
+    /**
+     * Reads the snapshots (matrices measured at successive times) of a public data set. The parameter {@code last}
+     * gives the number of snapshots to read, where 0 means all.
+     */
     List<Matrix> snapshots(DataSet set, Parameters parameters) {
         int last = parameters.integer("last");
         int count = set.files().size();

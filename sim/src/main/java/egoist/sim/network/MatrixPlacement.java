@@ -4,7 +4,10 @@ import egoist.protocol.metric.PathAlgebra;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Places peers on the rows of a matrix, or of a time series of matrices, without copying them. */
+/**
+ * Places each peer on a node (a row) of a delay matrix, or of a time series of such matrices, without copying the
+ * matrices.
+ */
 final class MatrixPlacement implements Placement {
     /** A time series of matrices: how long each applies, and whether the series repeats after the last. */
     record Series(List<Matrix> matrices, long periodMicros, boolean repeats) {
@@ -84,7 +87,7 @@ final class MatrixPlacement implements Placement {
             return core;
         }
         if (rows[from] == rows[to]) {
-            // Peers share a row only if there is a single matrix.
+            // Two peers can be placed on the same row only if there is a single matrix and not a time series.
             core = series.matrices().get(0).diagonal(rows[from]);
         }
         return core == PathAlgebra.NO_LINK

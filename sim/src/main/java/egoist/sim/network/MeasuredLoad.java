@@ -18,7 +18,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/** Loads read from files: one value per row, the mean of each row of a matrix, or traces over time. */
+/**
+ * Processor loads that are read from files. A file gives one load for each node, or a matrix in which the mean of a
+ * row is a node's load, or each machine's load over time.
+ */
 final class MeasuredLoad {
     private static final Parameter PERCENT = Parameter.choice(
             "unit",
@@ -88,8 +91,8 @@ final class MeasuredLoad {
     }
 
     /**
-     * Returns the column that contains the load. It may follow a name or, if the file has a header, the row's number
-     * (from 0 or 1).
+     * Returns the column of a load file that contains the loads. That column may follow a column of node names or, if
+     * the file has a header, a column of row numbers that start at 0 or 1.
      */
     private static int column(Table.Row line, int row, boolean header) {
         if (line.size() == 1) {

@@ -31,7 +31,8 @@ public record Network(
     }
 
     /**
-     * Creates the world of one replication. The same peers and seeds give the same world.
+     * Creates the physical network (the world) of one replication. The same number of peers and the same seeds give
+     * the same network.
      *
      * @param seeds the random streams of the replication ({@link SeedStreams#replication})
      * @throws IllegalArgumentException if the models cannot place that many peers or are incompatible
@@ -43,7 +44,10 @@ public record Network(
         return world(latency.place(peers, seeds), seeds);
     }
 
-    /** Creates the world of one replication with a given placement instead of the latency model's. */
+    /**
+     * Creates the physical network of one replication with the given positions of the peers, instead of the positions
+     * that the latency model would choose.
+     */
     public World world(Placement placement, SeedStreams seeds) {
         return new World(
                 placement,

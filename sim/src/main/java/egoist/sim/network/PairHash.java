@@ -9,12 +9,12 @@ import egoist.protocol.random.SplitMix64;
 final class PairHash {
     private PairHash() {}
 
-    /** Returns a random value for an ordered pair. */
+    /** Returns a random value for an ordered pair of peers, so the two directions have independent values. */
     static long of(long seed, int from, int to) {
         return SplitMix64.mix(seed + (((long) from << 32) | to) * 0x9E3779B97F4A7C15L);
     }
 
-    /** Returns a random value for an unordered pair. */
+    /** Returns a random value for an unordered pair of peers, so both directions have the same value. */
     static long ofBoth(long seed, int a, int b) {
         return of(seed, Math.min(a, b), Math.max(a, b));
     }

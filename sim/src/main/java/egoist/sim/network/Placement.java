@@ -4,14 +4,17 @@ import egoist.protocol.metric.PathAlgebra;
 import java.util.List;
 
 /**
- * The positions of one world's peers on the physical network, and the delays between them without jitter.
- * Implementations are immutable and thread-safe.
+ * The positions of the peers on the physical network that one seed generates, and the delays between the peers without
+ * jitter. Implementations are immutable and thread-safe.
  */
 public interface Placement {
     /** Returns the number of peers; their ids are 0 to peers-1. */
     int peers();
 
-    /** Returns the row of the measured data on which a peer is placed; the peer's id in a generated network. */
+    /**
+     * Returns the row of the measured data (one measured node) on which a peer is placed. In a generated network, the
+     * result is the peer's id.
+     */
     default int row(int peer) {
         return peer;
     }

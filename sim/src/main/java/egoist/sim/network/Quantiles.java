@@ -12,13 +12,22 @@ final class Quantiles {
 
     private static final int TABLE_BITS = 12;
 
-    /** The number of fractional bits of the fixed-point factors in a table. */
+    /**
+     * The number of bits after the binary point in the entries of a lookup table, which are factors stored as
+     * fixed-point numbers.
+     */
     private static final int FRACTION_BITS = 20;
 
-    /** The largest factor in a table, so that its product with 2^26 microseconds fits in a long. */
+    /**
+     * The largest factor that a lookup table may hold. The limit ensures that a factor times a delay of 2^26
+     * microseconds fits in a long.
+     */
     private static final double MAX_FACTOR = 1 << 12;
 
-    /** The maximum access delay: a quarter of a second, about one satellite hop. */
+    /**
+     * The maximum access delay (the delay between a peer and the rest of the network): a quarter of a second, about
+     * one satellite hop.
+     */
     static final long MAX_ACCESS_MICROS = 250_000;
 
     /**

@@ -13,7 +13,7 @@ import java.util.List;
 final class RouterLatency implements LatencyModel {
     /** Generates a random router network. */
     interface Generator {
-        /** Generates the network of one world. */
+        /** Generates the router network for one seed. */
         RouterGraph generate(SplitMix64 random);
     }
 
@@ -44,7 +44,8 @@ final class RouterLatency implements LatencyModel {
         LatencyModels.requireRoom(peers);
         SplitMix64 random = seeds.random("latency");
         RouterGraph graph = generator.generate(random);
-        // The matrix covers only the routers in use: row r is the r-th router drawn.
+        // The delay matrix covers only the routers on which peers are placed: row r belongs to the r-th router that
+        // was drawn.
         int[] routers = new Shuffle(hosts).draw(Math.min(peers, hosts.length), random);
         int[][] delays = new int[routers.length][routers.length];
         for (int a = 0; a < routers.length; a++) {
@@ -62,7 +63,10 @@ final class RouterLatency implements LatencyModel {
                 new MatrixPlacement(Series.of(Matrix.of(Path.of(name), delays)), rows, access, List.of(), List.of()));
     }
 
-    /** A placement that reports each peer's id as its row, as all generated networks do. */
+    /**
+     * A placement that gives a peer's id when asked for the peer's row in the measured data, because a generated
+     * network has no such data.
+     */
     private record OwnRows(MatrixPlacement placement) implements Placement {
         @Override
         public int peers() {

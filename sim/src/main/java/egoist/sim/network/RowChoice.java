@@ -26,7 +26,10 @@ final class RowChoice {
     private final List<Matrix> matrices;
     private final int[] eligible;
 
-    /** The reason why each excluded row is left out, in row order. */
+    /**
+     * For each row of the measured data on which no peer may be placed, the reason why the row is excluded, in row
+     * order.
+     */
     private final Map<Integer, String> leftOut = new TreeMap<>();
 
     /**
@@ -67,7 +70,10 @@ final class RowChoice {
         return new Shuffle(eligible).draw(peers, random);
     }
 
-    /** Returns a note on the missing pairs, overall and among the chosen rows; empty if none is missing. */
+    /**
+     * Returns a note that says how many pairs of nodes have no measurement, both in all the data and among the nodes
+     * on which peers were placed. The note is empty if no measurement is missing.
+     */
     List<String> notes(int[] chosen, boolean drawn) {
         int size = matrices.get(0).size();
         long missing = 0;

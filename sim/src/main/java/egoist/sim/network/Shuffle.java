@@ -19,7 +19,10 @@ final class Shuffle {
         this.from = from;
     }
 
-    /** Draws {@code count} distinct numbers in random order. If there are too few, the same permutation repeats. */
+    /**
+     * Draws {@code count} distinct numbers in random order. If fewer than {@code count} numbers are available, all of
+     * them are drawn and then repeated in the same order.
+     */
     int[] draw(int count, SplitMix64 random) {
         int[] order = from.clone();
         RandomSample.draw(order, 0, Math.min(count, order.length), order.length, random);

@@ -70,7 +70,7 @@ final class SyntheticBandwidth implements BandwidthModel {
         return (int) Math.max(1, Math.min(kbps, PathAlgebra.MAX_WIDTH));
     }
 
-    /** The bandwidths of one world. */
+    /** The generated bandwidths between the peers in the network of one seed. */
     private record Running(SyntheticBandwidth model, long seed, int[] up, int[] down) implements Bandwidths {
         private static final int UP = 3;
         private static final int DOWN = 4;

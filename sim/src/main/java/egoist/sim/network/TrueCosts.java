@@ -24,7 +24,10 @@ public final class TrueCosts implements LinkCosts {
         this.bandwidths = world.bandwidths();
     }
 
-    /** Returns the link costs under a metric. The built-in metrics use the world's values directly. */
+    /**
+     * Returns the true link costs under a metric. For the built-in metrics, the costs are read directly from the
+     * network's delays, loads or bandwidths.
+     */
     public static LinkCosts of(Metric metric, World world) {
         return switch (metric.name()) {
             case "delay" -> world.delays();

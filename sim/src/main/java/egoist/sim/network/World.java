@@ -42,7 +42,10 @@ public final class World {
                 : new World(new FirstPeers(placement, peers), jitter, loads, bandwidths, lossProbability);
     }
 
-    /** Returns each peer's row in the measured data; the peer's id in a generated network. */
+    /**
+     * Returns, for each peer, the row of the measured data (one measured node) on which the peer is placed. In a
+     * generated network, that number is the peer's id.
+     */
     public int[] rows() {
         int[] rows = new int[peers()];
         for (int peer = 0; peer < rows.length; peer++) {
@@ -165,7 +168,10 @@ public final class World {
         };
     }
 
-    /** Returns the true link costs by load: each link costs its sender's load, in thousandths. */
+    /**
+     * Returns the true link costs under the metric load: a link costs the processor load of its sender, in thousandths
+     * of one busy processor.
+     */
     public LinkCosts loads() {
         return new LinkCosts() {
             @Override

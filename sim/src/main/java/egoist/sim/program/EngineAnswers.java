@@ -8,7 +8,10 @@ import java.util.Arrays;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Answers the queries that a policy script may send during a decision: the best response, and path costs. */
+/**
+ * Answers the queries that a policy script may send to Egoist while the script chooses a peer's links. A script can
+ * ask for the links that best response would choose, and for path costs.
+ */
 final class EngineAnswers {
     private static final BestResponse BEST = new BestResponse();
     private static final ThreadLocal<PrimitiveDijkstra> PATHS = ThreadLocal.withInitial(PrimitiveDijkstra::new);

@@ -249,7 +249,8 @@ public final class OwnPrograms {
         try {
             return given == null ? DECISION_SECONDS : (int) (Durations.micros(given.toString()) / 1_000_000);
         } catch (IllegalArgumentException e) {
-            return DECISION_SECONDS; // The scenario's validation reports the invalid timeout.
+            // An invalid timeout needs no error here, because the validation of the scenario reports it to the user.
+            return DECISION_SECONDS;
         }
     }
 

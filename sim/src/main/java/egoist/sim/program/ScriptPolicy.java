@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A policy whose decisions are made by a script. Each cell has its own instance, and a process reloads the script when
- * it starts to serve another instance.
+ * A policy whose decisions are made by a user's script. Each cell (one policy run in one setting with one seed) has
+ * its own instance of this class. A script process reloads the script whenever it starts to serve another instance.
  */
 final class ScriptPolicy implements WiringPolicy, AutoCloseable {
-    /** Maximum length of a script's encoded memory, in characters. */
+    /** The maximum length, in characters, of the JSON text in which a script stores its state between decisions. */
     private static final int MAX_MEMORY_LENGTH = 1 << 19;
 
     private final ScriptPool pool;

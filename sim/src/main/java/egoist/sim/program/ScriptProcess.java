@@ -47,7 +47,10 @@ final class ScriptProcess {
     /** Whether the process was killed. The operating system may still report it as alive for a moment. */
     private volatile boolean ended;
 
-    /** Encoder that remembers what this process has received from its current policy. */
+    /**
+     * The encoder of requests. It remembers what has already been sent to this process for the current policy
+     * instance, so that only changes need to be sent.
+     */
     final ProblemLine line = new ProblemLine();
 
     /** The policy that sent the last request. */
@@ -60,7 +63,7 @@ final class ScriptProcess {
     /** Sequence number of the last request. */
     int turn;
 
-    /** Idle time, in units of {@link ScriptPool#TICK_MILLIS}. */
+    /** The time for which this process has been idle, in units of {@link ScriptPool#TICK_MILLIS}. */
     int idleTicks;
 
     /**
@@ -184,13 +187,19 @@ final class ScriptProcess {
         return plain.length() <= SHOWN ? plain : plain.substring(0, SHOWN) + "...";
     }
 
-    /** Sets the timeout in ticks, or cancels it if 0. Returns whether a request has timed out. */
+    /**
+     * Sets the timeout, in units of {@link ScriptPool#TICK_MILLIS}, or cancels the timeout if the value is 0. Returns
+     * whether a request has timed out.
+     */
     private synchronized boolean setTimeout(int ticks) {
         ticksLeft = ticks;
         return timedOut;
     }
 
-    /** Advances the timeout by one tick, and kills the process when the timeout expires. */
+    /**
+     * Counts the pending request's timeout down by {@link ScriptPool#TICK_MILLIS}, and kills the process when the
+     * timeout expires.
+     */
     synchronized void tick() {
         if (ticksLeft > 0 && --ticksLeft == 0) {
             timedOut = true;

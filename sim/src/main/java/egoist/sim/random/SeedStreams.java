@@ -17,7 +17,10 @@ public final class SeedStreams {
         this.seed = seed;
     }
 
-    /** Returns the streams of one replication of the scenario. */
+    /**
+     * Returns the random streams of one replication, which is one of the scenario's repetitions with different random
+     * numbers.
+     */
     public SeedStreams replication(int index) {
         return new SeedStreams(mix(seed, "replication", index));
     }

@@ -41,10 +41,11 @@ public record CellRows(Map<String, List<List<String>>> rows) {
     private static final int RELEASED_OF_TIMESERIES = 7;
 
     /**
-     * Returns how many of a file's own columns come before the swept settings. Columns added after commit 3876b80
-     * follow the swept settings, so that these keep their released positions.
+     * Returns how many of a result file's data columns are written before the columns of the swept settings. Data
+     * columns added after commit 3876b80 are written last, so that the columns of the swept settings keep the
+     * positions that they had in that release.
      *
-     * @param width the number of the file's own columns
+     * @param width the number of the file's data columns
      */
     static int beforeAxes(String file, int width) {
         return switch (file) {

@@ -57,7 +57,10 @@ public final class ResultFiles implements AutoCloseable {
     private final Path directory;
     private final List<String> axes;
     private final Map<String, CsvWriter> files = new LinkedHashMap<>();
-    /** Number of columns of each file, without those that identify the cell. */
+    /**
+     * The number of columns of each result file, not counting the columns that say which policy, setting and seed a
+     * row belongs to.
+     */
     private final Map<String, Integer> widths = new HashMap<>();
 
     private final CsvWriter peers;
@@ -101,8 +104,9 @@ public final class ResultFiles implements AutoCloseable {
     }
 
     /**
-     * Orders a row's fields: the cell's identity, the file's released columns, the swept settings, then newer columns.
-     * {@code wirings.csv} keeps its released order, with n and metric among its own columns.
+     * Puts the fields of a row in the order of the file: first the fields that identify the policy, setting and seed,
+     * then the data columns that released versions had, then the swept settings, and last the newer data columns.
+     * {@code wirings.csv} keeps the order of released versions, in which n and metric stand among the data columns.
      */
     private static List<String> ordered(String file, List<String> cell, List<String> own, List<String> axes) {
         int released = CellRows.beforeAxes(file, own.size());
@@ -152,7 +156,7 @@ public final class ResultFiles implements AutoCloseable {
         write(replication.cell(), CellRows.of(replication));
     }
 
-    /** Appends all rows of a cell. */
+    /** Appends to each result file the rows of one cell, which is one policy run in one setting with one seed. */
     public void write(Cell cell, CellRows rows) throws IOException {
         List<String> which = List.of(
                 cell.label(),

@@ -72,7 +72,7 @@ public final class Summary {
         }
     }
 
-    /** Returns the quantities that the rows have in addition to the cost. */
+    /** Returns the quantities other than the cost for which the summary rows have values. */
     static List<ResultColumn> columns(List<Row> rows) {
         return rows.isEmpty()
                 ? beside(ResultColumn.ALL)

@@ -17,7 +17,7 @@ enum Verdict {
     WORSE("worse", "worse: significantly worse than the policy with the best mean"),
     UNTESTED("1 seed", "1 seed: a test for a winner needs at least two seeds"),
     BOUND("bound", "bound: links to all peers whatever k is, so it does not compete"),
-    /** The policy has no value, or no competitor in its setting. */
+    /** No test is possible, because the policy has no value or no other policy was run in the same setting. */
     NONE("", "");
 
     final String word;

@@ -44,10 +44,16 @@ public record ResultColumn(
 
     /** How {@code summary.csv} aggregates a figure over the seeds. */
     public enum OverSeeds {
-        /** Mean, confidence interval, and the ratio to the reference policy. */
+        /**
+         * The summary gives the figure's mean over the seeds, its confidence interval, and its ratio to the reference
+         * policy.
+         */
         INTERVAL,
         MEAN,
-        /** The number of seeds with the value 0, in a column named after the figure. */
+        /**
+         * The summary counts the seeds for which the figure is 0 (false), such as the seeds whose game did not
+         * converge. The column of that count has the figure's name.
+         */
         ZEROS,
         NOTHING
     }
@@ -207,7 +213,10 @@ public record ResultColumn(
             0,
             RunSamples::penalty);
 
-    /** The number of directed links that a policy really uses. */
+    /**
+     * The number of directed links in the overlay that a policy has built, which can differ from the k links per peer
+     * that were requested.
+     */
     public static final ResultColumn DIRECTED_LINKS = new ResultColumn(
             "directed-links",
             "directed_links",
@@ -251,7 +260,10 @@ public record ResultColumn(
             0,
             RunSamples::cycle);
 
-    /** The relative range of the cost after the warm-up, which shows whether a lack of convergence matters. */
+    /**
+     * The highest minus the lowest cost after the warm-up, as a share of the mean cost. A small value shows that the
+     * cost is stable even if the links never converge.
+     */
     public static final ResultColumn COST_RANGE = new ResultColumn(
             "cost-range",
             "cost_range",
@@ -302,7 +314,10 @@ public record ResultColumn(
         return values;
     }
 
-    /** Returns whether {@code compare} accepts this figure. */
+    /**
+     * Returns whether the command {@code compare} can compare runs by this figure, which requires that the figure is
+     * averaged over the seeds.
+     */
     public boolean isCompared() {
         return overSeeds == OverSeeds.INTERVAL || overSeeds == OverSeeds.MEAN;
     }

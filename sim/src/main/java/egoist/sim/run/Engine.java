@@ -11,7 +11,8 @@ import egoist.sim.store.CellStore;
 import java.util.List;
 
 /**
- * Runs cells, on threads of this process or on a cluster. All engines give byte-identical results.
+ * Runs the cells of a sweep, on threads of this process or on a cluster. A cell is one policy run in one setting with
+ * one seed. All engines give byte-identical results.
  *
  * @hidden
  */

@@ -71,7 +71,7 @@ public final class Manifest {
         programs = ProgramCopies.keep(directory, opened);
     }
 
-    /** Records where the cells are run. */
+    /** Records where the run is executed, for example on local threads or on a cluster. */
     void engine(String place) {
         engine = place;
     }

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  */
 @Internal
 public final class PolicyTrial {
-    /** The number of random problems that {@link #decide} poses. */
+    /** The number of randomly generated link choices that {@link #decide} asks the policy to make. */
     public static final int PROBLEMS = 200;
 
     private static final int MAX_PEERS = 20;
@@ -74,8 +74,8 @@ public final class PolicyTrial {
     }
 
     /**
-     * Returns the policy's answer to a problem. A policy with memory is asked a second time, with the memory of its
-     * first decision.
+     * Returns the links that the policy chooses for a problem. A policy that keeps state between decisions is asked a
+     * second time, with the state that its first decision produced.
      */
     private static Wiring secondAnswer(WiringPolicy policy, WiringProblem problem) {
         Wiring first = policy.choose(problem);

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 public final class Progress implements AutoCloseable {
     private static final double LINE_SECONDS = 10;
     private static final double BAR_SECONDS = 0.5;
-    /** The number of steps of the progress bar per cell. */
+    /**
+     * The number of steps by which the progress bar advances for each cell (one policy run in one setting with one
+     * seed).
+     */
     private static final int PARTS = 1000;
 
     private final PrintWriter err;
@@ -97,7 +100,10 @@ public final class Progress implements AutoCloseable {
         }
     }
 
-    /** Returns whether {@link #played} would print anything now. Takes no lock. */
+    /**
+     * Returns whether a report of a game's progress to {@link #played} would print anything now. This method takes no
+     * lock.
+     */
     boolean due() {
         return !quiet && watch.seconds() >= nextSeconds;
     }
@@ -154,7 +160,8 @@ public final class Progress implements AutoCloseable {
     }
 
     /**
-     * Estimates the remaining seconds. Without times of single cells, extrapolates from the number of finished cells.
+     * Estimates the remaining seconds of the run. If the run times of individual cells are not known, the estimate is
+     * extrapolated from the number of finished cells.
      */
     private double left(double now) {
         double seconds = timeLeft.seconds(now);

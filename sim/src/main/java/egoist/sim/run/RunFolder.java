@@ -56,7 +56,7 @@ public final class RunFolder implements AutoCloseable {
     private final List<Failure> failures = new ArrayList<>();
     private ResultFiles files;
 
-    /** A cell that could not be run. */
+    /** A cell (one policy run in one setting with one seed) that could not be run. */
     public record Failure(Cell cell, RuntimeException cause) {}
 
     private record World(Point point, int peers, int seed) {}
@@ -161,12 +161,12 @@ public final class RunFolder implements AutoCloseable {
         manifest.programs(programs);
     }
 
-    /** Records in the manifest where the cells are run. */
+    /** Records in the manifest where the run is executed, for example on local threads or on a cluster. */
     public void ranOn(String place) {
         manifest.engine(place);
     }
 
-    /** Records in the manifest that the cells come from another run. */
+    /** Records in the manifest that the results were computed by another run, and not by this one. */
     public void takenFrom(ResultFolder other) {
         manifest.ranBy(other);
     }
@@ -204,8 +204,8 @@ public final class RunFolder implements AutoCloseable {
     }
 
     /**
-     * Restarts the result files and returns a listener that appends each result. The peers' locations are written
-     * before the first result of each world.
+     * Starts the result files afresh, and returns a listener that appends each result to them. The locations of the
+     * peers in a seed's network are written before the first result for that network.
      */
     public ExperimentRunner.Listener begin(IntConsumer done, Runnable onFailure) throws IOException {
         files.close();

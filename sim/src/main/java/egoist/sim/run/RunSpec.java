@@ -60,7 +60,7 @@ public record RunSpec(
         return new ScenarioReader(ScenarioRegistries.standard(), programs).readSweep(file, text, overrides, directory);
     }
 
-    /** Returns the cells that {@code --only} selects, before sharding. */
+    /** Returns the cells that the option {@code --only} selects, before they are divided among several machines. */
     List<Cell> all(Grid grid, Map<Grid.Setting, Integer> seeds) {
         Condition condition = condition();
         List<Cell> cells = grid.cells(seeds);
@@ -77,7 +77,10 @@ public record RunSpec(
         return Grid.renumbered(chosen);
     }
 
-    /** Lists the values that the cells have for the names in a condition: {@code k 2, 4 and policy k-random}. */
+    /**
+     * Describes, for each name that a condition uses, which values occur in the cells, as in
+     * {@code k 2, 4 and policy k-random}.
+     */
     private static String values(Condition condition, List<Cell> cells) {
         return condition.names().stream()
                 .map(name -> name + " "

@@ -17,7 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the progress of running cells, and schedules their checkpoints, which are stored under the cell's key.
+ * Reports the progress of running cells, and decides when each cell saves a checkpoint. A checkpoint is stored under
+ * the cell's key, which is a hash of the cell's inputs.
  *
  * @hidden
  */

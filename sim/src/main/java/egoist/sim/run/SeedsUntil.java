@@ -27,7 +27,8 @@ public record SeedsUntil(double target, int most) {
     private static final int MIN_SEEDS = 5;
 
     /**
-     * Returns the number of seeds of each setting for the next round; equal to {@code seeds} if no setting needs more.
+     * Returns how many seeds each setting should have after the next round of runs. The result equals {@code seeds} if
+     * the confidence intervals of all settings are already narrow enough.
      */
     Map<Grid.Setting, Integer> next(Grid grid, List<Summary.Row> rows, Map<Grid.Setting, Integer> seeds) {
         Map<Grid.Setting, Integer> next = new HashMap<>(seeds);
@@ -64,7 +65,10 @@ public record SeedsUntil(double target, int most) {
         return Math.min(most, Math.max(now + 1, (int) estimate));
     }
 
-    /** Returns whether a confidence interval meets the target. */
+    /**
+     * Returns whether a confidence interval is narrow enough: its half width must not exceed the requested share of
+     * the mean.
+     */
     boolean narrow(Interval cost) {
         return cost.count() > 1 && (cost.halfWidth() == 0 || cost.halfWidth() <= target * Math.abs(cost.mean()));
     }

@@ -15,7 +15,10 @@ import java.util.Map;
 public final class Speed {
     private static final double MILLION = 1e6;
 
-    /** A simulation's message count and clocks at its last report. */
+    /**
+     * The number of messages that a simulation had delivered when it last reported its progress, with the elapsed time
+     * and the CPU time at that moment.
+     */
     private record Mark(long messages, double wallSeconds, double cpuSeconds) {}
 
     private final Stopwatch watch = new Stopwatch();
@@ -36,7 +39,10 @@ public final class Speed {
         marks.put(cell, now);
     }
 
-    /** Excludes the time since the simulation's last report from the measurement. */
+    /**
+     * Leaves the time since the simulation last reported its progress out of the measured speed, so that time spent on
+     * observing the overlay does not count.
+     */
     synchronized void paused(int cell) {
         Mark before = marks.get(cell);
         if (before != null) {

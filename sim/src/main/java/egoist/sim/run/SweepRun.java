@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs a sweep into a result folder. There is one round of cells, or with {@code --until-ci} as many rounds as the
- * confidence intervals need.
+ * Runs a sweep and writes its result folder. Normally all cells (one per policy, setting and seed) run in a single
+ * <em>round</em>. With {@code --until-ci}, further rounds add seeds until the confidence intervals are narrow enough.
  *
  * @hidden
  */
@@ -60,12 +60,12 @@ public final class SweepRun {
         this.checkpointSeconds = checkpointSeconds;
     }
 
-    /** Returns the cells of the last round. */
+    /** Returns the cells of the most recent round. A run has several rounds only if {@code --until-ci} adds seeds. */
     public List<Cell> cells() {
         return cells;
     }
 
-    /** Returns the summary of the last round. */
+    /** Returns the summary of the results as of the most recent round of seeds. */
     public List<Summary.Row> rows() {
         return rows;
     }
@@ -85,7 +85,10 @@ public final class SweepRun {
         return complete;
     }
 
-    /** Runs all rounds; returns early if interrupted. */
+    /**
+     * Runs the sweep, including any further seeds that {@code --until-ci} requires. Returns early if the run is
+     * interrupted.
+     */
     public void run(Interruption interruption) throws IOException {
         SeedsUntil until = new SeedsUntil(spec.untilCi(), spec.mostSeeds());
         Map<Grid.Setting, Integer> seeds = Map.of();

@@ -10,7 +10,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * The default engine, which runs cells on threads of this process.
+ * The default engine, which runs the cells of a sweep on threads of this process. A cell is one policy run in one
+ * setting with one seed.
  *
  * @hidden
  */

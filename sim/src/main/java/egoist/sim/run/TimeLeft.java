@@ -19,7 +19,10 @@ import java.util.Set;
  */
 @Internal
 public final class TimeLeft {
-    /** The share of its work that a cell must have done before its progress is extrapolated. */
+    /**
+     * The share of its work that a running cell must have completed before its total run time is estimated from its
+     * progress so far.
+     */
     private static final double MIN_PROGRESS = 0.002;
 
     private final Grid grid;
@@ -86,7 +89,10 @@ public final class TimeLeft {
         }
     }
 
-    /** Returns the sum of the completed shares of all running cells. */
+    /**
+     * Returns how much work the running cells have completed, measured in cells: two cells that are each half done
+     * count as 1.
+     */
     public synchronized double parts() {
         return underway.values().stream()
                 .mapToDouble(progress -> progress.share)

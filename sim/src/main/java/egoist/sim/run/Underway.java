@@ -81,8 +81,9 @@ public final class Underway {
     }
 
     /**
-     * Formats the speeds briefly, to fit beside the bar in 80 columns: {@code 1.2M ev/s, 3.3 s/s, 12k pending, 800
-     * live}.
+     * Formats the simulation speeds briefly, to fit beside the progress bar in 80 columns. The text {@code 1.2M ev/s,
+     * 3.3 s/s, 12k pending, 800 live} gives the events per second, the virtual seconds per real second, the pending
+     * events and the messages in flight.
      */
     String brief(double nowSeconds) {
         String speed = speed("%s ev/s, %s s/s, %s pending, %s live", nowSeconds);

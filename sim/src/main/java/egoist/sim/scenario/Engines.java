@@ -13,7 +13,10 @@ import java.util.List;
  */
 @Internal
 public final class Engines {
-    /** The number of peers above which sampling the candidates is recommended. */
+    /**
+     * The number of peers above which a note advises the user to let best response evaluate only a sample of the
+     * possible neighbours, to save time.
+     */
     private static final int MANY_PEERS = 2000;
 
     private Engines() {}

@@ -27,8 +27,9 @@ final class NetworkChecks {
     }
 
     /**
-     * Rejects {@code file} together with {@code data}, unless the file overrides an earlier data set. Otherwise the
-     * data set would be ignored silently.
+     * Rejects a model that names both a {@code file} and a public data set ({@code data}), because the data set would
+     * be ignored silently. The combination is allowed if the file was set later, for example by {@code --set}, to
+     * replace the data set.
      */
     static void fileOrData(Section network, List<Problem> problems) {
         Map<String, Setting> settings = new HashMap<>();

@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 public final class OtherWorlds {
     private OtherWorlds() {}
 
-    /** Returns a warning for each file of links or weights that is affected. */
+    /**
+     * Returns a warning for each file of links or weights that refers to peers by id although the same id is at a
+     * different place for each seed.
+     */
     public static List<String> notes(Scenario scenario) {
         return Stream.concat(links(scenario).stream(), weights(scenario).stream())
                 .toList();

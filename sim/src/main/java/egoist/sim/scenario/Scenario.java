@@ -85,7 +85,10 @@ public record Scenario(
         String text,
         List<Setting> settings) {
 
-    /** A selected registry entry and the object created from it. */
+    /**
+     * An entry that the scenario selects from a registry, such as a policy or a metric, together with the object
+     * created from that entry.
+     */
     public record Chosen<T>(Selection selection, T made) {
         /** Returns the name in the registry. */
         public String name() {

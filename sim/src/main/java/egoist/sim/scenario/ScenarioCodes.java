@@ -140,7 +140,10 @@ public final class ScenarioCodes {
         in quotes.\
         """);
 
-    /** The error code for a selection that leaves no cell to run. */
+    /**
+     * The error code for a condition that excludes every combination of policy, setting and seed, so that nothing is
+     * left to run.
+     */
     public static final Code NOTHING_LEFT = new Code("E113", "no combination is left", """
         No combination of axes, n, k, metric and policy satisfies both 'where' and --only, or --shard selects an empty
         part of a sweep that has fewer cells than parts.\

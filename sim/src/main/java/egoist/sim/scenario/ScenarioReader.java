@@ -82,7 +82,8 @@ public final class ScenarioReader {
     }
 
     /**
-     * Reads a scenario file with all its axes: one scenario for each combination of their values.
+     * Reads a scenario file with all its swept settings, and returns one scenario for each combination of their
+     * values.
      *
      * @param overrides as for {@link #read}
      */

@@ -37,7 +37,7 @@ public record Sweep(Scenario base, Map<Point, Scenario> scenarios) {
                 .toList();
     }
 
-    /** Returns the point that has the first value of each axis. */
+    /** Returns the first point of the sweep, at which every swept setting has its first value. */
     static Point first(List<Axis> axes) {
         Map<String, String> values = new LinkedHashMap<>();
         axes.forEach(axis -> values.put(axis.name(), axis.values().get(0)));

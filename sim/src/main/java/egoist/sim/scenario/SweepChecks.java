@@ -10,15 +10,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Validates the axes of a sweep and its {@code where} condition. */
+/**
+ * Validates the axes of a sweep (the settings that take several values) and the {@code where} condition that selects
+ * among their combinations.
+ */
 final class SweepChecks {
     private static final long MAX_POINTS = 10_000;
 
-    /** Keys that cannot be axes, because they accept several values directly or do not affect the simulation. */
+    /** The keys that cannot be swept, because they already accept a list of values or do not affect the simulation. */
     private static final Set<String> NOT_SWEPT =
             Set.of("name", "description", "assert", "peers", "k", "metric", "seeds", "policies", "sweep", "where");
 
-    /** The standard columns of the result files, which an axis name must not repeat. */
+    /**
+     * The standard columns of the result files. Each swept setting also becomes a column, so its name must differ from
+     * these.
+     */
     private static final Set<String> COLUMNS = Set.of(
             "policy",
             "k",

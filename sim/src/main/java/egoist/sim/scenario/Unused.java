@@ -44,12 +44,15 @@ public final class Unused {
 
     private Unused() {}
 
-    /** Returns one sentence for each reason why settings have no effect. */
+    /** Returns notes about the given settings that have no effect, with one sentence for each distinct reason. */
     public static List<String> notes(Scenario scenario) {
         return notes(scenario, List.of(scenario));
     }
 
-    /** Returns the notes for a sweep. A setting that has an effect at any point of the sweep counts as used. */
+    /**
+     * Returns the notes about settings that have no effect in a sweep. A setting counts as used if it has an effect
+     * for at least one combination of the swept values.
+     */
     public static List<String> notes(Sweep sweep) {
         return notes(sweep.base(), sweep.scenarios().values());
     }

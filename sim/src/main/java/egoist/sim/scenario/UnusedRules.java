@@ -37,7 +37,10 @@ final class UnusedRules {
                 scenario.settings().stream().collect(Collectors.toMap(Setting::path, Setting::value, (a, b) -> b));
     }
 
-    /** Returns the rules that hold in a scenario, the most general first. */
+    /**
+     * Returns the groups of keys that have no effect in a scenario, each with the part of the run that ignores them.
+     * The most general groups come first.
+     */
     static List<Rule> of(Scenario scenario) {
         UnusedRules rules = new UnusedRules(scenario);
         rules.mode();
@@ -174,8 +177,8 @@ final class UnusedRules {
     }
 
     /**
-     * Adds a rule that the given keys have no effect, unless {@code used} is true. The rule also covers all keys
-     * nested below the given keys.
+     * Records that the given keys have no effect in the scenario, unless {@code used} is true. The same applies to all
+     * keys nested below the given keys.
      */
     private void unless(boolean used, String subject, String keys, String advice) {
         if (!used) {
@@ -196,7 +199,8 @@ final class UnusedRules {
     }
 
     /**
-     * Returns whether the scenario may use a built-in metric. A user's metric may depend on delay, load and bandwidth.
+     * Returns whether the scenario may depend on the values of the given built-in metric (delay, load or bandwidth). A
+     * user's own metric is assumed to depend on all three.
      */
     private boolean hasMetric(String name) {
         return scenario.metrics().stream()

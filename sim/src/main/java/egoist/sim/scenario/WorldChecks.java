@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Checks that the measured loads, bandwidths, sessions and preferences cover every world of a run. The rows that a
- * world needs depend on its seed, so the check places the peers as the run will.
+ * Checks that the files of measured loads, bandwidths, sessions and preferences have data for every node on which a
+ * run will place a peer. Those nodes depend on the seed, so the check places the peers for each seed as the run will.
  */
 final class WorldChecks {
     /** The maximum number of places to list in a message; with more, none is listed. */
@@ -139,7 +139,9 @@ final class WorldChecks {
         }
     }
 
-    /** Checks that a file of fixed wirings has valid links for every world. */
+    /**
+     * Checks that a file of fixed links has valid links for the network of every seed and number of peers in the run.
+     */
     private void wirings(FixedWirings wirings, Section section, int policy, List<Problem> problems) {
         try {
             for (int peers : scenario.peers()) {

@@ -84,9 +84,9 @@ public final class CellCodec {
     }
 
     /**
-     * Decodes a record with only some of its figures.
+     * Decodes a stored record, reading only some of its numeric results.
      *
-     * @param figures the figures to read
+     * @param figures the results to read
      */
     static CellRecord decode(byte[] bytes, Cell cell, List<ResultColumn> figures) throws IOException {
         try (InputStream in = new BufferedInputStream(new GZIPInputStream(new ByteArrayInputStream(bytes)))) {

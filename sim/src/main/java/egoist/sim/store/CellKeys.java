@@ -27,7 +27,10 @@ import java.util.regex.Pattern;
  */
 @Internal
 public final class CellKeys {
-    /** Matches the settings that select cells but have no effect within a cell. */
+    /**
+     * Matches the settings that only describe the run or determine which cells it has, such as the name and the list
+     * of policies. These settings are not hashed, so that adding a policy or a seed keeps the finished cells valid.
+     */
     private static final Pattern GRID_SETTINGS =
             Pattern.compile("(name|description|assert|peers|k|metric|policies|seeds|sweep|where)([.\\[].*)?");
 
@@ -42,7 +45,10 @@ public final class CellKeys {
         this.data = data;
     }
 
-    /** Prepares the keys of a sweep; reads its data files and Egoist's classes once. */
+    /**
+     * Prepares to compute the keys (hashes of the inputs) of a sweep's cells. The sweep's data files and Egoist's
+     * classes are read and hashed once.
+     */
     public static CellKeys of(Sweep sweep, Grid grid) throws IOException {
         return of(sweep, grid, Build.fingerprint());
     }
@@ -65,7 +71,7 @@ public final class CellKeys {
         return keys;
     }
 
-    /** Returns the fingerprint of the build. */
+    /** Returns the hash of the Egoist code that results depend on, which identifies the build. */
     public String build() {
         return build;
     }

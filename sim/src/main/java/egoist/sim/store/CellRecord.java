@@ -14,11 +14,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored result of a finished cell, sufficient to write its rows of every result file.
+ * The stored result of a finished cell (one policy run in one setting with one seed), sufficient to write the cell's
+ * rows of every result file.
  *
- * @param figures the replication without its time series and other detail
- * @param places the rows of {@code peers.csv} for its world
- * @param notes notes for the user about its world
+ * @param figures the numeric results, without the time series and other detail
+ * @param places the rows of {@code peers.csv} for the cell's network
+ * @param notes notes for the user about the cell's network
  * @hidden
  */
 @Internal
@@ -56,7 +57,7 @@ public record CellRecord(Replication figures, CellRows rows, List<List<String>> 
         return notes;
     }
 
-    /** Adapts a world to the interface from which {@code peers.csv} is written. */
+    /** Presents the peers of a network through the interface from which {@code peers.csv} is written. */
     private record WorldPlaces(World world, int[] rows, double[] popularities) implements ResultFiles.PeerPlaces {
         @Override
         public int peers() {

@@ -49,7 +49,7 @@ public final class CellStore {
         return times;
     }
 
-    /** Returns whether there is a file for this key. */
+    /** Returns whether the store has a file for the cell with this key, which is the hash of the cell's inputs. */
     public boolean has(String key) {
         return Files.exists(file(key));
     }

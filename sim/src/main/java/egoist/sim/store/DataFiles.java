@@ -21,7 +21,10 @@ import java.util.stream.Stream;
  */
 @Internal
 public record DataFiles(Map<Path, String> hashes) {
-    /** Hashes the files and their series, reading each file once. */
+    /**
+     * Hashes the given files and all files whose names differ from theirs only in numbers, which may belong to the
+     * same time series. Each file is read once.
+     */
     public static DataFiles of(Collection<Path> files) throws IOException {
         Map<Path, String> hashes = new TreeMap<>();
         for (Path file : files) {
@@ -34,7 +37,10 @@ public record DataFiles(Map<Path, String> hashes) {
         return new DataFiles(hashes);
     }
 
-    /** Returns a copy that also has the hashes of the given policy files, without their series. */
+    /**
+     * Returns a copy that also has the hashes of the given policy files. Unlike for data files, other files with
+     * similar numbered names are not included.
+     */
     DataFiles with(Collection<Path> alone) throws IOException {
         Map<Path, String> more = new TreeMap<>(hashes);
         for (Path file : alone) {
@@ -73,7 +79,10 @@ public record DataFiles(Map<Path, String> hashes) {
         return Objects.requireNonNull(hashes.get(file), "a file of the sweep");
     }
 
-    /** Returns the names and hashes of the given files and their series, one per line. */
+    /**
+     * Returns the names and hashes, one per line, of the given files and of all files whose names differ from theirs
+     * only in numbers.
+     */
     String text(Collection<Path> files) throws IOException {
         StringBuilder text = new StringBuilder();
         for (Path file : files) {

@@ -12,7 +12,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Returns a cell's figures from the store, after running and storing the cell if it is missing.
+ * Returns the numeric results of a cell (one policy run in one setting with one seed) from the store of finished
+ * cells. A cell that is not stored yet is run and stored first.
  *
  * @hidden
  */

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param values the value of each axis as written in the scenario, by name and in the order of the axes
  */
 public record Point(Map<String, String> values) implements Serializable {
-    /** The only point of an experiment without a sweep. */
+    /** The empty combination of swept values, which is used for an experiment that sweeps no setting. */
     public static final Point NONE = new Point(Map.of());
 
     public Point {

@@ -119,7 +119,10 @@ public final class FixedWirings implements WiringPolicy {
         return new FixedWirings(links, of, all);
     }
 
-    /** Returns whether the file identifies peers by number and has no seed column. */
+    /**
+     * Returns whether the file identifies peers by number and has no seed column, so that the same numbered links
+     * apply to the network of every seed.
+     */
     public boolean sameNumbersForAllSeeds() {
         return !links.columns().contains("seed")
                 && links.links().values().stream()

@@ -69,7 +69,7 @@ class ChurnModelsTest {
         }
     }
 
-    /** A session of 1800 s and an absence of 200 s give each peer two events in 2000 s. */
+    /** A peer that is online for 1800 s and then offline for 200 s leaves once and joins once in every 2000 s. */
     @ParameterizedTest
     @CsvSource({"exponential, 0.05", "weibull, 0.1", "pareto, 0.3"})
     void twoEventsInASessionAndAnAbsence(String name, double tolerance) {

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Comparisons that are easy to get wrong in favour of best response, with values that were computed independently. */
+/**
+ * Tests comparisons of policies in which a mistake could easily favour best response. The expected values were
+ * computed independently of Egoist.
+ */
 class FairComparisonsTest {
     private static final Path CASES = Path.of("src/test/resources/comparisons");
 

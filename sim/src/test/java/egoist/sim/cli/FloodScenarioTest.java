@@ -38,7 +38,9 @@ class FloodScenarioTest {
         assertEquals(messages, delivered());
     }
 
-    /** The workload depends on the seed, but not on when the floods begin. */
+    /**
+     * The number of messages that the flood workload delivers depends on the seed, but not on when the floods begin.
+     */
     @Test
     void onlyTheSeedMakesAnotherWorkload() throws IOException {
         flood("peers=100", "warmup=10s", "sample=10s", "duration=130s");

@@ -29,7 +29,10 @@ import java.util.PriorityQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A journal replays identically, a tampered line is reported, and other files are rejected. */
+/**
+ * Tests the replay of a journal, which is the record of a peer's inputs and outputs. An intact journal replays
+ * identically, an altered line is reported, and files that are not journals are rejected.
+ */
 class ReplayCommandTest {
     @TempDir
     private Path directory;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scenarios whose results are known independently. */
+/** Runs scenarios whose correct results are known without Egoist, and compares Egoist's results with them. */
 class RightValuesTest {
     private static final Path INPUTS = Path.of("src/test/resources/known-results");
 

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Settings take effect or are reported, scripts are compared fairly, and figures show what was studied. */
+/**
+ * Checks in whole runs that a setting either takes effect or is reported as unused, that users' scripts compete with
+ * built-in policies on equal terms, and that the charts show the settings that the run varied.
+ */
 class SettingsInRunsTest {
     @TempDir
     private Path temporary;

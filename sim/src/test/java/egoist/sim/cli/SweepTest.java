@@ -22,7 +22,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests sweeps: their cells, the reuse of finished cells, and the merging of shards. */
+/**
+ * Tests sweeps: which combinations of policy, setting and seed (cells) are run, the reuse of finished cells, and the
+ * merging of results from several machines.
+ */
 class SweepTest {
     private static final String GRID = """
         name: grid
@@ -67,7 +70,9 @@ class SweepTest {
         return times;
     }
 
-    /** Compares each file with the header that commit 3876b80 wrote for the same axes. */
+    /**
+     * Compares the header of each result file with the header that commit 3876b80 wrote for the same swept settings.
+     */
     private static void assertReleasedColumnsComeFirst(Path results) throws IOException {
         for (String entry : Files.readAllLines(Path.of("src/test/resources/released/swept-headers.txt"))) {
             String name = entry.split(" ")[0];

@@ -49,7 +49,10 @@ class WideLinksTest {
             """.formatted(mbps), "--set", "mode=" + mode);
     }
 
-    /** A ring of 800 and 1600 Gbit/s with slow chords, in which two links per peer are as good as a full mesh. */
+    /**
+     * The network is a ring of links with 800 and 1600 Gbit/s, and all other pairs of nodes have slow links. Two links
+     * per peer are therefore as good as a full mesh.
+     */
     @Test
     void measuredWidthsAreReadAndCompared() throws IOException {
         Files.writeString(folder.resolve("rtt.csv"), "0,9,9,9\n9,0,9,9\n9,9,0,9\n9,9,9,0\n");

@@ -100,7 +100,10 @@ class WiringsInAndOutTest {
         assertTrue(said.contains("any table with columns from,to, or GraphML") && said.contains("whose links"), said);
     }
 
-    /** Most rival policies use links in both directions, and the file must record that. */
+    /**
+     * Most policies that model other systems use each link in both directions, and the exported file of links must
+     * record that.
+     */
     @Test
     void linksUsedBothWaysSurviveExport() throws IOException {
         Path rivals = run("rivals", 2, "perigee-subset, x-bot");
@@ -142,7 +145,10 @@ class WiringsInAndOutTest {
         assertEquals(costs(run, "k-closest").subList(0, 1), costs(again, "wirings"));
     }
 
-    /** The exported links of an epoch, used both ways, must cost what the run reported for that epoch. */
+    /**
+     * If the links of one epoch are exported and then used in both directions in another run, that run must report the
+     * same cost as the original run did for that epoch.
+     */
     @Test
     void theLinksAfterAnEpochCostWhatTheyDidThen() throws IOException {
         Path rivals = runOf("rivals", "peers: 12\nk: 6\nseeds: 1\npolicies: [perigee-subset]");

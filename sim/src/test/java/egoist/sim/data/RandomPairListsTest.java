@@ -58,7 +58,7 @@ class RandomPairListsTest {
             "50%=1",
             "cost=1");
 
-    /** Columns that are not the delay and that a reader can recognize as such. */
+    /** Additional columns that do not hold the delay, and that the file reader can recognize as not holding it. */
     private static final List<String> NUMERIC_EXTRAS = List.of(
             "count",
             "rtt_cnt",

@@ -32,7 +32,10 @@ class SampleFormatsTest {
         return Forms.read(DataFile.of(PublicData.path("data-forms/" + file)), wanted);
     }
 
-    /** Files without documented delays. They are covered by the other tests here and by the tests of churn. */
+    /**
+     * The sample files for which the README documents no delays. The other tests of this class and the tests of churn
+     * cover these files.
+     */
     private static final Set<String> OTHERS = Set.of(
             "failure-trace-archive-cut-60.tab",
             "gt-itm-transit-stub-100.alt",

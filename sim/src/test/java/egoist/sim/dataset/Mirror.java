@@ -27,7 +27,10 @@ final class Mirror implements AutoCloseable {
     /** The target of each request, as the client wrote it. */
     final List<String> requests = new CopyOnWriteArrayList<>();
 
-    /** Handlers that each answer one request in place of the files. */
+    /**
+     * Handlers that override the normal answers of the server. Each handler answers one request, instead of the
+     * requested file being served.
+     */
     final Queue<HttpHandler> next = new ConcurrentLinkedQueue<>();
 
     private final Map<String, byte[]> files = new ConcurrentHashMap<>();

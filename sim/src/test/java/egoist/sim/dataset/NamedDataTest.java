@@ -23,7 +23,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scenario key {@code data}, with small generated data sets. */
+/**
+ * Tests the scenario key {@code data}, which names a public data set, with small generated data sets in place of the
+ * real ones.
+ */
 class NamedDataTest {
     private static final String DELAYS = ",a,b,c,d\na,0,2,3,4\nb,2,0,3,4\nc,3,3,0,4\nd,4,4,4,0\n";
 

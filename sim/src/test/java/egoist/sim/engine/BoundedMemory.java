@@ -3,9 +3,10 @@ package egoist.sim.engine;
 import static org.junit.jupiter.api.Assertions.fail;
 
 /**
- * Checks that queued work stays bounded: a few timers per peer, and for each pair of peers slightly more than the
- * messages of one suspicion (two pings, three requests to partners, and their pings, pongs and replies). The bound is
- * approached only if nearly all peers are slow and suspect each other at once, which gives 13 messages per pair.
+ * Checks that the number of queued events stays bounded. The bound allows a few timers per peer and, for each pair of
+ * peers, slightly more than the messages needed to check one peer that is suspected of having failed: two pings, three
+ * requests that ask other peers to ping the suspect, and the resulting pings and replies. The bound is approached only
+ * if nearly all peers are slow and suspect each other at once, which gives 13 messages per pair.
  */
 final class BoundedMemory implements Invariant {
     private static final int WAKE_UPS = 8;

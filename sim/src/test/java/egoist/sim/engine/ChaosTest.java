@@ -45,7 +45,9 @@ class ChaosTest {
         return one != null ? LongStream.of(one) : LongStream.range(0, PINNED_SEEDS);
     }
 
-    /** Returns seeds that the default run does not use. */
+    /**
+     * Returns the seeds for the long series of random runs. They differ from the seeds that an ordinary test run uses.
+     */
     static LongStream manySeeds() {
         return LongStream.range(MANY_SEEDS, MANY_SEEDS + Long.getLong("egoist.chaos.seeds", MANY_SEEDS));
     }
@@ -176,7 +178,10 @@ class ChaosTest {
         }
     }
 
-    /** Returns whether all online peers have the same database, and it contains exactly the online peers. */
+    /**
+     * Returns whether all online peers hold the same announcements, and those announcements come from exactly the
+     * peers that are online.
+     */
     private static boolean agree(Simulator simulator) {
         long digest = 0;
         boolean first = true;
@@ -212,8 +217,8 @@ class ChaosTest {
     }
 
     /**
-     * Checks that hop-by-hop forwarding along each peer's own shortest paths delivers to every reachable target, given
-     * equal views.
+     * Checks that a packet reaches every reachable target if all peers have the same view of the overlay and each
+     * forwards the packet along its own shortest path.
      */
     private static void checkRoutes(Simulator simulator) {
         int peers = simulator.peers();
@@ -269,7 +274,10 @@ class ChaosTest {
         return hops;
     }
 
-    /** Shrinks a failing list by removing ever smaller parts for as long as the rest still fails. */
+    /**
+     * Shrinks a list of disruptions that makes a run fail. Ever smaller parts of the list are removed, for as long as
+     * the run still fails with the remaining disruptions.
+     */
     private static <T> List<T> shrink(List<T> failing, Predicate<List<T>> fails) {
         List<T> shortest = failing;
         int part = Math.max(1, failing.size() / 2);

@@ -9,8 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Compares batch processing with the plain engine on delays that the random runs of {@link TwoEnginesTest} do not
- * cover.
+ * Checks that processing flooded announcements in batches gives the same results as simulating every event, with link
+ * delays that the random runs of {@link TwoEnginesTest} do not cover.
  */
 class FloodBatchTest {
     /** A network in which every link has one of four equally spaced delays. */

@@ -74,8 +74,9 @@ class FloodWorkloadTest {
     }
 
     /**
-     * Returns the number of messages delivered before {@code untilMicros}. A peer at distance d sends k copies at
-     * phase + period * m + d.
+     * Returns the number of messages delivered before {@code untilMicros}. Each origin starts a flood at its own time
+     * offset and then once per period. A peer forwards the flood on each of its k links when the first copy arrives,
+     * which takes the shortest-path delay from the origin.
      */
     static long delivered(FloodWorkload workload, long untilMicros) {
         long count = 0;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FreshAnnouncements implements Invariant {
     private final @Nullable Peer[] incarnations;
-    /** The newest announcement seen by each peer, by origin. */
+    /** The newest announcement that each peer has seen from each originating peer. */
     private final @Nullable Announcement[][] newest;
     /** Whether each peer still holds the newest announcement that it has seen, by origin. */
     private final boolean[][] held;
@@ -25,8 +25,8 @@ final class FreshAnnouncements implements Invariant {
 
     @Override
     public void check(Simulator simulator, int id) {
-        // An unchanged trace hash means that the event was a ping, a pong or a rejected copy, none of which changes
-        // the database.
+        // If the hash of the run's events is unchanged, the event was a ping, a reply to a ping or a rejected copy of
+        // an announcement. None of these changes a peer's database of announcements.
         if (id >= incarnations.length || !simulator.present(id) || simulator.traceHash() == trace) {
             return;
         }

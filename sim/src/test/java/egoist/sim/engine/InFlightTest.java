@@ -68,8 +68,9 @@ class InFlightTest {
     }
 
     /**
-     * The slot that tracks an announcement's flood stays in use until the arrival time of a copy that was skipped
-     * instead of queued, just as for a queued copy.
+     * The simulator tracks each announcement's flood in a reusable record, called a slot. If a copy of the
+     * announcement is skipped instead of queued, the slot must stay in use until that copy would have arrived, just as
+     * for a queued copy.
      */
     @Test
     void aSlotOutlastsItsQueuedCopies() {

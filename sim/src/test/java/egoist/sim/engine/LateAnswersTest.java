@@ -14,8 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * If nearly half of all replies are late, a peer's timeout multiplier depends on every punctual reply, including those
- * that the fast path predicts and never sends.
+ * Tests the fast path, which predicts replies to pings instead of sending them, in a network where nearly half of all
+ * replies are late. A peer adjusts its timeouts after late and punctual replies, so the predicted replies must count
+ * too.
  */
 class LateAnswersTest {
     private static final int PEERS = Effort.cases(25, 60);

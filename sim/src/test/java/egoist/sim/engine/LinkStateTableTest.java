@@ -24,7 +24,8 @@ class LinkStateTableTest {
             own[peer] = new AnnouncementArray(PEERS);
         }
         int given = 0;
-        // Far more announcements per origin are in use at once than the table has slots for.
+        // The peers hold far more different announcements from each originating peer at once than the shared table has
+        // room for.
         for (int step = 0; step < 60_000; step++) {
             int peer = random.nextInt(PEERS);
             int origin = random.nextInt(PEERS);

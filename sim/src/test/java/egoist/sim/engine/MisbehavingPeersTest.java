@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Peers that lie, hide links or refuse to relay, among peers that trust announcements, apply objections, or audit. */
+/**
+ * Tests peers that announce false costs, hide links or refuse to relay. The honest peers either trust all
+ * announcements, take other peers' objections to announced costs into account, or audit the announced costs.
+ */
 class MisbehavingPeersTest {
     private static final int PEERS = 24;
     private static final long END = 120 * SECOND;

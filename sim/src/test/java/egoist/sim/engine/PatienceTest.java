@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * One peer of twenty is slow for two minutes. It keeps measuring and suspects hardly any member, and the others are
- * unaffected.
+ * Tests a run in which one peer of twenty is slow for two minutes. The slow peer must keep measuring delays and must
+ * suspect hardly any member of having failed, and the other peers must be unaffected.
  */
 class PatienceTest {
     private static final int PEERS = 20;

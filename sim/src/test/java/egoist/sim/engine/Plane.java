@@ -4,7 +4,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.sim.network.LinkCosts;
 import java.util.SplittableRandom;
 
-/** A small world for tests: points on a square, 1 to 71 ms apart. */
+/** A small simulated network for tests, whose peers are points on a square with delays of 1 to 71 ms between them. */
 final class Plane implements Underlay, LinkCosts {
     private static final int SIDE_MICROS = 50_000;
 

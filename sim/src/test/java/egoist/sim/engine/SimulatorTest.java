@@ -62,8 +62,8 @@ class SimulatorTest {
     }
 
     /**
-     * Few members are measured when the first links are opened. The remaining links must not wait for the next epoch,
-     * here an hour away.
+     * A peer has measured only a few members when it opens its first links. The peer must open its remaining links
+     * without waiting for its next periodic choice of links, which in this test is an hour away.
      */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
@@ -151,8 +151,8 @@ class SimulatorTest {
     }
 
     /**
-     * If a timer of an earlier incarnation were delivered, it would keep rescheduling itself alongside the new
-     * incarnation's timer. The number of pending timers would then grow with every restart.
+     * A timer that a peer set before it restarted must not fire afterwards. Such a timer would keep rescheduling
+     * itself alongside the restarted peer's own timer, so the number of pending timers would grow with every restart.
      */
     @Test
     void timersOfEarlierIncarnationsAreNotDelivered() {

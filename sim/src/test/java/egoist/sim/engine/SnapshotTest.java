@@ -160,8 +160,8 @@ class SnapshotTest {
     @ParameterizedTest
     @MethodSource("policies")
     void aRestoredRunContinuesIdentically(String name) throws IOException {
-        // Each seed selects different settings. By default, best response runs with all three seeds and every other
-        // policy with one.
+        // Each seed selects different protocol settings. By default, the policy best response is tested with all three
+        // seeds, and every other policy with one seed.
         boolean all = Effort.THOROUGH || name.equals("best-response");
         for (long seed : all ? new long[] {1, 2, 3} : new long[] {1 + Math.floorMod(name.hashCode(), 3)}) {
             Setting setting = setting(name, seed, 2);

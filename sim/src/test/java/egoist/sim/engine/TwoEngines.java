@@ -27,7 +27,10 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A random scenario to run on both the plain engine and the fast path. The seed determines everything. */
+/**
+ * A random scenario to run on both simulation engines: the plain engine, which simulates every event, and the fast
+ * path, which skips events without effect. The seed determines the whole scenario.
+ */
 record TwoEngines(
         long seed,
         int peers,
@@ -37,7 +40,7 @@ record TwoEngines(
         Metric metric,
         SimulatorOptions options,
         NoisyUnderlay underlay) {
-    /** An underlay with jitter and loss. */
+    /** A simulated physical network with jitter and message loss. */
     record NoisyUnderlay(Plane plane, double loss, int jitterMicros) implements Underlay, LinkCosts {
         @Override
         public int peers() {

@@ -83,7 +83,7 @@ class TwoEnginesTest {
         }
     }
 
-    /** Without faults, the fast path skips most events. */
+    /** In a run without faults, the fast path (the engine that skips events without effect) must skip most events. */
     @Test
     void theFastPathHasFewerEvents() {
         TwoEngines run = calm();

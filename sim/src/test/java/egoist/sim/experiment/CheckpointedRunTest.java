@@ -21,7 +21,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares stopped, damaged and resumed simulations of one cell with an uninterrupted one. */
+/**
+ * Checks that a simulation gives the same results as an uninterrupted one if it is stopped and resumed, including when
+ * its checkpoint is damaged.
+ */
 class CheckpointedRunTest {
     @TempDir
     private Path folder;
@@ -56,7 +59,8 @@ class CheckpointedRunTest {
     }
 
     /**
-     * Returns a watch that saves a checkpoint to {@code file} every third virtual second, under the key {@code owner}.
+     * Returns an observer of the simulation that saves a checkpoint to {@code file} every third virtual second. The
+     * checkpoint is marked as belonging to the key {@code owner}.
      */
     private CellWatch watch(String owner) {
         AtomicInteger asked = new AtomicInteger();

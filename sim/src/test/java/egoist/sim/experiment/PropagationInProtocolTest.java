@@ -43,7 +43,10 @@ class PropagationInProtocolTest {
     @TempDir
     private Path folder;
 
-    /** Real peers flood their announcements, and every first arrival must equal the computed one. */
+    /**
+     * Simulated peers flood their announcements with the real protocol code. The first copy of each announcement must
+     * reach each peer at the time that the propagation model computes.
+     */
     @Test
     void announcementsOfRealPeersArriveWhenComputed() {
         FloodWorkload workload = new FloodWorkload(PEERS, true);
@@ -71,7 +74,8 @@ class PropagationInProtocolTest {
             FirstArrivals computed =
                     new FirstArrivals(simulator.overlay(), workload, simulator.nowMicros(), BARE, SendingOrder.BY_ID);
             for (int origin = 0; origin < PEERS; origin++) {
-                // A peer knows its own announcement at once, but stores it separately.
+                // A peer knows its own announcement at once, but does not store it with the announcements that it
+                // receives from other peers.
                 arrivals[origin][origin] = 0;
                 assertArrayEquals(computed.from(origin).arrivalMicros(), arrivals[origin], "from " + origin);
             }

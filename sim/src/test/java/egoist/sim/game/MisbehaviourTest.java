@@ -69,8 +69,8 @@ class MisbehaviourTest {
     }
 
     /**
-     * As in the papers, costs change by only a few per cent, because other peers avoid a peer that announces high
-     * costs.
+     * As in the EGOIST papers, a peer that announces inflated link costs changes the peers' costs by only a few per
+     * cent, because the other peers avoid routing through it.
      */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})

@@ -29,7 +29,7 @@ class NewcomerStudyTest {
     private static final int DEGREE = 2;
     private static final long PENALTY = 1_000_000_000;
 
-    /** The link costs among the first peers of a larger world. */
+    /** The link costs of a larger network, restricted to the peers with the lowest ids. */
     private record Members(CostTable all) implements LinkCosts {
         @Override
         public int peers() {
@@ -99,7 +99,10 @@ class NewcomerStudyTest {
         return Arrays.stream(paths, 0, MEMBERS).average().orElseThrow();
     }
 
-    /** Compares, for each newcomer, the optimal pair of links with the two closest. */
+    /**
+     * For each peer that joins an existing overlay, compares the best possible pair of links with the links to the two
+     * closest peers.
+     */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void ratiosAreThoseOfTheDefinition(long seed) {
@@ -127,7 +130,7 @@ class NewcomerStudyTest {
         double median = measured.get(1).value();
         assertEquals("newcomer-cost-ratio", measured.get(1).name());
         assertEquals("closest", measured.get(1).at());
-        // Best response is a local optimum: a few per cent from the exact one at most.
+        // Best response uses a local search, so its cost may exceed the exact optimum, but by a few per cent at most.
         assertTrue(
                 median <= ratios[NEWCOMERS / 2] + 1e-9 && median >= 0.95 * ratios[NEWCOMERS / 2],
                 "seed " + seed + ": " + median + " against " + ratios[NEWCOMERS / 2]);

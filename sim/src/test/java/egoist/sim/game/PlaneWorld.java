@@ -5,7 +5,7 @@ import egoist.sim.measure.CostTable;
 import egoist.sim.network.LinkCosts;
 import java.util.SplittableRandom;
 
-/** Small worlds for tests: points in the plane, where the cost of a link is its length. */
+/** Small networks for tests, whose peers are points in the plane. The cost of a link is its length. */
 final class PlaneWorld {
     private PlaneWorld() {}
 

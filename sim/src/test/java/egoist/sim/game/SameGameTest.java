@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
  * sequentially in every turn.
  */
 class SameGameTest {
-    /** Wraps a policy to disable the shortcuts: it decides in every turn and uses no cached path sums. */
+    /**
+     * Wraps a policy so that the game cannot apply its optimizations: the policy is asked to decide in every turn, and
+     * no cached sums of path costs are used.
+     */
     private record Plain(WiringPolicy policy) implements WiringPolicy {
         @Override
         public Wiring choose(WiringProblem problem) {

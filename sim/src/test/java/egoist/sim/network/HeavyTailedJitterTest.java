@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Jitter is as heavy-tailed as measured, and adjustable. */
+/**
+ * Generated jitter has large deviations about as often as measured delays do, and its settings change the
+ * distribution.
+ */
 class HeavyTailedJitterTest {
     private static final int PEERS = 200;
     private static final int BASE = 1_000_000;

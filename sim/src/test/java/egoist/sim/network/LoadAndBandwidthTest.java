@@ -116,8 +116,8 @@ class LoadAndBandwidthTest {
         BandwidthModel.Bandwidths access =
                 BandwidthModels.registry().get("synthetic").create(idle).start(placement(300), SEEDS);
         for (int a = 0; a < 296; a++) {
-            // If only uplinks and downlinks matter, both pairings of two senders with two receivers have the same
-            // minimum.
+            // If bandwidth is limited only by the senders' uplinks and the receivers' downlinks, swapping the
+            // receivers of two transfers does not change the bandwidth of the slower transfer.
             int straight = Math.min(access.kbps(a, a + 1, 0), access.kbps(a + 2, a + 3, 0));
             assertEquals(straight, Math.min(access.kbps(a, a + 3, 0), access.kbps(a + 2, a + 1, 0)));
         }

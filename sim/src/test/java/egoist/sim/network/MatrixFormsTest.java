@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Valid matrix files are read exactly, in every spelling. */
+/** Valid matrix files are read with exactly the right values, in every supported way of writing a matrix. */
 class MatrixFormsTest {
     private static final Wanted ONE_WAY =
             new Wanted(Quantity.LATENCY, null, Kind.ONE_WAY, Statistic.MEDIAN, null, null);

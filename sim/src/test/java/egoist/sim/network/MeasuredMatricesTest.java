@@ -137,7 +137,8 @@ class MeasuredMatricesTest {
             lightest = Math.min(lightest, world.loadThousandths(a, 0));
             heaviest = Math.max(heaviest, world.loadThousandths(a, 0));
         }
-        // Row means of the 60 nodes run from 4.19 % to 46.46 %.
+        // A node's load is the mean of its row in the matrix. For the 60 nodes, these means range from 4.19 % to 46.46
+        // %.
         assertTrue(lightest >= 42 && lightest < 60 && heaviest <= 465 && heaviest > 440, lightest + ".." + heaviest);
         assertEquals(List.of(), world.notes());
     }

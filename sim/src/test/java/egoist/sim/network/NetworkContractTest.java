@@ -166,7 +166,7 @@ class NetworkContractTest {
 
     @TestFactory
     Stream<DynamicTest> seedsMakeDifferentWorlds() {
-        // These models use no random numbers.
+        // These models use no random numbers, so their values do not depend on the seed.
         List<String> fixed = List.of("jitter none", "load constant");
         return networks().entrySet().stream()
                 .filter(entry -> !fixed.contains(entry.getKey()))

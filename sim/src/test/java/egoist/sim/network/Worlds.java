@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Creates worlds for tests and computes their statistics. */
+/** Creates simulated physical networks for tests, and computes statistics of their delays. */
 final class Worlds {
     private Worlds() {}
 

@@ -35,7 +35,7 @@ class GossipClaimsTest {
         });
     }
 
-    /** Returns the transmission time of one copy. */
+    /** Returns the time that a peer needs to transmit one copy of a message. */
     private static long micros(double kbytes, double uplinkMbps) {
         return Math.round(8_000 * kbytes / uplinkMbps);
     }
@@ -85,7 +85,10 @@ class GossipClaimsTest {
         return sorted[(int) Math.ceil(percent / 100.0 * sorted.length) - 1];
     }
 
-    /** GossipSub 2.0: announcing first takes three to four times as long as sending small messages at once. */
+    /**
+     * Reproduces a result for GossipSub 2.0: a small message takes three to four times as long to spread if peers
+     * first announce it and send it on request as if they send it at once.
+     */
     @Test
     void announcingFirstTakesThreeToFourTimesAsLong() {
         double ratio = time(true) / time(false);

@@ -24,7 +24,10 @@ class NewcomersTest {
         return "network.latency={model: matrix, file: " + PublicData.file("planetlab-490-t01.csv.gz") + "}";
     }
 
-    /** No policy beats best response; k-closest is nearly as good in best-response and random overlays. */
+    /**
+     * For a peer that joins an existing overlay, no policy gives a lower cost than best response. The policy k-closest
+     * is nearly as good if the overlay was built by best response or at random.
+     */
     @Test
     @Tag("public-data")
     void newcomersDoBestByBestResponse() throws IOException {

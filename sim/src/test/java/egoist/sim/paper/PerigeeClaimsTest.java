@@ -26,7 +26,10 @@ class PerigeeClaimsTest {
 
     private static final double[] SHARES = {0, 0.01, 0.03, 0.05, 0.1, 0.25, 0.5, 0.75, 0.9, 0.99, 1};
 
-    /** Quantiles, in ms, of the authors' histograms of delays between two regions: from each region to itself and those after it. */
+    /**
+     * Quantiles, in ms, of the delays between two regions, from the histograms of Perigee's authors. Each pair of
+     * regions appears once: a region is paired with itself and with each region that follows it in the list.
+     */
     private static final int[][] DELAYS = {
         {0, 2, 7, 11, 16, 28, 41, 56, 73, 227, 400},
         {70, 89, 95, 100, 107, 121, 140, 163, 189, 263, 500},

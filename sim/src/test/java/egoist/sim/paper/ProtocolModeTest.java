@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** In a static network, decisions on stale, measured views must reach the same costs as decisions on true costs. */
+/**
+ * In a network whose delays do not change, peers that choose links from measured and possibly outdated information
+ * (mode protocol) must reach the same costs as peers that know the true link costs (mode game).
+ */
 class ProtocolModeTest {
     @TempDir
     private Path folder;

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests how a script's memory is stored and in what environment it runs. The scripts contain the assertions, and a
- * failed one fails the decision.
+ * Tests how Egoist stores the state that a policy script keeps between decisions, and in what environment the script
+ * runs. The scripts contain the assertions, and a failed assertion makes the script's decision fail.
  */
 class ScriptMemoryTest {
     private static final String SYSTEM_PYTHON = "/usr/bin/python3";
@@ -37,7 +37,10 @@ class ScriptMemoryTest {
         new PolicyTrial(() -> (WiringPolicy) program.entry().create(Map.of())).decide();
     }
 
-    /** Checks a script that raises the error 'intact' once its memory has come back unchanged. */
+    /**
+     * Runs a script that reports success by raising the error 'intact', which it does once Egoist has passed its saved
+     * state back unchanged.
+     */
     private void assertIntact(String python, String script) throws IOException {
         Program program = open(python, script);
         String message = assertThrows(InvalidProgramException.class, () -> check(program))

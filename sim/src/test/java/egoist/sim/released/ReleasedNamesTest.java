@@ -125,7 +125,7 @@ class ReleasedNamesTest {
         }
     }
 
-    /** Column positions are checked too: new columns go at the end. */
+    /** The positions of the result columns are checked as well as their names, so new columns must go at the end. */
     @Test
     void columnsAndFieldsOfResults() throws IOException {
         Path scenario = Files.writeString(folder.resolve("small.yaml"), SMALL);

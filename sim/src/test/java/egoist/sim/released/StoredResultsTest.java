@@ -69,7 +69,7 @@ class StoredResultsTest {
         return outcome;
     }
 
-    /** Returns a writable copy of a sample. */
+    /** Returns a writable copy of sample files that a released version wrote. */
     private Path copy(String name) throws IOException {
         Path from = SAMPLES.resolve(name);
         Path to = folder.resolve(name);
@@ -127,7 +127,7 @@ class StoredResultsTest {
         for (Path part : List.of(first, second)) {
             runs.addAll(Files.readAllLines(part.resolve("runs.csv")));
         }
-        // Newer columns follow the released ones.
+        // Columns that were added since the release must come after the columns that the release wrote.
         List<String> merged = Files.readAllLines(whole.resolve("runs.csv"));
         runs.removeIf(run -> merged.stream().anyMatch(line -> line.startsWith(run + ",")));
         assertEquals(List.of(), runs);

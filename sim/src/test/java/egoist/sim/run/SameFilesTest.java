@@ -16,7 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reduced versions of the shipped scenarios write the same files with both engines. */
+/**
+ * Reduced versions of the shipped scenarios write the same files whether the simulator processes every event or skips
+ * the events that have no effect.
+ */
 class SameFilesTest {
     @TempDir
     private Path folder;

@@ -58,7 +58,8 @@ class EverySettingTest {
         private final String text;
 
         Mode(String text) {
-            this.text = text + "\nseeds: 1\nnetwork: {latency: euclidean, load: constant}\n"; // fastest to simulate
+            // These network models are the fastest to simulate.
+            this.text = text + "\nseeds: 1\nnetwork: {latency: euclidean, load: constant}\n";
         }
     }
 
@@ -245,7 +246,10 @@ class EverySettingTest {
         return Unused.notes(sweep).stream().anyMatch(note -> note.contains(" " + path + " ("));
     }
 
-    /** Returns what is wrong with a key in a context; empty if nothing is. */
+    /**
+     * Changes a key in a small scenario and describes what is wrong with the outcome, such as a change that has no
+     * effect and causes no note. The result is empty if nothing is wrong.
+     */
     private Optional<String> fault(Mode mode, Leaf leaf, List<String> context) {
         Optional<Sweep> before = scenarios.computeIfAbsent(context, key -> read(mode, key));
         if (before.isEmpty()) {
@@ -296,7 +300,8 @@ class EverySettingTest {
                     leaf.selection,
                     hints(leaf).stream().flatMap(hint -> hint.context.stream()).toList());
             Optional<String> fault = fault(mode, leaf, context);
-            // Rejection is acceptable only in a mode that does not support the key or its prerequisites.
+            // A run may reject the changed key only in a mode that does not support the key, or does not support the
+            // settings that the key requires.
             boolean mayRefuse = mode == Mode.FLOOD
                     || (mode == Mode.GAME && leaf.id.matches("(churn|faults|protocol|misbehaviour.d).*"));
             fault.filter(text -> !(mayRefuse && text.equals("refused")))

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Preferences are read however their table is written. */
+/** A table of preference weights is read correctly in every supported layout. */
 class NumberRowsTest {
     @TempDir
     private Path folder;

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tables of loads, labels, preferences and sessions give the same values in every spelling, and damaged ones are
- * rejected.
+ * Tables of loads, labels, preferences and sessions give the same values in every CSV dialect, encoding and
+ * compression, and damaged tables are rejected.
  */
 class TablesTest {
     @TempDir

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A figure that is declared once appears in every output. */
+/** A numeric result that is declared once, as a result column, appears in every output of a run. */
 class ResultColumnTest {
     private static final Path MANUAL = Path.of("docs/result-files.md");
     private static final String HEAD = """

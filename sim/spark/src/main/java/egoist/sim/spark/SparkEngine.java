@@ -28,7 +28,10 @@ public final class SparkEngine implements Engine, AutoCloseable {
     /** Target number of batches per core, so that one slow batch does not leave the other cores idle at the end. */
     private static final int BATCHES_PER_CORE = 4;
 
-    /** Maximum number of cells whose results the driver waits for concurrently. */
+    /**
+     * The maximum number of cells that the Spark driver waits for at the same time. A cell is one policy run in one
+     * setting with one seed.
+     */
     private static final int MAX_AWAITED_CELLS = 64;
 
     private @Nullable JavaSparkContext context;

@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodePreference(String file, TablePreference table, List<String> names, int entries, int nodes)
         implements Preference {
-    /** Returns the weights by peer id. Use {@link #placed} once the nodes of the peers are known. */
+    /**
+     * Returns the preference weights on the assumption that the table's entries are in order of peer id. Use
+     * {@link #placed} instead once it is known on which measured node each peer is placed.
+     */
     @Override
     public int[] weights(int self, int[] members, int ids) {
         return table.weights(self, members, ids);

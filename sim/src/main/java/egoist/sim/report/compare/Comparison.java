@@ -79,7 +79,10 @@ public record Comparison(
         }
     }
 
-    /** The samples of one treatment in both runs. If {@code paired}, equal indices belong to the same seed. */
+    /**
+     * The values that one policy has in one setting, one value per seed, in each of the two runs. If {@code paired} is
+     * true, values at the same index belong to the same seed.
+     */
     private record Sides(Treatment treatment, double[] a, double[] b, boolean paired, boolean sameNetwork) {
         Interval difference() {
             return paired ? Interval.of(differences()) : Welch.of(a, b).difference();

@@ -77,7 +77,8 @@ public final class ComparisonTable {
     }
 
     /**
-     * Returns the distinct units of the rows. A single unit goes into the headers; otherwise each row shows its own.
+     * Returns the distinct units of the compared values. If all rows have the same unit, the column headers show it;
+     * otherwise each row shows its own unit.
      */
     private static List<String> units(Comparison comparison) {
         return comparison.rows().stream()

@@ -38,7 +38,7 @@ public enum Standing {
         return of(Comparison.values(run, ResultColumn.COST));
     }
 
-    /** Ranks policies, given the cost of each treatment by seed. */
+    /** Ranks the policies within each setting, given each policy's cost in that setting for every seed. */
     public static Map<Treatment, Standing> of(Map<Treatment, Map<Integer, Double>> values) {
         Map<Treatment.Setting, List<Treatment>> settings = new LinkedHashMap<>();
         values.keySet().stream()

@@ -18,7 +18,10 @@ import java.util.function.ToDoubleFunction;
 final class CostFigures {
     private CostFigures() {}
 
-    /** Returns the charts with one dimension on the x axis, for every combination of the other dimensions. */
+    /**
+     * Returns the charts that have the given dimension (a swept setting, n or k) on the x axis, for every combination
+     * of values of the run's other dimensions.
+     */
     static List<Figure> against(Dimension dimension, List<Summary.Row> rows, PropagationFigures propagation) {
         boolean peersFollow = Dimension.peersFollow(rows);
         List<String> values = dimension.values();

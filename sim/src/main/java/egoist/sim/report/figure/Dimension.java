@@ -49,7 +49,10 @@ public record Dimension(String name, List<String> values) {
                 .toList();
     }
 
-    /** Returns the named dimension with the values that occur in the rows, even if there is only one. */
+    /**
+     * Returns the dimension (a swept setting, n or k) with the given name, holding the values that it has in the
+     * summary rows. The dimension is returned even if all rows have the same value.
+     */
     static Dimension of(List<Summary.Row> rows, String name) {
         return new Dimension(name, values(rows, name));
     }

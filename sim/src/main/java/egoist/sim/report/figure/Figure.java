@@ -24,7 +24,7 @@ public record Figure(
         double warmup) {
     /** The type of a chart. */
     public enum Kind {
-        /** One curve per series. */
+        /** A line chart, with one curve for each data series. */
         LINES,
         /** One stacked bar per category. Each series is a layer, with its y values in the order of the categories. */
         BARS

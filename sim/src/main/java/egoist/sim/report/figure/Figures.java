@@ -29,8 +29,8 @@ public final class Figures {
     private Figures() {}
 
     /**
-     * Approximate limit on the data points that the HTML report holds for cost charts, and again for detail charts.
-     * Later charts are omitted.
+     * The approximate maximum number of data points in the cost charts of the HTML report. The same limit applies
+     * separately to the other charts, which show details. Charts beyond the limit are omitted.
      */
     private static final long MAX_POINTS = 200_000;
 
@@ -94,7 +94,10 @@ public final class Figures {
                 .sum();
     }
 
-    /** The contents of a results folder, grouped by point of the sweep. */
+    /**
+     * The contents of a results folder, grouped by point of the sweep, that is, by combination of values of the swept
+     * settings.
+     */
     private static final class ResultsByPoint {
         private final Map<Point, List<Summary.Row>> summary;
         private final Map<Point, List<ResultRows.PathLevel>> paths;

@@ -25,8 +25,9 @@ public record Ruler(double from, double to, double step) {
     private static final double MAX_END_FACTOR = 2.5;
 
     /**
-     * The first epoch is cut off if its value exceeds all later ones by this factor. The initial random links may
-     * leave peers unreachable, and their penalty would flatten the rest of the curve.
+     * The y axis of a chart over time does not extend to the first epoch's value if that value exceeds all later ones
+     * by this factor. The initial random links may leave peers unreachable, and the penalty for those peers would
+     * flatten the rest of the curve.
      */
     private static final double START_OUTLIER_FACTOR = 10;
 

@@ -51,8 +51,8 @@ final class TimeFigures {
                         "Cost of existing paths over time",
                         "Mean over the pairs that have a path at the end of the epoch, without any penalty.",
                         Figures.pathCostLabel(metric),
-                        // If the cost includes no penalty for pairs without a path, this chart would repeat the cost
-                        // chart.
+                        // The chart of the cost without the penalty for pairs that have no path is drawn only if there
+                        // is such a penalty. Otherwise it would repeat the cost chart.
                         sample -> penalty ? sample.pathCost() : Double.NaN),
                 new Quantity(
                         "rewired-time",

@@ -177,7 +177,10 @@ final class ReportData {
         return map;
     }
 
-    /** Returns heat maps for each pair of dimensions, starting with the first two, until the size limit is reached. */
+    /**
+     * Returns heat maps for each pair of the run's dimensions (swept settings, n and k), starting with the first two
+     * dimensions. No more maps are added once the page has its maximum number of heat map cells.
+     */
     private static List<Map<String, Object>> maps(List<Summary.Row> summary) {
         List<String> dimensions = SweepMap.dimensions(summary);
         List<Map<String, Object>> maps = new ArrayList<>();

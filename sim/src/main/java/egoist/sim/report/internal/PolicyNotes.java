@@ -66,7 +66,10 @@ public final class PolicyNotes {
         return policy.made().linkUse() == WiringPolicy.LinkUse.ONE_WAY && knowledge(policy) != Knowledge.MESH;
     }
 
-    /** Returns the information that a policy decides with. A user's own policy receives the full link state. */
+    /**
+     * Returns what information a peer uses to choose its links under a policy. A user's own policy receives the links
+     * of all peers and their costs.
+     */
     private static Knowledge knowledge(Scenario.Chosen<WiringPolicy> policy) {
         boolean onlyRandom = policy.name().equals("close-random")
                 && String.valueOf(policy.selection().values().get("close")).matches("0(\\.0*)?");

@@ -26,7 +26,7 @@ interface Drawing {
         return List.of();
     }
 
-    /** Returns the range of values that this drawing needs. */
+    /** Returns the range of values that the axes or the colour scale must cover to show this drawing. */
     Scale scale();
 
     /** Returns the entries of the legend, or an empty list if the drawing has none or draws its own. */

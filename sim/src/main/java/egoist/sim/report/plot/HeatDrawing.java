@@ -31,7 +31,10 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
     private static final int STEPS = 75;
     private static final int STEP_PIXELS = 2;
 
-    /** Position on the colour scale, from 0 to 1, from which a cell is dark enough to need white text. */
+    /**
+     * The position on the colour scale, between 0 and 1, beyond which a heat map cell is so dark that its text must be
+     * white.
+     */
     private static final double DARK = 0.55;
 
     @Override
@@ -109,7 +112,10 @@ record HeatDrawing(SweepMap map, SweepMap.Layer layer) implements Drawing {
         graphics.setTransform(before);
     }
 
-    /** Returns every n-th label by index, with n large enough that the labels do not overlap. */
+    /**
+     * Returns the axis labels to draw, by their index. Only every n-th label is kept, with n large enough that the
+     * labels do not overlap.
+     */
     private static Map<Integer, String> every(List<String> names, double width, double needed) {
         Map<Integer, String> kept = new LinkedHashMap<>();
         int step = Math.max(1, (int) Math.ceil(needed / width));

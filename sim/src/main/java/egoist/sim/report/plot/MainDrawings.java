@@ -73,8 +73,8 @@ final class MainDrawings {
     }
 
     /**
-     * Returns whether a drawing shows the default setting. A heat map of ratios qualifies unless it compares best
-     * response with itself.
+     * Returns whether a drawing shows the setting that the HTML report shows first. A heat map of cost ratios to best
+     * response always qualifies, except the map of best response itself, in which every ratio is 1.
      */
     private boolean isDefault(Drawing drawing) {
         if (drawing.id().startsWith("sweep-ratio")) {

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Labels the peers of a topology with the names of their locations, where there is room. */
 final class PeerNames {
-    /** Maximum number of labels around the circle. More would overlap. */
+    /** The maximum number of name labels when the peers are drawn on a circle. More labels would overlap. */
     private static final int MAX_RADIAL_LABELS = 110;
 
     private static final int MAX_NAME_LENGTH = 16;

@@ -50,7 +50,8 @@ interface Picture {
                 .replace(
                         "font-family:&quot;Liberation Sans&quot;",
                         "font-family:Liberation Sans,Arial,Helvetica,sans-serif");
-        // The SVG library omits this font size because it assumes that it is the default.
+        // The SVG library does not write this font size into the file, because the library assumes that viewers use
+        // that size by default.
         text = text.replaceFirst("<svg ", "<svg font-size=\"12px\" ");
         return size() == Size.SCREEN
                 ? text

@@ -63,7 +63,7 @@ public final class PlotFiles {
         /** Selects every chart as a separate image, with the topologies at the end of the run. */
         public static final Choice ALL = new Choice(point -> true, List.of(), "", END, false, Size.SCREEN);
 
-        /** Returns the choice of one chart of each type. */
+        /** Returns a selection that draws only one chart of each type, instead of one for every setting. */
         public static Choice few(Size size) {
             return new Choice(point -> true, List.of(), "", END, true, size);
         }

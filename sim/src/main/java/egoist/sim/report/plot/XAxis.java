@@ -15,7 +15,10 @@ import java.util.Map;
  * @param ticks tick labels by x value
  */
 record XAxis(double from, double to, boolean logarithmic, Map<Double, String> ticks) {
-    /** Ratio of the largest to the smallest number of peers from which the axis is logarithmic. */
+    /**
+     * An x axis that shows numbers of peers is logarithmic if the largest number is at least this multiple of the
+     * smallest.
+     */
     private static final double LOG_AXIS_RATIO = 20;
 
     /** Largest range of integers in which every integer gets a tick. */

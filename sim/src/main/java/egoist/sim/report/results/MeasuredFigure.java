@@ -61,8 +61,8 @@ public final class MeasuredFigure {
     }
 
     /**
-     * Returns the replications with added values for those of the folder's columns that come from
-     * {@code measures.csv}.
+     * Returns the replications with the values of the requested measures added. Those values are read from
+     * {@code measures.csv}, because {@code runs.csv} does not contain them.
      */
     static List<Run> addTo(List<Run> runs, ResultFolder folder) {
         List<ResultColumn> measures = folder.figures().stream()

@@ -27,7 +27,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
  */
 @Internal
 public record ResultFolder(Path directory, List<ResultColumn> figures) {
-    /** Creates a reader for the standard quantities. */
+    /**
+     * Creates a reader for the quantities that every run reports, such as the cost, without any additional measures.
+     */
     public ResultFolder(Path directory) {
         this(directory, ResultColumn.ALL);
     }

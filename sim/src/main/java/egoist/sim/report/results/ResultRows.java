@@ -39,8 +39,8 @@ public final class ResultRows {
             double pathCost,
             double unreachableShare) {
         /**
-         * Creates a row without separate statistics of the existing paths. Those statistics are derived from the cost
-         * if every pair of peers has a path, and are NaN otherwise.
+         * Creates a row for which the statistics that leave out unreachable pairs of peers are not given. Those
+         * statistics are derived from the cost if every pair has a path, and are NaN otherwise.
          */
         public Sample(
                 Treatment treatment,
@@ -121,7 +121,7 @@ public final class ResultRows {
             int unreachableBefore,
             int unreachableAfter,
             List<Link> back) {
-        /** Returns a copy with the given reverse links. */
+        /** Returns a copy of this row with the given costs for the reverse directions of its two-way links. */
         public RewiringRow withBack(List<Link> others) {
             return new RewiringRow(
                     treatment,

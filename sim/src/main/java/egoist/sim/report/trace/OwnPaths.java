@@ -83,7 +83,10 @@ record OwnPaths(PathAlgebra algebra, int peer, List<Link> links, long[] costs, i
         return unreachable == 0 && Math.abs(mean - cost) <= TOLERANCE * Math.max(1, Math.abs(cost));
     }
 
-    /** Returns a sentence that gives the number of targets reached through each link. */
+    /**
+     * Returns a sentence that says, for each of the peer's links, how many other peers are reached by a path that
+     * starts with that link.
+     */
     String shares(IntFunction<String> name) {
         String shares = links.stream()
                 .map(link -> {
@@ -96,7 +99,10 @@ record OwnPaths(PathAlgebra algebra, int peer, List<Link> links, long[] costs, i
         return " Of the " + (costs.length - 1) + " other peers, it reached " + shares + ".";
     }
 
-    /** Returns a sentence about the targets whose path cost differs most from {@code before}. */
+    /**
+     * Returns a sentence about the destinations whose path cost has changed most compared with the earlier paths in
+     * {@code before}.
+     */
     String gains(OwnPaths before, IntFunction<String> name, String unit) {
         int[] order = IntStream.range(0, costs.length)
                 .filter(target -> target != peer && costs[target] != before.costs[target])

@@ -51,7 +51,10 @@ public record CsvComparison(List<String> differences, List<String> extended) {
         return new CsvComparison(differences, extended);
     }
 
-    /** Describes the first stored field that is not reproduced; returns an empty text if there is none. */
+    /**
+     * Describes the first field of the stored file that has a different text in the repeated run. Returns an empty
+     * text if there is no such field.
+     */
     private static String firstDifference(Path stored, Path repeated) throws IOException {
         try (CsvReader<CsvRecord> first = CsvReader.builder().ofCsvRecord(stored);
                 CsvReader<CsvRecord> second = CsvReader.builder().ofCsvRecord(repeated)) {

@@ -80,7 +80,10 @@ final class DigestSearch {
         return Optional.empty();
     }
 
-    /** Lists breadth first, without hidden entries and the results of other runs. */
+    /**
+     * Lists the files below a folder in breadth-first order, skipping hidden entries and the results folders of other
+     * runs.
+     */
     private void collect(Path top) {
         List<Path> folders = List.of(top);
         for (int down = 0; down <= LEVELS_DOWN; down++) {

@@ -27,7 +27,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** The record of a run whose folder may have moved: reads its scenario again, with each input file found by its digest. */
+/**
+ * An earlier run, as its manifest records it. This class reads the run's scenario again even if the results folder has
+ * moved, by finding each input file by the hash of its content.
+ */
 public final class RecordedRun {
     private final JsonNode manifest;
     private final ManifestPaths paths;

@@ -32,8 +32,8 @@ class SpreadTest {
     }
 
     /**
-     * Checks an example computed by hand, in ms: the arrivals at B, C, D and E, and the times to reach 50 % and 90 %,
-     * by peers and by weight.
+     * Checks an example computed by hand, in ms: the times at which a message arrives at the peers B, C, D and E, and
+     * the times until it has reached 50 % and 90 % of the peers, counted both by number and by the peers' weights.
      */
     @ParameterizedTest
     @CsvSource({
@@ -116,7 +116,10 @@ class SpreadTest {
         }
     }
 
-    /** Every link carries one copy, except the link from each receiver back to its first sender. */
+    /**
+     * A flooded message crosses every link once, except that a peer does not send it back to the peer from which it
+     * first arrived.
+     */
     @Test
     void everyCopyButThoseToTheFirstSenderIsCounted() {
         FixedDelays network = FixedDelays.random(40, 5, 1, true, 7);

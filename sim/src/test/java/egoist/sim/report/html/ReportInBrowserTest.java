@@ -48,7 +48,7 @@ class ReportInBrowserTest {
     private static String page;
     private static String sweepPage;
 
-    /** A sweep of two settings, with eight points. */
+    /** The results of a sweep over two settings, with eight combinations of values. */
     private static final String SWEEP = """
             peers: 14
             k: 2..3
@@ -359,7 +359,10 @@ class ReportInBrowserTest {
         browser.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", ""));
     }
 
-    /** Labels that do not fit side by side would be omitted, so they are rotated, without shrinking the plot area. */
+    /**
+     * Axis labels that do not fit side by side must be rotated, because the chart would otherwise omit some of them.
+     * The rotation must not shrink the plot area.
+     */
     @Test
     void longBarLabelsAreRotated() {
         load("light", 390);
