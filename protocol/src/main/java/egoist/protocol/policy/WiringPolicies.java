@@ -118,18 +118,19 @@ public final class WiringPolicies {
                             p.integer("sample"), p.integer("drawn"), p.integer("radius"), p.number("epsilon")))
             .add(
                     "min-max-best-response",
-                    "the k links that minimise the cost of the worst target; for hundreds of peers",
+                    "the k links that minimise the cost of the worst target; practical for up to hundreds of peers",
                     List.of(),
                     p -> new MinMaxBestResponse())
             .add(
                     "social-best-response",
-                    "the k links that minimise the cost of all peers together, to measure the cost of selfishness; for"
-                            + " hundreds of peers",
+                    "the k links that minimise the cost of all peers together, to measure the cost of selfishness;"
+                            + " practical for up to hundreds of peers",
                     List.of(),
                     p -> new SocialBestResponse())
             .add(
                     "variable-degree",
-                    "the fewest links, up to k, with which the longest path meets a target; for hundreds of peers",
+                    "the fewest links, up to k, with which the longest path meets a target;"
+                            + " practical for up to hundreds of peers",
                     List.of(Parameter.number(
                             "target",
                             125.0,

@@ -12,17 +12,20 @@ public final class BroadcastPolicies {
     public static Registry<WiringPolicy> addTo(Registry<WiringPolicy> registry) {
         return registry.add(
                         "max-min-broadcast",
-                        "maximises the least of the maximum flows to all others; both ways; for tens of peers",
+                        "maximises the least of the maximum flows to all others;"
+                                + " links carry traffic in both directions; practical for up to tens of peers",
                         List.of(),
                         p -> BroadcastBestResponse.maxMin())
                 .add(
                         "max-sum-broadcast",
-                        "maximises the sum of the maximum flows to all others; both ways; for tens of peers",
+                        "maximises the sum of the maximum flows to all others;"
+                                + " links carry traffic in both directions; practical for up to tens of peers",
                         List.of(),
                         p -> BroadcastBestResponse.maxSum())
                 .add(
                         "widest-of-random",
-                        "the k widest links to a random subset of twice as many peers; both ways",
+                        "the k widest links to a random subset of twice as many peers;"
+                                + " links carry traffic in both directions",
                         List.of(),
                         p -> new WidestOfRandom());
     }

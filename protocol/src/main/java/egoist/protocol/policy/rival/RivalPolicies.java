@@ -31,12 +31,14 @@ public final class RivalPolicies {
     private static Registry<WiringPolicy> addShaping(Registry<WiringPolicy> registry) {
         return registry.add(
                         "close-random",
-                        "CougaR: some links to the closest peers, the others to random ones; both ways",
+                        "CougaR: some links to the closest peers, the others to random ones;"
+                                + " links carry traffic in both directions",
                         LimitedLinks.with(Parameter.number("close", 0.5, 0, 1, "share of the links to the closest")),
                         p -> LimitedLinks.of(new CloseAndRandom(p.number("close")), p))
                 .add(
                         "x-bot",
-                        "X-BOT over HyParView: cheaper links replace random ones, one at a time; both ways",
+                        "X-BOT over HyParView: cheaper links replace random ones, one at a time;"
+                                + " links carry traffic in both directions",
                         LimitedLinks.with(
                                 Parameter.integer("passive", 30, 1, 10_000, "peers in the passive view"),
                                 Parameter.integer("shuffled", 7, 0, 10_000, "number of them replaced in each epoch"),
@@ -64,7 +66,8 @@ public final class RivalPolicies {
                         p -> new TMan(p.integer("view"), p.integer("foremost"), p.integer("strangers")))
                 .add(
                         "short-random-rings",
-                        "DGRO's baseline, without its learning: nearest-neighbour rings and random rings; both ways",
+                        "DGRO's baseline, without its learning: nearest-neighbour rings and random rings;"
+                                + " links carry traffic in both directions",
                         List.of(Parameter.number("short", 0.5, 0, 1, "share of the rings that are short")),
                         p -> new ShortAndRandomRings(p.number("short")));
     }
@@ -76,17 +79,20 @@ public final class RivalPolicies {
         Parameter explored = Parameter.number("explored", 0.25, 0, 1, "share of the links replaced in each epoch");
         return registry.add(
                         "perigee-vanilla",
-                        "Perigee: random neighbours replace those that deliver late; both ways",
+                        "Perigee: random neighbours replace those that deliver late;"
+                                + " links carry traffic in both directions",
                         judging(blocks, percentile, explored),
                         p -> perigee(Perigee.Score.VANILLA, p, p.number("explored"), 0))
                 .add(
                         "perigee-subset",
-                        "Perigee: keeps the set of neighbours that delivers first; both ways",
+                        "Perigee: keeps the set of neighbours that delivers first;"
+                                + " links carry traffic in both directions",
                         judging(blocks, percentile, explored),
                         p -> perigee(Perigee.Score.SUBSET, p, p.number("explored"), 0))
                 .add(
                         "perigee-ucb",
-                        "Perigee: replaces a neighbour that is certainly worse than another; both ways",
+                        "Perigee: replaces a neighbour that is certainly worse than another;"
+                                + " links carry traffic in both directions",
                         judging(
                                 blocks,
                                 percentile,
@@ -94,7 +100,8 @@ public final class RivalPolicies {
                         p -> perigee(Perigee.Score.UCB, p, 0, p.number("confidence")))
                 .add(
                         "scramble",
-                        "SCRamble: the closest peers, and scored ones of which the worst are replaced; both ways",
+                        "SCRamble: the closest peers, and scored ones of which the worst are replaced;"
+                                + " links carry traffic in both directions",
                         judging(
                                 Parameter.number("close", 0.34, 0, 1, "share of the links to the closest"),
                                 Parameter.number("random", 0.33, 0, 1, "share of the links of which half are replaced"),
@@ -102,7 +109,8 @@ public final class RivalPolicies {
                         p -> judged(new Scramble(p.number("close"), p.number("random"), p.integer("blocks")), p))
                 .add(
                         "gossipsub",
-                        "a tuned GossipSub 1.1 with scores: keeps the neighbours that deliver first; both ways",
+                        "a tuned GossipSub 1.1 with scores: keeps the neighbours that deliver first;"
+                                + " links carry traffic in both directions",
                         judging(
                                 blocks,
                                 Parameter.number(
@@ -118,7 +126,8 @@ public final class RivalPolicies {
                                 p))
                 .add(
                         "gossipsub-unscored",
-                        "GossipSub as deployed by default: a random mesh without scores, of at most 1.5 k links; both ways",
+                        "GossipSub as deployed by default: a random mesh without scores, of at most 1.5 k links;"
+                                + " links carry traffic in both directions",
                         List.of(),
                         p -> new LimitedLinks(new CloseAndRandom(0), TwoWayLinks.ANY_LINKS, GOSSIP_IN_LINKS));
     }
