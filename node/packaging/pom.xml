@@ -150,12 +150,12 @@
             <configuration>
               <!-- All jars at once, because classes have moved between modules. -->
               <newVersions>
-                <newVersion><file><path>${root}/protocol/target/egoist-protocol-${project.version}.jar</path></file></newVersion>
-                <newVersion><file><path>${root}/protocol/common/target/egoist-common-${project.version}.jar</path></file></newVersion>
-                <newVersion><file><path>${root}/sim/target/egoist-sim-${project.version}.jar</path></file></newVersion>
-                <newVersion><file><path>${root}/sim/spark/target/egoist-spark-${project.version}.jar</path></file></newVersion>
-                <newVersion><file><path>${root}/node/target/egoist-node-${project.version}.jar</path></file></newVersion>
-                <newVersion><file><path>${root}/benchmarks/target/egoist-benchmarks-${project.version}.jar</path></file></newVersion>
+                <configurationFile><path>${root}/protocol/target/egoist-protocol-${project.version}.jar</path></configurationFile>
+                <configurationFile><path>${root}/protocol/common/target/egoist-common-${project.version}.jar</path></configurationFile>
+                <configurationFile><path>${root}/sim/target/egoist-sim-${project.version}.jar</path></configurationFile>
+                <configurationFile><path>${root}/sim/spark/target/egoist-spark-${project.version}.jar</path></configurationFile>
+                <configurationFile><path>${root}/node/target/egoist-node-${project.version}.jar</path></configurationFile>
+                <configurationFile><path>${root}/benchmarks/target/egoist-benchmarks-${project.version}.jar</path></configurationFile>
               </newVersions>
               <parameter>
                 <skipPomModules>false</skipPomModules>
@@ -177,11 +177,11 @@
                 </goals>
                 <configuration>
                   <oldVersions>
-                    <oldVersion><file><path>${released}/915b121/protocol/target/egoist-protocol-0.1.0.jar</path></file></oldVersion>
-                    <oldVersion><file><path>${released}/915b121/sim/target/egoist-sim-0.1.0.jar</path></file></oldVersion>
-                    <oldVersion><file><path>${released}/915b121/sim/spark/target/egoist-spark-0.1.0.jar</path></file></oldVersion>
-                    <oldVersion><file><path>${released}/915b121/node/target/egoist-node-0.1.0.jar</path></file></oldVersion>
-                    <oldVersion><file><path>${released}/915b121/benchmarks/target/egoist-benchmarks-0.1.0.jar</path></file></oldVersion>
+                    <configurationFile><path>${released}/915b121/protocol/target/egoist-protocol-0.1.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/915b121/sim/target/egoist-sim-0.1.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/915b121/sim/spark/target/egoist-spark-0.1.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/915b121/node/target/egoist-node-0.1.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/915b121/benchmarks/target/egoist-benchmarks-0.1.0.jar</path></configurationFile>
                   </oldVersions>
                 </configuration>
               </execution>
@@ -192,12 +192,12 @@
                 </goals>
                 <configuration>
                   <oldVersions>
-                    <oldVersion><file><path>${released}/3876b80/protocol/target/egoist-protocol-0.1.0.jar</path></file></oldVersion>
-                    <oldVersion><file><path>${released}/3876b80/protocol/common/target/egoist-common-0.1.0.jar</path></file></oldVersion>
-                    <oldVersion><file><path>${released}/3876b80/sim/target/egoist-sim-0.1.0.jar</path></file></oldVersion>
-                    <oldVersion><file><path>${released}/3876b80/sim/spark/target/egoist-spark-0.1.0.jar</path></file></oldVersion>
-                    <oldVersion><file><path>${released}/3876b80/node/target/egoist-node-0.1.0.jar</path></file></oldVersion>
-                    <oldVersion><file><path>${released}/3876b80/benchmarks/target/egoist-benchmarks-0.1.0.jar</path></file></oldVersion>
+                    <configurationFile><path>${released}/3876b80/protocol/target/egoist-protocol-0.1.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/3876b80/protocol/common/target/egoist-common-0.1.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/3876b80/sim/target/egoist-sim-0.1.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/3876b80/sim/spark/target/egoist-spark-0.1.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/3876b80/node/target/egoist-node-0.1.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/3876b80/benchmarks/target/egoist-benchmarks-0.1.0.jar</path></configurationFile>
                   </oldVersions>
                 </configuration>
               </execution>
