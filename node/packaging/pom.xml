@@ -163,6 +163,13 @@
                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                 <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
                 <ignoreMissingClasses>true</ignoreMissingClasses><!-- those of libraries -->
+                <overrideCompatibilityChangeParameters>
+                  <overrideCompatibilityChangeParameter><!-- giving an interface method a default body breaks no caller or implementation -->
+                    <compatibilityChange>METHOD_ABSTRACT_NOW_DEFAULT</compatibilityChange>
+                    <binaryCompatible>true</binaryCompatible>
+                    <sourceCompatible>true</sourceCompatible>
+                  </overrideCompatibilityChangeParameter>
+                </overrideCompatibilityChangeParameters>
                 <excludes>
                   <exclude>egoist.*.jmh_generated</exclude>
                   <exclude>egoist.*.wire.*OrBuilder</exclude><!-- protoc adds a method for each new field; only its own classes implement them -->
@@ -183,6 +190,32 @@
                     <configurationFile><path>${released}/915b121/node/target/egoist-node-0.1.0.jar</path></configurationFile>
                     <configurationFile><path>${released}/915b121/benchmarks/target/egoist-benchmarks-0.1.0.jar</path></configurationFile>
                   </oldVersions>
+                  <parameter>
+                    <!-- Release 3876b80 changed these implementation types, some in ways that exclude having both forms. They are compared with 3876b80 only. -->
+                    <excludes combine.children="append">
+                      <exclude>egoist.config.Section#files()</exclude>
+                      <exclude>egoist.node.cli.ExplainCommand</exclude>
+                      <exclude>egoist.node.transport.Switchboard*</exclude>
+                      <exclude>egoist.node.view.OverlayPicture$Vertex</exclude>
+                      <exclude>egoist.sim.cli.Engine*</exclude>
+                      <exclude>egoist.sim.cli.RunSpec</exclude>
+                      <exclude>egoist.sim.cli.SimCli#commandLine(egoist.sim.cli.Engine)</exclude>
+                      <exclude>egoist.sim.engine.SimulatorOptions</exclude>
+                      <exclude>egoist.sim.experiment.Experiment</exclude>
+                      <exclude>egoist.sim.experiment.Grid</exclude>
+                      <exclude>egoist.sim.experiment.Plan*</exclude>
+                      <exclude>egoist.sim.experiment.Replication</exclude>
+                      <exclude>egoist.sim.game.Rewiring</exclude>
+                      <exclude>egoist.sim.game.RewiringLog</exclude>
+                      <exclude>egoist.sim.report.compare.Comparison</exclude>
+                      <exclude>egoist.sim.report.compare.Quantity</exclude>
+                      <exclude>egoist.sim.report.figure.PolicyStyle</exclude>
+                      <exclude>egoist.sim.report.plot.PlotFiles$Choice</exclude>
+                      <exclude>egoist.sim.report.results.ResultRows$*</exclude>
+                      <exclude>egoist.sim.scenario.Scenario</exclude>
+                      <exclude>egoist.sim.scenario.Scenario$*</exclude>
+                    </excludes>
+                  </parameter>
                 </configuration>
               </execution>
               <execution>

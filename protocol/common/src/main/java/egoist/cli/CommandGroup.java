@@ -15,7 +15,7 @@ public class CommandGroup implements Runnable {
     private CommandSpec spec;
 
     @Override
-    public final void run() {
+    public void run() {
         spec.commandLine().usage(spec.commandLine().getOut());
     }
 }

@@ -2,6 +2,7 @@ package egoist.journal;
 
 import egoist.protocol.Environment;
 import egoist.protocol.LinkBias;
+import egoist.protocol.Machine;
 import egoist.protocol.Peer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerRecipe;
@@ -25,7 +26,8 @@ import java.util.function.Consumer;
  * @hidden
  */
 @Internal
-public final class JournaledPeer implements StateMachine {
+@SuppressWarnings("deprecation") // released programs refer to it as a Machine
+public final class JournaledPeer implements Machine, StateMachine {
     /**
      * Header key: the peer breaks ties between equal links in its own order. Journals of commit 915b121 lack it; their
      * peers break ties by id.

@@ -18,6 +18,9 @@ import java.util.Map;
  * to the reference policy. Ratios are paired by seed, because a seed gives all policies the same network.
  */
 public final class Summary {
+    /** The value of {@link Row#unconverged} for runs that are not games and so cannot come to rest. */
+    public static final int NOT_APPLICABLE = -1;
+
     private Summary() {}
 
     /**
@@ -51,6 +54,124 @@ public final class Summary {
                 Map<ResultColumn, Interval> figures,
                 Point point) {
             this(policy, degree, peers, metric, cost, ratio, figures, point, Map.of());
+        }
+
+        /**
+         * Creates a row from the means of the first release's quantities.
+         *
+         * @deprecated use a constructor that takes the quantities as a map
+         */
+        @Deprecated
+        public Row(
+                String policy,
+                int degree,
+                int peers,
+                String metric,
+                Interval cost,
+                Interval ratio,
+                double rewiredPeersPerEpoch,
+                double linksChangedPerEpoch,
+                double efficiencyMean,
+                double unreachablePairs,
+                double controlBitsPerSecond,
+                int unconverged,
+                Point point) {
+            this(
+                    policy,
+                    degree,
+                    peers,
+                    metric,
+                    cost,
+                    ratio,
+                    meansOnly(
+                            List.of(
+                                    ResultColumn.REWIRED,
+                                    ResultColumn.LINKS,
+                                    ResultColumn.EFFICIENCY,
+                                    ResultColumn.UNREACHABLE,
+                                    ResultColumn.BITS,
+                                    ResultColumn.UNCONVERGED),
+                            rewiredPeersPerEpoch,
+                            linksChangedPerEpoch,
+                            efficiencyMean,
+                            unreachablePairs,
+                            controlBitsPerSecond,
+                            unconverged == NOT_APPLICABLE ? Double.NaN : unconverged),
+                    point);
+        }
+
+        /**
+         * Creates such a row for an experiment without sweep axes.
+         *
+         * @deprecated use a constructor that takes the quantities as a map
+         */
+        @Deprecated
+        public Row(
+                String policy,
+                int degree,
+                int peers,
+                String metric,
+                Interval cost,
+                Interval ratio,
+                double rewiredPeersPerEpoch,
+                double linksChangedPerEpoch,
+                double efficiencyMean,
+                double unreachablePairs,
+                double controlBitsPerSecond,
+                int unconverged) {
+            this(
+                    policy,
+                    degree,
+                    peers,
+                    metric,
+                    cost,
+                    ratio,
+                    rewiredPeersPerEpoch,
+                    linksChangedPerEpoch,
+                    efficiencyMean,
+                    unreachablePairs,
+                    controlBitsPerSecond,
+                    unconverged,
+                    Point.NONE);
+        }
+
+        private static Map<ResultColumn, Interval> meansOnly(List<ResultColumn> columns, double... means) {
+            Map<ResultColumn, Interval> figures = new LinkedHashMap<>();
+            for (int i = 0; i < means.length; i++) {
+                figures.put(columns.get(i), new Interval(1, means[i], Double.NaN));
+            }
+            return figures;
+        }
+
+        /** Returns the mean number of peers that changed links in an epoch. */
+        public double rewiredPeersPerEpoch() {
+            return value(ResultColumn.REWIRED);
+        }
+
+        /** Returns the mean number of new links in an epoch. */
+        public double linksChangedPerEpoch() {
+            return value(ResultColumn.LINKS);
+        }
+
+        /** Returns the mean efficiency, which is 1/delay averaged over all pairs of peers. */
+        public double efficiencyMean() {
+            return value(ResultColumn.EFFICIENCY);
+        }
+
+        /** Returns the mean number of ordered pairs of peers without a path. */
+        public double unreachablePairs() {
+            return value(ResultColumn.UNREACHABLE);
+        }
+
+        /** Returns the mean control traffic of a peer in bit/s. */
+        public double controlBitsPerSecond() {
+            return value(ResultColumn.BITS);
+        }
+
+        /** Returns the number of games that did not come to rest, or {@link Summary#NOT_APPLICABLE}. */
+        public int unconverged() {
+            double games = value(ResultColumn.UNCONVERGED);
+            return Double.isNaN(games) ? NOT_APPLICABLE : (int) games;
         }
 
         /** Returns the values of a quantity by seed, omitting the seeds to which it does not apply. */
