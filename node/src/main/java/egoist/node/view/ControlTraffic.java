@@ -14,7 +14,7 @@ public final class ControlTraffic {
     private static final double KEEP_ALIVE_BITS = 130 * 8;
     private static final double FIXED_BYTES = 110; // the size of a signed announcement without links
     private static final double LINK_BYTES = 26;
-    private static final double OVERHEAD = 1.15; // the factor that TLS records and TCP headers add
+    private static final double OVERHEAD = 1.15; // TLS records and TCP headers add 15 % to the payload
     private static final double PATH_PROBE_BITS =
             216 * 8; // a 90-byte probe, plus TLS, TCP and IP headers and acknowledgements
     private static final double MICROS = 1e6;

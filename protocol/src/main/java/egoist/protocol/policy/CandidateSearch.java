@@ -202,8 +202,9 @@ final class CandidateSearch {
      * length, and returns their lead: the total amount by which they beat the current paths.
      */
     long find(int start, int length) {
-        // The search without the forest is the only one that detects overflow. Overflow can occur only if the start
-        // has no current path to beat, and such a start has no subtree in the forest anyway.
+        // Only the plain search below detects path lengths that overflow. They can overflow only if the peer `start`
+        // has no finite cutoff. Such a peer has no subtree in the forest of current shortest paths, so it takes the
+        // plain search in any case.
         if (forestBuilt && cutoff[start] != graph.infinity) {
             forest.walk(start, cutoff[start] - length, found);
         } else {

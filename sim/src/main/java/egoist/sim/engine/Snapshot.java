@@ -45,7 +45,8 @@ public final class Snapshot<T> {
     private record Moment(SimulatorState state, List<Object> seen) {}
 
     /**
-     * @param setting the setting of the simulation to save, or one equal to that of the simulation to restore
+     * @param setting the complete configuration of the simulation. To restore a snapshot, pass a configuration that
+     *     equals the one with which it was saved.
      */
     public Snapshot(Setting setting, Class<T> seenType) {
         this.setting = setting;

@@ -58,7 +58,7 @@ class RandomPairListsTest {
             "50%=1",
             "cost=1");
 
-    /** Additional columns that do not hold the delay, and that the file reader can recognize as not holding it. */
+    /** Headings of extra numeric columns. Each heading shows that its column is not the delay. */
     private static final List<String> NUMERIC_EXTRAS = List.of(
             "count",
             "rtt_cnt",
