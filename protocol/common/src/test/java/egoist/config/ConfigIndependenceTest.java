@@ -34,6 +34,7 @@ class ConfigIndependenceTest {
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage(
                         "egoist.config..",
+                        "egoist.protocol.annotation..",
                         "egoist.protocol.parameter..",
                         "java..",
                         "org.jspecify..",
