@@ -6,7 +6,7 @@
  * {@link egoist.sim.checkpoint.CheckpointFile} stores the bytes atomically with a checksum.
  *
  * <p>The classes are not thread-safe. The format depends on the fields of the saved classes, so a checkpoint is read
- * only under the owner key that it was written with.
+ * only if it is stored with the caller's key, a string that identifies the build and the simulation.
  */
 @NullMarked
 package egoist.sim.checkpoint;
