@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import egoist.node.http.internal.SlowClientLimits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -54,7 +55,8 @@ class RelayedProgramsTest {
     @Test
     void tenThousandShortRequests() throws Exception {
         assumeInstalled("wrk");
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 256);
+        HttpServer server =
+                SlowClientLimits.createServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 256);
         ExecutorService threads = Executors.newFixedThreadPool(8);
         server.setExecutor(threads);
         byte[] page = "a short page".getBytes(StandardCharsets.UTF_8);

@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import com.sun.net.httpserver.HttpServer;
 import egoist.node.Node;
+import egoist.node.http.internal.SlowClientLimits;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.view.NodeEvent;
 import java.io.IOException;
@@ -42,7 +43,7 @@ final class DevStreams implements AutoCloseable {
      */
     DevStreams(List<Node> members, PrintWriter out) throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
-        page = HttpServer.create(new InetSocketAddress(loopback, 0), 0);
+        page = SlowClientLimits.createServer(new InetSocketAddress(loopback, 0), 0);
         page.createContext("/", exchange -> {
             byte[] text = "A page of n2, brought by the overlay.\n".getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, text.length);

@@ -2,6 +2,7 @@ package egoist.node.http;
 
 import com.sun.net.httpserver.HttpServer;
 import egoist.node.Endpoint;
+import egoist.node.http.internal.SlowClientLimits;
 import egoist.node.view.Feed;
 import egoist.node.view.LastPicture;
 import egoist.node.view.NodeView;
@@ -90,7 +91,6 @@ public final class StatusServer implements AutoCloseable {
     /** Starts a server that also accepts {@code names} in the Host header. */
     public static StatusServer start(Endpoint listen, NodeView view, About about, Token token, Collection<String> names)
             throws IOException {
-        SlowClientLimits.set();
         AcceptPause.set();
         InetSocketAddress address = listen.resolve();
         if (address.isUnresolved()) {
@@ -98,7 +98,7 @@ public final class StatusServer implements AutoCloseable {
         }
         HttpServer server;
         try {
-            server = HttpServer.create(address, BACKLOG);
+            server = SlowClientLimits.createServer(address, BACKLOG);
         } catch (IOException e) {
             throw new IOException("api.listen " + listen + ": " + e.getMessage(), e);
         }

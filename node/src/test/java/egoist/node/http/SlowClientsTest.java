@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.Await;
 import egoist.node.Endpoint;
+import egoist.node.http.internal.SlowClientLimits;
 import egoist.node.view.FakeNode;
 import egoist.protocol.PeerRecipe;
 import java.io.IOException;

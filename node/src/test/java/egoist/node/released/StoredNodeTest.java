@@ -15,6 +15,7 @@ import egoist.node.cli.HangUps;
 import egoist.node.cli.NodeCommand;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
+import egoist.node.http.internal.SlowClientLimits;
 import egoist.node.view.Announced;
 import java.io.File;
 import java.io.IOException;
@@ -131,7 +132,7 @@ class StoredNodeTest {
     }
 
     private static void assertForwards(Endpoint forward, Endpoint service) throws Exception {
-        HttpServer server = HttpServer.create(service.resolve(), 0);
+        HttpServer server = SlowClientLimits.createServer(service.resolve(), 0);
         server.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
         server.start();
         HttpClient client = HttpClient.newHttpClient();

@@ -1,15 +1,19 @@
-package egoist.node.http;
+package egoist.node.http.internal;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 
 /**
  * Sets the timeouts and connection limits of the JDK's HTTP server, which by default waits forever for a slow client.
  * The system properties must be set before the process creates its first server. Values that the operator has set are
  * kept.
  */
-final class SlowClientLimits {
+public final class SlowClientLimits {
     /** The timeout for receiving a request. */
-    static final int REQUEST_SECONDS = 5;
+    public static final int REQUEST_SECONDS = 5;
     /** The timeout for sending a response. It also ends an event stream, after which the client reconnects. */
-    static final int RESPONSE_SECONDS = 120;
+    public static final int RESPONSE_SECONDS = 120;
 
     private static final int CONNECTIONS = 64;
     /** The maximum number of idle keep-alive connections, low enough to leave room for new clients. */
@@ -17,7 +21,16 @@ final class SlowClientLimits {
 
     private SlowClientLimits() {}
 
-    static void set() {
+    /**
+     * Creates a server with these limits. The JDK reads the limits only once, when a process creates its first server,
+     * so every server must be created here.
+     */
+    public static HttpServer createServer(InetSocketAddress address, int backlog) throws IOException {
+        set();
+        return HttpServer.create(address, backlog);
+    }
+
+    private static void set() {
         setIfAbsent("sun.net.httpserver.maxReqTime", REQUEST_SECONDS);
         setIfAbsent("sun.net.httpserver.maxRspTime", RESPONSE_SECONDS);
         setIfAbsent("jdk.httpserver.maxConnections", CONNECTIONS);
