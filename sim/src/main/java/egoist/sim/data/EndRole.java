@@ -96,8 +96,8 @@ record EndRole(boolean sender, int strength, String qualifier, Level level) {
             "duration");
 
     /**
-     * Returns what a heading says about the end of a pair that its column names; null if the heading names neither a
-     * sender nor a receiver.
+     * Returns the role that a column heading gives to the nodes in its column. Returns null if the heading names
+     * neither a sender nor a receiver.
      */
     static @Nullable EndRole of(Heading heading) {
         if (heading.unit() != null || heading.hasAny(PROPERTIES) || heading.hasAny(Heading.BANDWIDTH_WORDS)) {

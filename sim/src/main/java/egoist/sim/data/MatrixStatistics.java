@@ -14,7 +14,7 @@ final class MatrixStatistics {
     private static final int LOW_BITS = 10;
 
     private final int[][] values;
-    /** The histogram of the high bits. It grows only for bandwidths above 67 Gbit/s. */
+    /** Counts the matrix values by their high bits. The array is enlarged only for bandwidths above 67 Gbit/s. */
     private long[] high = new long[(PathAlgebra.MAX_LINK_COST >>> LOW_BITS) + 1];
 
     /**

@@ -23,7 +23,7 @@ public record ReadChoices(
         String unitOrigin,
         List<String> rowsLeftOut,
         List<String> columnsLeftOut) {
-    /** The value for a file whose format left the reader nothing to choose. */
+    /** No choices were made: the format of the file fixes the meaning of its columns. */
     public static final ReadChoices NONE = new ReadChoices("", "", "", "", "", List.of(), List.of());
 
     private static final int MAX_COLUMNS_SHOWN = 12;

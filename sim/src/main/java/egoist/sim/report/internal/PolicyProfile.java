@@ -164,8 +164,8 @@ public record PolicyProfile(String source, Knowledge knows, String differences) 
                     Knowledge.DELIVERIES,
                     "A tuned variant: deployed routers score deliveries only if configured, graft only peers above"
                             + " the median score, and prune only above D_hi. This one always scores, grafts random peers and"
-                            + " prunes at once. It has no gossip and no flood publishing. For the default see gossipsub-"
-                            + " unscored."),
+                            + " prunes at once. It has no gossip and no flood publishing. For the default see"
+                            + " gossipsub-unscored."),
             entry(
                     "gossipsub-unscored",
                     "GossipSub 1.1 (libp2p specifications) without topic scores, the default of deployed routers",
