@@ -52,8 +52,8 @@ record SessionTrace(Path file, String form, List<Node> nodes, long beginMicros, 
      */
     record Node(long[] upMicros, long[] downMicros, long spanMicros) {
         /**
-         * Returns the session lengths. With {@code joinEnds}, a session that reaches the end of the trace continues
-         * into one at its start.
+         * Returns the lengths of this node's sessions in microseconds. If {@code joinEnds} is true, a session that
+         * lasts until the end of the trace and another that begins at its start count as one session.
          */
         List<Long> lengths(boolean joinEnds) {
             List<Long> lengths = new ArrayList<>();

@@ -42,7 +42,10 @@ final class TimeColumn {
     private final boolean unitInHeading;
 
     /**
-     * @param header the header row, whose cell may end in a unit, as in {@code up_s} or {@code start_ms}
+     * Creates the parser for one column.
+     *
+     * @param header the table's header row; the column's heading in it may end in a unit, as in {@code up_s} or
+     *     {@code start_ms}
      */
     TimeColumn(Table.Row header, int column) {
         this.column = column;

@@ -19,7 +19,10 @@ final class TraceFile {
     /** The maximum number of rows that may precede the table's header. */
     private static final int MAX_TITLE_ROWS = 20;
 
-    /** Estimates of the heap that a trace needs while it is read and summarized. */
+    /**
+     * The estimated bytes of heap that each session, and each node, of a trace needs while the trace is read and
+     * summarized.
+     */
     static final long BYTES_PER_SESSION = 100;
 
     static final long BYTES_PER_NODE = 300;

@@ -35,8 +35,8 @@ record Caption(@Nullable Unit unit, @Nullable Kind kind) {
     }
 
     /**
-     * Returns whether a word is meant as the unit. "us", "s" and "seconds" also occur in prose, so they count only
-     * after "in" or punctuation.
+     * Returns whether a word in the text above a table is meant as the unit of the table's numbers. "us", "s" and
+     * "seconds" also occur in prose, so they count only after "in" or punctuation.
      */
     private static boolean isMeant(String before, String word) {
         boolean plain = word.length() > 2 ? !word.startsWith("sec") : word.equals("ms") || word.startsWith("\u00b5");

@@ -114,11 +114,12 @@ final class CellReader implements Closeable {
     }
 
     /**
-     * Converts a run of plain decimals directly into an array. This is the fast path for large matrices. It stops before any other cell,
-     * before the last cell of the row and at the end of the buffer; {@link #nextCell} handles those.
+     * Converts consecutive cells that hold plain decimals (only digits and a decimal separator) and stores their
+     * values in an array. This is the fast path for large matrices. It stops before any other cell, before the last
+     * cell of the row and at the end of the buffer; {@link #nextCell} handles those.
      *
-     * @param start the index of the first free element
-     * @return the index of the first element that is still free
+     * @param start the index in {@code values} at which to store the first value
+     * @return the index in {@code values} that follows the last stored value
      */
     int readPlainCells(ValueScale scale, int[] values, int start) {
         char[] text = characters;
@@ -177,7 +178,8 @@ final class CellReader implements Closeable {
         }
         int count = in - from - (point < 0 ? 0 : 1);
         if (count > 0 && count <= EXACT_DIGITS && (next == separator || next == '\n' || next == '\r')) {
-            // Both operands are exact, so IEEE 754 rounds the quotient once: the same double Double.parseDouble gives.
+            // A double holds both the cell's digits and the power of ten exactly, so their quotient is rounded only
+            // once and equals the result of Double.parseDouble.
             plain = point < 0 || point == in - 1 ? digits : digits / EXACT_POWERS[in - point - 1];
             to = in;
             at = in;

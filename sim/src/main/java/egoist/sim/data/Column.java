@@ -40,7 +40,11 @@ final class Column {
     private final int dateCells;
     private final String label;
 
-    /** @param unique whether no other column has the same title */
+    /**
+     * Creates a column from its title and a sample of its cells.
+     *
+     * @param unique whether no other column of the table has the same title
+     */
     Column(int index, String title, boolean unique, List<String> cells, char decimal) {
         this.index = index;
         this.title = title;
@@ -81,7 +85,10 @@ final class Column {
         return label;
     }
 
-    /** Returns the name shown in summaries. */
+    /**
+     * Returns the column's name for summaries: its title, or a text such as "column 3" if the title is empty or not
+     * unique.
+     */
     String displayName() {
         return label.equals(title) ? Messages.excerpt(title) : "column " + label;
     }
@@ -170,7 +177,7 @@ final class Column {
                                 && range.getMax() <= LAST_UNIX_TIME * perSecond);
     }
 
-    /** Returns the different non-empty cells in order of appearance. */
+    /** Returns the distinct texts of the column's sampled cells in order of appearance, without the empty text. */
     Set<String> distinct() {
         Set<String> distinct = new LinkedHashSet<>(cells);
         distinct.remove("");

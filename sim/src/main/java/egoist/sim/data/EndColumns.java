@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 record EndColumns(List<Column> from, List<Column> to) {
     /**
-     * Headings of the column that names the measuring host, in tables that mark only the receiver as an end of the
-     * pair, as Prometheus and Telegraf do.
+     * Headings of a column that may name the measuring host. They help to find the senders in tables whose headings
+     * mark only the column of receivers, as in the output of Prometheus and Telegraf.
      */
     private static final Set<String> HOSTS = Set.of("host", "hostname", "instance", "node", "peer", "agent");
 
@@ -84,7 +84,10 @@ record EndColumns(List<Column> from, List<Column> to) {
                         .toList();
     }
 
-    /** Returns the columns whose headings most clearly mark them as the given end of a pair, sender or receiver. */
+    /**
+     * Returns the columns whose headings most clearly say that they name the senders (if {@code sender} is true) or
+     * the receivers (if it is false).
+     */
     private static List<Candidate> candidates(List<Column> columns, boolean sender) {
         List<Candidate> found = new ArrayList<>();
         for (Column column : columns) {
@@ -203,8 +206,8 @@ record EndColumns(List<Column> from, List<Column> to) {
     }
 
     /**
-     * Finds the column for the other end of the pairs when a setting or a heading identifies only the sender or only
-     * the receiver.
+     * Finds the column of receivers if only the column of senders is known from a setting or a heading, and vice
+     * versa.
      */
     private static Column counterpart(DataFile file, String key, Column known, List<Column> free) {
         List<Column> possible = possibleEnds(free).stream()

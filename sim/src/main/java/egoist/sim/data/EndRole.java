@@ -7,11 +7,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a heading reveals about a column that names one end of a pair, such as {@code src_region}.
+ * What a heading such as {@code src_region} reveals about a column that names the sender or the receiver of each
+ * measurement.
  *
  * @param sender true for the sender, false for the receiver
- * @param strength 0 for words such as "source", 1 for "client" and "server", 2 for numbered names such as "node1"
- * @param qualifier the remaining words, such as "region"
+ * @param strength how clearly the heading marks the column as senders or receivers, where lower is clearer: 0 for
+ *     words such as "source", 1 for "client" and "server", 2 for numbered names such as "node1"
+ * @param qualifier the heading's other words, such as "region" in {@code src_region}
  */
 record EndRole(boolean sender, int strength, String qualifier, Level level) {
     /**
@@ -96,8 +98,8 @@ record EndRole(boolean sender, int strength, String qualifier, Level level) {
             "duration");
 
     /**
-     * Returns the role that a column heading gives to the nodes in its column. Returns null if the heading names
-     * neither a sender nor a receiver.
+     * Returns what a heading says about its column: whether it holds senders or receivers, and which kind of place it
+     * names. The result is null if the heading indicates neither senders nor receivers.
      */
     static @Nullable EndRole of(Heading heading) {
         if (heading.unit() != null || heading.hasAny(PROPERTIES) || heading.hasAny(Heading.BANDWIDTH_WORDS)) {
@@ -136,8 +138,8 @@ record EndRole(boolean sender, int strength, String qualifier, Level level) {
     }
 
     /**
-     * Returns whether the titles include one for a sender and one for a receiver. Only titles with a {@link #strength}
-     * of at most {@code maxStrength} count; a lower strength means a clearer title.
+     * Returns whether a table's column titles include one that marks senders and one that marks receivers. Only titles
+     * with a {@link #strength} of at most {@code maxStrength} count; a lower strength means a clearer title.
      */
     static boolean namesBothEnds(Collection<String> titles, int maxStrength) {
         return titles.stream()

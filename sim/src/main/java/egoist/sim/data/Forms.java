@@ -38,7 +38,7 @@ public final class Forms {
             PAIRS,
             MATRIX);
 
-    /** Recognizes YAML by a key with a nested block below it. */
+    /** Matches text that looks like YAML: a line with only a key and a colon, followed by a line with another key. */
     private static final Pattern YAML = Pattern.compile("(?m)^[\\w.-]++:[ \\t]*+\\n[ ]*+(- )?[\\w.\"'-]++:( |$)");
 
     private static final Pattern WRAPPED_JSON = Pattern.compile("\\s*+(//|```)[^\\n]*+\\s*+[\\[{]");

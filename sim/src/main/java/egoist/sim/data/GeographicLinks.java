@@ -14,7 +14,11 @@ final class GeographicLinks {
     private final List<Node> nodes;
     private final List<BitSet> links;
 
-    /** @param links for each node, the targets of its links without a delay */
+    /**
+     * Prepares to derive delays from the locations of the given nodes.
+     *
+     * @param links for each node, the nodes to which it has a link whose delay the file does not give
+     */
     GeographicLinks(List<Node> nodes, List<BitSet> links) {
         this.nodes = nodes;
         this.links = links;

@@ -115,7 +115,10 @@ final class GraphReader {
         }
     }
 
-    /** Returns the value of the first attribute with one of these names, ignoring case, or an empty string. */
+    /**
+     * Returns the value of a non-blank attribute that has one of the given names, ignoring case. Earlier names take
+     * precedence. The result is empty if there is no such attribute.
+     */
     static String find(Map<String, String> attributes, String... names) {
         for (String name : names) {
             for (Map.Entry<String, String> attribute : attributes.entrySet()) {

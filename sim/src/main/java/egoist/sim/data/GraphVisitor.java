@@ -13,6 +13,10 @@ interface GraphVisitor {
 
     default void node(String id, Map<String, String> attributes) {}
 
-    /** @param directed null if the default applies */
+    /**
+     * Reports one edge of the graph.
+     *
+     * @param directed whether the edge is directed; null if the edge does not say, so that the graph's default applies
+     */
     void edge(String source, String target, @Nullable Boolean directed, Map<String, String> attributes);
 }

@@ -172,9 +172,11 @@ final class GroupCheck {
     }
 
     /**
-     * Returns a warning for each column that splits only a few pairs.
+     * Checks whether a column divides the rows of a sender and receiver into groups with different values. Returns a
+     * warning for each column that does so for only a few pairs of nodes.
      *
-     * @param where the conditions already in force, which the advice repeats
+     * @param where the row conditions that the setting {@code where} already holds, which the message repeats when it
+     *     suggests a further condition
      * @throws DataException if a column splits the pairs into groups with different values
      */
     List<String> verify(DataFile file, String where) {

@@ -136,7 +136,10 @@ record Heading(List<String> words, @Nullable Unit unit) {
         tokens.add(word);
     }
 
-    /** Returns the index of the last token that is meant as a unit, or -1. */
+    /**
+     * Returns the index of the last token (word or symbol) of a heading that is meant as a unit, or -1 if there is
+     * none. For example, the "us" in "us east" is not a unit.
+     */
     private static int unitIndex(List<String> tokens) {
         for (int at = tokens.size() - 1; at >= 0; at--) {
             String token = tokens.get(at).toLowerCase(Locale.ROOT);

@@ -45,7 +45,10 @@ final class JsonTables {
         return table.build();
     }
 
-    /** Adds a record. If it has exactly one array of numbers or records, each element of that array becomes a row. */
+    /**
+     * Adds a JSON record to the table as one row. If the record has exactly one array of numbers or records, each
+     * element of that array becomes a row instead.
+     */
     private static void addRecord(Map<String, String> inherited, Object record, TableBuilder table) {
         Map<String, String> row = new LinkedHashMap<>(inherited);
         Map<String, List<Object>> arrays = new LinkedHashMap<>();

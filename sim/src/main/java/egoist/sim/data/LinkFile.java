@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public record LinkFile(Path file, Map<List<String>, List<Ends>> links, List<String> columns) {
     /**
-     * The columns that identify a link's run, in the order of the keys of {@code links}. A key has an empty string for
-     * an absent column.
+     * The headings of the columns that say which simulation run a link belongs to. Each key of the map {@code links}
+     * lists the cells of these columns in this order, with an empty string for a column that the table lacks.
      */
     public static final List<String> SETTING = List.of("policy", "metric", "n", "k", "seed");
 

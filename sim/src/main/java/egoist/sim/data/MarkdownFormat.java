@@ -19,7 +19,10 @@ final class MarkdownFormat implements Form {
 
     /** One table: its header and its rows. */
     private record MarkdownTable(List<String> receivers, List<List<String>> lines) {
-        /** Returns whether a column has no positive value, which marks a region that was not measured. */
+        /**
+         * Returns whether a column of this table has no positive number, which means that the column's cloud region
+         * was not measured.
+         */
         private boolean isZero(int column) {
             return lines.stream()
                     .noneMatch(line ->

@@ -24,7 +24,12 @@ final class MatrixCleaner {
     private final List<String> warnings = new ArrayList<>();
     private MatrixStatistics statistics;
 
-    /** @param values as {@link ValueScale} produces them; corrected in place */
+    /**
+     * Prepares to clean a matrix.
+     *
+     * @param values the matrix, with the values and negative codes that {@link ValueScale} produces; it is corrected
+     *     in place
+     */
     MatrixCleaner(DataFile file, ValueScale scale, int[][] values) {
         this.file = file;
         this.scale = scale;

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 record MatrixLayout(
         List<String> names, String source, List<int[][]> matrices, List<String> notes, List<String> warnings) {
-    /** The number of rows above the values, and of columns before and after them, that hold no values. */
+    /**
+     * The size of the border around a matrix's values, which holds names or remarks: the number of rows above the
+     * values, of columns to their left, and of columns to their right.
+     */
     private record Margins(int above, int before, int after) {}
 
     private static final String BOTH_AXES = "first row and column";
@@ -188,7 +191,10 @@ record MatrixLayout(
         return cells.stream().allMatch(String::isEmpty);
     }
 
-    /** Returns whether the last column has no numbers, as with trailing separators or remarks. */
+    /**
+     * Returns whether the table's last column holds no numbers. This happens if each line ends in a separator or a
+     * remark.
+     */
     private static boolean lastColumnHasNoNumbers(List<int[]> rows) {
         return rows.stream()
                 .allMatch(row -> row[row.length - 1] == ValueScale.MISSING || row[row.length - 1] == ValueScale.TEXT);

@@ -28,7 +28,10 @@ final class MatrixRows {
     /** The maximum number of columns, which allows for a column of names on each side of the values. */
     private static final int MAX_WIDTH = Measurements.MAX_NODES + 2;
 
-    /** A cell that is not a number or is too large. It is an error unless it lies on the diagonal or outside the values. */
+    /**
+     * A cell that is not a number or whose number is too large. Its error is reported only if the cell turns out to be
+     * a value of the matrix, rather than a name, a remark or a cell of the diagonal.
+     */
     record BadCell(int row, int column, String text, DataException error) {
         private BadCell movedLeft() {
             return new BadCell(row, column - 1, text, error);
@@ -51,7 +54,10 @@ final class MatrixRows {
 
     final List<BadCell> badCells = new ArrayList<>();
 
-    /** The text of the first row that holds a value. */
+    /**
+     * The cell texts of the table's first row that holds a value. They are kept because they may turn out to be node
+     * names.
+     */
     final List<String> firstRow = new ArrayList<>();
 
     final List<String> columnsLeftOut = new ArrayList<>();
@@ -60,7 +66,10 @@ final class MatrixRows {
     @Nullable
     List<String> heading;
 
-    /** The name of the row index, which pandas may write in a row of its own below the heading. */
+    /**
+     * The title of the column of row names, which pandas may write in a row of its own below the heading; null if
+     * there is none.
+     */
     private @Nullable String indexName;
 
     private boolean seenValue;
@@ -162,10 +171,11 @@ final class MatrixRows {
     }
 
     /**
-     * Adds a row, or records it as the heading or as left out.
+     * Adds a row of the table to the matrix, unless it is the heading or a row to leave out, in which case that is
+     * recorded.
      *
-     * @param words the number of cells that are text
-     * @param texts all cells until the first row with a value; empty after that
+     * @param words the number of the row's cells that are text
+     * @param texts the text of each cell of the row; empty for the rows below the first row that holds a value
      */
     private void add(int[] values, String name, int words, List<String> texts, List<BadCell> bad, int line) {
         if (++rowsRead > rows.size() + MAX_SKIPPED_ROWS) {
@@ -261,8 +271,9 @@ final class MatrixRows {
     }
 
     /**
-     * Removes the rows without a value, such as units below the names or blank rows of a spreadsheet. They may also be nodes that measured
-     * nothing, so this is only for tables that are not square with them.
+     * Removes the rows without a value, such as a row of units or the blank rows of a spreadsheet. Such a row may also
+     * belong to a node that measured nothing, so call this method only if the table is not square with those rows
+     * included.
      *
      * @return whether a row was removed
      */

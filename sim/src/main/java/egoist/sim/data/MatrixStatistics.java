@@ -9,31 +9,37 @@ import java.util.Arrays;
  */
 final class MatrixStatistics {
     /**
-     * The first pass counts values by their high bits. A second pass counts the low bits within the median's bucket.
+     * The number of least significant bits that are dropped from a matrix value to get its histogram bucket, so that
+     * each bucket covers 1,024 consecutive integers. To find the median, a first pass counts the values in each
+     * bucket, and a second pass counts each integer in the bucket that holds the median.
      */
     private static final int LOW_BITS = 10;
 
     private final int[][] values;
-    /** Counts the matrix values by their high bits. The array is enlarged only for bandwidths above 67 Gbit/s. */
+    /**
+     * The coarse histogram: element {@code i} is the number of matrix values from {@code 1024 * i} to
+     * {@code 1024 * i + 1023}. The array is enlarged only for bandwidths above 67 Gbit/s.
+     */
     private long[] high = new long[(PathAlgebra.MAX_LINK_COST >>> LOW_BITS) + 1];
 
     /**
-     * The histogram of the low bits of the values in bucket {@code counted}. It is kept because the median of an even
-     * number of values needs two lookups, usually in the same bucket.
+     * The fine histogram: how often each of the 1,024 integers in the bucket with the index {@code counted} occurs in
+     * the matrix. It is kept because the median of an even number of values needs two lookups, usually in the same
+     * bucket.
      */
     private final long[] low = new long[1 << LOW_BITS];
 
     private int counted = -1;
 
-    /** The smallest value above 0; 0 if there is none. */
+    /** The smallest positive value in the matrix; 0 if there is none. */
     final int smallest;
 
     final int largest;
 
-    /** How often the largest value occurs. */
+    /** The number of cells that hold the matrix's largest value. */
     final long largestCount;
 
-    /** The second largest distinct value; 0 if there is none. */
+    /** The second largest distinct value in the matrix; 0 if there is none. */
     final int secondLargest;
 
     final long zeros;
@@ -80,7 +86,7 @@ final class MatrixStatistics {
         measured = (long) values.length * (values.length - 1) - missingCount;
     }
 
-    /** Returns the share of ordered pairs without a value. */
+    /** Returns the share of the cells outside the diagonal that have no measurement, from 0 to 1. */
     double missingShare() {
         return (double) missing / (missing + measured);
     }

@@ -23,7 +23,10 @@ final class NamedAxes {
     private final List<String> rowNames;
     private final List<String> columnNames;
 
-    /** For each column, the index of the row with the same name, or -1. All are -1 if a name occurs twice on an axis. */
+    /**
+     * For each column of the matrix, the index of the row with the same node name, or -1 if there is none. All
+     * elements are -1 if two rows or two columns have the same name.
+     */
     private final int[] rowOfColumn;
 
     NamedAxes(List<String> rowNames, List<String> columnNames) {
@@ -82,7 +85,10 @@ final class NamedAxes {
         return Arrays.stream(row).noneMatch(value -> value >= 0 && value < row[column]);
     }
 
-    /** Returns the row names, followed by the names that only columns have. */
+    /**
+     * Returns the names of all nodes: the names of the matrix's rows, followed by the names of the columns that match
+     * no row.
+     */
     List<String> names() {
         List<String> names = new ArrayList<>(rowNames);
         IntStream.range(0, rowOfColumn.length)

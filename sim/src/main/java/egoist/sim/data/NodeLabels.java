@@ -55,9 +55,11 @@ final class NodeLabels {
     }
 
     /**
-     * Returns the labels by row, or null if they belong to another network.
+     * Reads a label file and returns the node name and location for each row of the matrix. Returns null if the file
+     * describes another network.
      *
-     * @param own whether the file's name matches this network exactly, which makes a mismatch an error
+     * @param own whether the label file is named after this very matrix file, rather than shared by several; if so,
+     *     labels that do not fit the matrix are an error
      */
     private static @Nullable List<Node> read(Path labels, int rows, boolean own) {
         List<Node> nodes = new ArrayList<>(Collections.nCopies(rows, NONE));

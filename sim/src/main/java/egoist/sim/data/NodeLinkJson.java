@@ -7,7 +7,12 @@ import java.util.Map;
 final class NodeLinkJson {
     private NodeLinkJson() {}
 
-    /** @param outline the top-level members, which must include "nodes" and either "links" or "edges" */
+    /**
+     * Reads the graph as a measured network.
+     *
+     * @param outline a shortened copy of the top-level JSON object, which must have the member "nodes" and either
+     *     "links" or "edges"
+     */
     static Measurements read(JsonInput input, Map<String, Object> outline, Wanted wanted) {
         Forms.requireSupported(input.file(), wanted, "a node-link graph", GraphReader.SETTINGS);
         return new GraphReader(input.file(), wanted, false).read("node-link JSON", visitor -> {

@@ -41,8 +41,8 @@ final class NumericLabels {
     }
 
     /**
-     * Returns whether the first row, read as delays, violates the triangle inequality more often than real networks
-     * do.
+     * Returns whether the numbers in the table's first row, if they were delays, would violate the triangle inequality
+     * with the other rows more often than the delays of real networks do.
      */
     private static boolean violatesTriangles(List<int[]> rows) {
         int violations = 0;

@@ -76,8 +76,8 @@ public final class OddRows {
         if (missing > MAX_MISSING_SHARE * others) {
             odd.add(percent(missing, others) + " of its pairs are not measured in both directions");
         }
-        // The counts of unusually high and low values already show whether the row's median is unusual, so a row is
-        // sorted only if its median must be reported.
+        // The row's median is unusual only if about half of its values or more are unusually high or low. Testing
+        // those counts first avoids sorting every row.
         if (high >= count - count / 2 || low > count / 2) {
             Arrays.sort(measured, 0, count);
             double median = measured[count / 2];

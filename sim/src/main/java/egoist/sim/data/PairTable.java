@@ -31,7 +31,7 @@ final class PairTable {
     final TableDialect dialect;
     final TableHeader header;
 
-    /** The first rows below the header. */
+    /** The first rows of data below the table's header. */
     private final List<Table.Row> preview;
 
     private PairTable(DataFile file, TableDialect dialect, TableHeader header, List<Table.Row> rows) {
@@ -75,12 +75,15 @@ final class PairTable {
         return filled == 2;
     }
 
-    /** Returns the columns with the cells of the first rows. */
+    /** Returns the table's columns, each with its cells from the first rows of data as a sample. */
     List<Column> previewColumns() {
         return columns(preview);
     }
 
-    /** Returns the columns with the cells of the first rows that pass a filter, wherever these are in the file. */
+    /**
+     * Returns the table's columns, each with a sample of its cells. The sample comes from the first rows of data that
+     * pass the filter, however far down in the file those rows are.
+     */
     List<Column> sampleColumns(Predicate<Table.Row> filter) {
         List<Table.Row> rows = new ArrayList<>();
         int max = MAX_SAMPLE_CELLS / header.titles().size();

@@ -125,9 +125,9 @@ public final class PairValues {
     }
 
     /**
-     * Returns the network.
+     * Combines the collected measurements into a matrix and returns it with its nodes and summary.
      *
-     * @param namesOrigin as in {@link Understood#names}
+     * @param namesOrigin where the node names came from, as in {@link Understood#names}
      */
     Measurements measurements(String formatName, String namesOrigin, ValueScale scale) {
         if (nodes.size() < 2) {

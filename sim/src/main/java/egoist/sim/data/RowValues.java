@@ -27,7 +27,11 @@ final class RowValues {
     private final Map<String, Optional<Unit>> metricUnits = new HashMap<>();
     private final ValueScale scale;
 
-    /** @param others the columns that are neither an end nor the value */
+    /**
+     * Prepares to convert the cells of the column that holds the measurements.
+     *
+     * @param others the table's columns other than those of the sender, the receiver and the measurement
+     */
     RowValues(PairTable table, Wanted wanted, Column column, List<Column> others, List<String> warnings) {
         this.wanted = wanted;
         this.column = column;
@@ -86,7 +90,10 @@ final class RowValues {
         return unit != null && unit.quantity() == wanted.quantity();
     }
 
-    /** Returns the column that gives each row's unit: "unit", or the value's heading followed by "unit". */
+    /**
+     * Returns the column that gives the unit of each row's measurement, or null if there is none. Such a column has a
+     * heading like "unit", or "rtt unit" if the measurements are headed "rtt".
+     */
     private @Nullable Column unitColumn(List<Column> others) {
         for (Column other : others) {
             List<String> subject = other.heading.words().stream()

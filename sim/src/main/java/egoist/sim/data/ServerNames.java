@@ -75,7 +75,10 @@ final class ServerNames {
         return file;
     }
 
-    /** Adds the node with this id under its server's name, if that is known, and returns its index. */
+    /**
+     * Adds the node that has this id in the measurement file to {@code pairs}, and returns the node's index there. The
+     * node gets its name and location from the file of servers; if that file does not list the id, the id is the name.
+     */
     int node(PairValues pairs, String id) {
         Node server = servers.get(id);
         return server == null ? pairs.node(id) : pairs.node(server.name(), server.latitude(), server.longitude());

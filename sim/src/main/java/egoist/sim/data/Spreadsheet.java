@@ -41,7 +41,7 @@ record Spreadsheet(byte[] csv, String description) {
      */
     private static final long MAX_PADDED_CELLS = 100_000_000;
 
-    /** The used columns of a sheet and the number of its non-empty rows. */
+    /** The part of a sheet that holds data: the indexes of the used columns and the number of non-empty rows. */
     private record Extent(int[] columns, int rows) {}
 
     /** @param name the name of the sheet or its number from 1; null for the first visible sheet that holds a table */

@@ -2,14 +2,17 @@ package egoist.sim.data;
 
 import java.util.function.IntBinaryOperator;
 
-/** Operations on the two directions of the pairs in a matrix. */
+/**
+ * Operations on a matrix of measurements that concern the two directions between nodes: from A to B, and from B to A.
+ */
 final class Symmetry {
     private Symmetry() {}
 
     /**
-     * Copies each value to the opposite direction, provided that no pair has both directions.
+     * Makes a matrix symmetric by using each value from node A to node B also from B to A. Does nothing if any pair of
+     * nodes was measured in both directions.
      *
-     * @param minValue the smallest value that counts as measured; 1 if 0 may be a placeholder
+     * @param minValue the smallest value that counts as measured; 1 if a zero may mean "not measured"
      * @return whether values were copied
      */
     static boolean mirror(int[][] values, int minValue) {
@@ -59,7 +62,10 @@ final class Symmetry {
         return pairs;
     }
 
-    /** Returns whether every node can reach every other node along the values, taken as directed links. */
+    /**
+     * Returns whether every node can reach every other node if each measured cell of the matrix is a directed link
+     * from the node of its row to the node of its column.
+     */
     static boolean isStronglyConnected(int[][] values) {
         return reachesAll(values.length, (from, to) -> values[from][to])
                 && reachesAll(values.length, (from, to) -> values[to][from]);

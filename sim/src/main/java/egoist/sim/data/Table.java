@@ -166,7 +166,7 @@ public final class Table implements Closeable {
         /**
          * Returns whether the row holds no data, such as a row of units or totals, or a Markdown code fence.
          *
-         * @param key a column that is filled in every row of data
+         * @param key the index of a column whose cell is non-empty in every row of data
          */
         public boolean isRemark(int key) {
             return text(0).startsWith("```")
@@ -176,7 +176,8 @@ public final class Table implements Closeable {
         }
 
         /**
-         * Returns the index of the column with one of these names in a header, ignoring case and punctuation, or -1.
+         * Treats this row as a header and returns the index of the column that has one of the given names, ignoring
+         * case and punctuation; -1 if there is no such column.
          */
         public int column(String... names) {
             for (String name : names) {

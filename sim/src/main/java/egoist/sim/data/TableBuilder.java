@@ -23,7 +23,10 @@ final class TableBuilder {
         this.file = file;
     }
 
-    /** Adds a row by column name. A new name adds a column, and the names become the header. */
+    /**
+     * Adds a row that is given as a map from column names to cells. A name that has not occurred before adds a column,
+     * and the names become the table's header.
+     */
     void add(Map<String, String> row) {
         row.keySet().forEach(name -> columns.putIfAbsent(name, columns.size()));
         if (columns.size() > MAX_COLUMNS) {
@@ -32,7 +35,7 @@ final class TableBuilder {
         add(columns.keySet().stream().map(name -> row.getOrDefault(name, "")).toList());
     }
 
-    /** Adds a row by position. */
+    /** Adds a row that is given as a list of cells, from left to right. */
     void add(List<String> row) {
         byte[] line = line(row);
         if (body.size() + line.length > MAX_BYTES) {
@@ -47,7 +50,7 @@ final class TableBuilder {
         return body.size() == 0;
     }
 
-    /** Returns the table under the name of the original file. */
+    /** Returns the finished CSV table as a file in memory that has the name of the original file. */
     DataFile build() {
         return DataFile.converted(file, bytes());
     }

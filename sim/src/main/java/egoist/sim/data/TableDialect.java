@@ -155,7 +155,10 @@ record TableDialect(
         return titles(lines, '\t') > 0 && titles(lines, ' ') == 0 && share(lines, ' ') > 0.9;
     }
 
-    /** Returns positive numbers from the first rows, skipping rows and columns that may hold names. */
+    /**
+     * Returns a sample of the positive numbers in the table's first rows. The first {@code skipped} rows and columns
+     * are left out, because they may hold node names.
+     */
     private static List<Amount> sample(List<List<String>> rows, int skipped, char decimal) {
         return rows.stream()
                 .skip(skipped)
@@ -167,7 +170,8 @@ record TableDialect(
     }
 
     /**
-     * Returns the first lines, fewer if they are long. An incomplete last line is dropped unless it is the only one.
+     * Returns the first lines of the file, from which its separators are detected. Fewer lines are returned if they
+     * are long. An incomplete last line is dropped unless it is the only one.
      */
     private static List<String> lines(String beginning) {
         List<String> lines = new ArrayList<>();

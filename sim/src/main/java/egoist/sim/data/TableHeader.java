@@ -47,7 +47,7 @@ record TableHeader(List<String> titles, int lastLine, List<String> firstRow) {
         return titles.stream().anyMatch(title -> !title.isEmpty());
     }
 
-    /** Returns the index of the row that names the columns, or -1. */
+    /** Returns the index of the row that names the columns, or -1 if none of the table's first rows does. */
     private static int mainRow(List<Table.Row> rows, Selection selection) {
         String from = selection.from();
         int fullest = -1;
@@ -62,7 +62,8 @@ record TableHeader(List<String> titles, int lastLine, List<String> firstRow) {
             if (isWords(row) && !recurs(row, below)) {
                 fullest = fullest < 0 || filled(row) > filled(rows.get(fullest)) ? at : fullest;
             } else if (filled(row) > 2) {
-                // pandas calls an unnamed column of values "0".
+                // A row such as "a,b,0" may be a header, because pandas writes "0" as the heading of an unnamed column
+                // of values.
                 boolean unnamed = row.size() == 3 && row.text(2).equals("0") && below.size() > 2 && !recurs(row, below);
                 return fullest < 0 && unnamed && !row.amount(0).isNumber() ? at : fullest;
             }
@@ -120,7 +121,10 @@ record TableHeader(List<String> titles, int lastLine, List<String> firstRow) {
                 && row.cells().stream().allMatch(cell -> !Amount.of(cell).isNumber() || cell.endsWith("%"));
     }
 
-    /** Joins the cells of each column from top to bottom. A merged cell in the top row extends to the right. */
+    /**
+     * Returns one title for each column of a header that spans several rows, by joining the column's cells from top to
+     * bottom. A merged cell in the top row also counts for the columns to its right that it spans.
+     */
     private static List<String> merge(List<Table.Row> rows, int width) {
         List<String> titles = new ArrayList<>();
         String top = "";

@@ -31,10 +31,13 @@ final class Topology {
     private final Map<String, Integer> rows = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
 
-    /** For each node, the best link to each other node. Rows grow on demand. */
+    /**
+     * For each node, an array with the delay or bandwidth of its best direct link to each other node. The arrays grow
+     * as links are added.
+     */
     private final List<int[]> links = new ArrayList<>();
 
-    /** For each node, the targets of its links that have no value. */
+    /** For each node, the nodes to which it has a link whose delay or bandwidth the file does not give. */
     private final List<BitSet> unvalued = new ArrayList<>();
 
     /** Nodes that only mark where cables meet. */
@@ -54,10 +57,10 @@ final class Topology {
     }
 
     /**
-     * Adds a node and returns its row.
+     * Adds a node and returns the index of its row in the matrix.
      *
      * @param key the id by which links refer to the node
-     * @param name empty if the key is also the name
+     * @param name the node's name; if it is empty, the key is used as the name
      */
     int node(String key, String name, double latitude, double longitude) {
         if (rows.containsKey(key)) {
@@ -173,10 +176,10 @@ final class Topology {
     }
 
     /**
-     * Returns the network.
+     * Converts the topology to a matrix of measurements.
      *
-     * @param namesOrigin as in {@link Understood#names}
-     * @param unit as in {@link Understood#unit}
+     * @param namesOrigin where the node names came from, as in {@link Understood#names}
+     * @param unit how the file's numbers were interpreted, as in {@link Understood#unit}
      */
     Measurements measurements(String formatName, String namesOrigin, String unit, String unitOrigin) {
         if (size() < 2 || (!anyValue && unvalued.stream().allMatch(BitSet::isEmpty))) {
@@ -333,7 +336,8 @@ final class Topology {
     }
 
     /**
-     * Returns the scale for a format that specifies lengths of links but no times.
+     * Returns the conversion from link lengths to delays, for a file format that gives lengths instead of times. The
+     * user's setting {@code unit} says how much time a length of 1 stands for.
      *
      * @throws DataException if the setting {@code unit} is not given
      */

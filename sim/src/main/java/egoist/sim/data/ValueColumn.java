@@ -25,9 +25,15 @@ final class ValueColumn {
      * first.
      */
     private enum Evidence {
-        /** The heading names the quantity ({@code rtt}) or only a statistic ({@code mean}). */
+        /**
+         * The column's heading names the quantity to be read, such as {@code rtt}. When delays are read, a heading
+         * that is only a statistic, such as {@code mean}, also counts.
+         */
         NAMED,
-        /** The heading or the cells have a suitable unit, or the heading is {@code value}. */
+        /**
+         * The column's heading or cells have a unit of the quantity to be read, such as ms for delays, or the heading
+         * is {@code value}.
+         */
         UNIT,
         /** The weakest evidence: the column's cells are numbers. */
         NUMBERS,
@@ -161,8 +167,8 @@ final class ValueColumn {
             "offset");
 
     /**
-     * Words of {@link #NEVER} that do not exclude a column if its heading also names the wanted quantity, as in
-     * {@code last_hop_rtt}.
+     * Words that normally rule out a column as the measurement (see {@link #NEVER}), but are allowed if the heading
+     * also names the quantity to be read, as in {@code last_hop_rtt}.
      */
     private static final Set<String> PATH_WORDS = Set.of("hop", "end", "round");
 
@@ -231,7 +237,10 @@ final class ValueColumn {
                                         + Messages.chooseOne("value", numeric)));
     }
 
-    /** Chooses among the attributes of edges, where only the name counts as evidence; returns null if none is suitable. */
+    /**
+     * Chooses the attribute of a graph's edges that holds the measurement; returns null if none is suitable. Unlike a
+     * column of a table, an attribute is never chosen merely because its values are numbers.
+     */
     @Nullable
     Column inGraph(List<Column> attributes) {
         String name = wanted.selection().value();

@@ -120,7 +120,10 @@ record ValueScale(Wanted wanted, Unit unit, Kind kind, String origin, char decim
         return value(amount.number(), own == null ? factor : wanted.factorAt(own, kind));
     }
 
-    /** Rewrites a number with a decimal point and without digit grouping. */
+    /**
+     * Rewrites the text of a number so that its decimal separator is a point and it has no thousands separators. For
+     * example, "1.234,5" becomes "1234.5" if the file uses decimal commas.
+     */
     static String normalize(String cell, char decimal) {
         String text = cell.replace('\u2212', '-');
         if (decimal == ',') {

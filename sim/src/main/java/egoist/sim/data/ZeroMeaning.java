@@ -22,8 +22,9 @@ enum ZeroMeaning {
     private static final double MIN_DIFFERENT = 0.2;
 
     /**
-     * Classifies the zeros. They are measurements if other values are close to the file's resolution, or if the two
-     * nodes have similar delays to all others.
+     * Decides whether the zeros in a matrix of delays are measurements or mean "not measured". They are measurements
+     * if the smallest positive delay is close to the precision of the file's numbers, or if nodes with a zero between
+     * them have similar delays to all other nodes.
      */
     static ZeroMeaning of(int[][] values, MatrixStatistics statistics) {
         if (statistics.smallest == 0 || statistics.smallest <= 3L * resolution(values)) {
@@ -45,7 +46,9 @@ enum ZeroMeaning {
         return typical <= MAX_SIMILAR ? MEASURED : typical >= MIN_DIFFERENT ? MISSING : UNCLEAR;
     }
 
-    /** Returns the file's resolution: the greatest common divisor of its values. */
+    /**
+     * Returns the precision of the file's numbers, estimated as the greatest common divisor of the matrix's values.
+     */
     private static int resolution(int[][] values) {
         int resolution = 0;
         for (int[] row : values) {

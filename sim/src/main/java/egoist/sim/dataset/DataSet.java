@@ -36,7 +36,9 @@ public record DataSet(
      * @param sha256 the digest of its content, in lower-case hexadecimal digits
      */
     public record RemoteFile(URI address, int bytes, String sha256) {
-        /** Returns the last part of the address, which is also the name in the cache. */
+        /**
+         * Returns the last part of the path in the download address. The file is stored in the cache under this name.
+         */
         public String name() {
             String path = address.getPath();
             return path.substring(path.lastIndexOf('/') + 1);

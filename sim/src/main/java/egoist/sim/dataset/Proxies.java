@@ -35,8 +35,9 @@ final class Proxies {
                     + "(?<host>[\\w.-]+|\\[[0-9a-f:.]+])(?::(?<port>[0-9]{1,5}))?/?");
 
     /**
-     * The system property that must be cleared for a proxy with a password. By default Java does not send a password
-     * to a proxy when it opens a tunnel for HTTPS.
+     * The Java system property that lists the authentication schemes that Java refuses to use when it opens an HTTPS
+     * tunnel through a proxy. It must be cleared for a proxy that needs a password, because by default it keeps Java
+     * from sending one.
      */
     private static final String DISABLED_SCHEMES = "jdk.http.auth.tunneling.disabledSchemes";
 

@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds a file by its digest in a results folder, its parent or its grandparent, and up to two levels below each. The grandparent is
- * included because results go to {@code results/NAME} by default. Only files with the same extension are read.
+ * Finds an input file of an earlier run by its digest (the hash of its content). The search covers the run's results
+ * folder, its parent and its grandparent, and up to two levels below each. The grandparent is included because results
+ * go to {@code results/NAME} by default. Only files with the same extension as the input file are read.
  */
 final class DigestSearch {
     private static final int LEVELS_UP = 2;
@@ -40,7 +41,7 @@ final class DigestSearch {
         this.results = results;
     }
 
-    /** Returns whether there is a readable file with this digest at a path. */
+    /** Returns whether the file exists, is readable, and has content with the given digest (hash). */
     boolean matches(Path file, String digest) {
         return Files.isRegularFile(file)
                 && digests.computeIfAbsent(file, DigestSearch::digest).equals(digest);
@@ -54,7 +55,11 @@ final class DigestSearch {
         }
     }
 
-    /** Returns the nearest file with this digest, preferring one with the name of {@code original}. */
+    /**
+     * Searches in and around the results folder for a file whose content has the given digest (hash). Files with the
+     * same name as {@code original} are tried first. Apart from that, the search starts in the results folder and
+     * widens to its parent and then its grandparent.
+     */
     Optional<Path> find(Path original, String digest) {
         if (nearby.isEmpty()) {
             Path folder = results;
@@ -81,8 +86,8 @@ final class DigestSearch {
     }
 
     /**
-     * Lists the files below a folder in breadth-first order, skipping hidden entries and the results folders of other
-     * runs.
+     * Adds the files in a folder, and up to two levels below it, to the candidates of the search in breadth-first
+     * order. Hidden entries and the results folders of other runs are skipped.
      */
     private void collect(Path top) {
         List<Path> folders = List.of(top);

@@ -62,7 +62,7 @@ public final class RecordedRun {
     }
 
     /**
-     * Reads the scenario.
+     * Reads the scenario of the recorded run again, looking for any input files that have moved.
      *
      * @throws UserError if an input file cannot be found
      */
@@ -135,7 +135,10 @@ public final class RecordedRun {
         return List.copyOf(notes);
     }
 
-    /** Returns a line for each file that the scenario names and whose content is different now. */
+    /**
+     * Returns a message line for each data file that the scenario names and whose content has changed since the
+     * recorded run.
+     */
     public List<String> changedInputs(CellKeys now) {
         return changed(now).map(file -> "data file " + file + " has changed").toList();
     }
@@ -161,7 +164,10 @@ public final class RecordedRun {
                 .toList();
     }
 
-    /** Returns whether the code that results depend on is the same as it was for the run. */
+    /**
+     * Returns whether the running build of Egoist has the same fingerprint as the build that made the recorded run.
+     * The fingerprint covers the code that results depend on.
+     */
     public boolean isOfThisBuild() throws IOException {
         return manifest.path("build").asString("").equals(Build.fingerprint());
     }
