@@ -214,6 +214,7 @@
                       <exclude>egoist.sim.report.results.ResultRows$*</exclude>
                       <exclude>egoist.sim.scenario.Scenario</exclude>
                       <exclude>egoist.sim.scenario.Scenario$*</exclude>
+                      <exclude>egoist.sim.spark.SparkEngine</exclude>
                     </excludes>
                   </parameter>
                 </configuration>
