@@ -28,7 +28,7 @@ public final class Loopback {
     /** The port of nodes that each have an address of their own, in tests tagged {@code live}. */
     public static final int PORT = freePort();
 
-    /** The API port of those nodes. */
+    /** The HTTP API port of nodes that each have an address of their own, in tests tagged {@code live}. */
     static final int PAGES = freePort();
 
     private Loopback() {}
