@@ -44,13 +44,23 @@ public final class NodeThreads {
         this.reporter = reporter;
     }
 
-    /** One iteration of the loop of a long-lived (standing) thread. */
+    /**
+     * One iteration of the loop of a long-lived (standing) thread.
+     *
+     * @hidden
+     */
+    @Internal
     @FunctionalInterface
     public interface Round {
         void run() throws IOException, InterruptedException;
     }
 
-    /** A long-lived thread that repeats a {@link Round} until it is stopped. */
+    /**
+     * A long-lived thread that repeats a {@link Round} until it is stopped.
+     *
+     * @hidden
+     */
+    @Internal
     public final class Standing {
         private final String purpose;
         private final String failure;

@@ -59,7 +59,9 @@ public interface LocalNetwork {
      * An active network interface (<em>card</em>).
      *
      * @param index the kernel's interface index; older interfaces have lower ones
+     * @hidden
      */
+    @Internal
     record Card(String name, int index, List<InetAddress> addresses) {}
 
     /** Returns the source address that packets to {@code other} would have, or null if there is no route. */

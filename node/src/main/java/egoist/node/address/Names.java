@@ -35,7 +35,12 @@ public final class Names implements AutoCloseable {
     private final ThreadPoolExecutor threads;
     private final Map<String, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** Performs a DNS lookup, which may block for a long time. */
+    /**
+     * Performs a DNS lookup, which may block for a long time.
+     *
+     * @hidden
+     */
+    @Internal
     public interface Resolver {
         InetAddress[] lookUp(String host) throws UnknownHostException;
     }

@@ -108,7 +108,9 @@ public record NodeConfig(
      * @param overlayKeys the file with the shared overlay key, or null
      * @param denyList the file with the ids of denied nodes, or null
      * @param insecure whether any node is admitted without authentication
+     * @hidden
      */
+    @Internal
     public record Security(
             @Nullable Path keyStore,
             @Nullable Path passwordFile,
@@ -123,7 +125,9 @@ public record NodeConfig(
      * @param listen the address that the API listens on, or null to disable it
      * @param tokenFile the file with the token that authorises state-changing requests
      * @param names host names accepted in the Host header, in addition to IP addresses and the machine's own name
+     * @hidden
      */
+    @Internal
     public record Api(@Nullable Endpoint listen, Path tokenFile, List<String> names) {
         /** Creates API settings that accept no additional host names. */
         public Api(@Nullable Endpoint listen, Path tokenFile) {
@@ -138,7 +142,9 @@ public record NodeConfig(
      * @param json whether each line is a JSON object
      * @param repeatMicros the period within which a repeated message about the same peer is logged only once
      * @param access whether each stream to a service of this node is logged
+     * @hidden
      */
+    @Internal
     public record Log(String level, boolean json, long repeatMicros, boolean access) {
         /** Creates log settings with the access log enabled. */
         public Log(String level, boolean json, long repeatMicros) {

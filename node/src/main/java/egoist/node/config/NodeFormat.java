@@ -310,7 +310,9 @@ public final class NodeFormat {
      *
      * @param path the dotted key, such as {@code protocol.ping}
      * @param expects the allowed values, worded to complete the sentence "it must be ..."
+     * @hidden
      */
+    @Internal
     public record Setting(String path, String expects, String defaultValue, String description) {
         /** Returns the command-line flag, such as {@code --protocol.ping}. */
         public String flag() {

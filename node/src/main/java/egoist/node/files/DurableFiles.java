@@ -28,7 +28,12 @@ public final class DurableFiles {
 
     private DurableFiles() {}
 
-    /** The users that may read a written file. */
+    /**
+     * The users that may read a written file.
+     *
+     * @hidden
+     */
+    @Internal
     public enum Readers {
         /**
          * Only the file's owner may read it. The file's group may read it too if the replaced file was readable by its

@@ -29,7 +29,9 @@ public interface Orders {
      *
      * @param taken false if the request failed, wholly or in part
      * @param lines human-readable messages, which are also logged
+     * @hidden
      */
+    @Internal
     record Outcome(boolean taken, List<String> lines) {}
 
     /** Reloads the configuration, like SIGHUP. */

@@ -24,7 +24,12 @@ public interface Distances {
         public void ask(GlobalId member, List<GlobalId> about, Answer answer) {}
     };
 
-    /** Receives a member's answer to a request for its round-trip times. */
+    /**
+     * Receives a member's answer to a request for its round-trip times.
+     *
+     * @hidden
+     */
+    @Internal
     interface Answer {
         /** Receives the round trips that the member knows, in microseconds. Must not block. */
         void told(Map<GlobalId, Long> roundTripMicros);

@@ -14,7 +14,12 @@ import java.util.Locale;
 public final class StreamFailure extends IOException {
     private final Reason reason;
 
-    /** The reasons why a stream fails to start. The set is small, so that failures can be counted by reason. */
+    /**
+     * The reasons why a stream fails to start. The set is small, so that failures can be counted by reason.
+     *
+     * @hidden
+     */
+    @Internal
     public enum Reason {
         /** No member has the requested name. */
         UNKNOWN_MEMBER,

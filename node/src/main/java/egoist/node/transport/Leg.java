@@ -21,7 +21,12 @@ public final class Leg implements AutoCloseable {
     private final Deadlines.Guard guard;
     private final Answers answers;
 
-    /** The purpose of a connection, which determines the type of its first record. */
+    /**
+     * The purpose of a connection, which determines the type of its first record.
+     *
+     * @hidden
+     */
+    @Internal
     public enum Errand {
         /** The called node is the last node (exit) of a circuit that begins at the node {@link Leg#about}. */
         CALL(ProbeRecord.CALL),

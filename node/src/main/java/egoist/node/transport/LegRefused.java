@@ -13,7 +13,12 @@ import org.jspecify.annotations.Nullable;
 public final class LegRefused extends IOException {
     private final Reason reason;
 
-    /** The reason for a relay's refusal. */
+    /**
+     * The reason for a relay's refusal.
+     *
+     * @hidden
+     */
+    @Internal
     public enum Reason {
         /** The relay has reached its limit, or is leaving. */
         BUSY(ProbeRecord.BUSY),

@@ -71,7 +71,12 @@ public final class Legs {
     private final SeenNumbers seen;
     private volatile @Nullable Taker taker;
 
-    /** Receives the connections that other nodes make. */
+    /**
+     * Receives the connections that other nodes make.
+     *
+     * @hidden
+     */
+    @Internal
     public interface Taker {
         /**
          * Handles an incoming stream connection. Runs on a thread of its own, and may block. The connection is closed

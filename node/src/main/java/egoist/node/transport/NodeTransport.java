@@ -351,7 +351,10 @@ public class NodeTransport implements AutoCloseable {
     /**
      * The public details from a node's record: its id, name and preferred endpoint, and whether it is a bootstrap
      * node.
+     *
+     * @hidden
      */
+    @Internal
     public record Card(GlobalId id, String name, Endpoint endpoint, boolean roster) {}
 
     public @Nullable Card card(int local) {

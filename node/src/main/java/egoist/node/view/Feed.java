@@ -30,7 +30,9 @@ public final class Feed {
      * @param text a one-line description
      * @param reason the event's {@link NodeEvent#reason}, or empty
      * @param detail the event's {@link NodeEvent#detail}, or empty
+     * @hidden
      */
+    @Internal
     public record Entry(
             long sequence,
             Instant at,

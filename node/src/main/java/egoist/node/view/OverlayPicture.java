@@ -48,7 +48,9 @@ public final class OverlayPicture {
      * @param draining whether the node is about to leave; paths avoid it if possible
      * @param rttMicros the latest round-trip time from the observing node, or -1
      * @param cost the smoothed cost of a link from the observing node, or -1
+     * @hidden
      */
+    @Internal
     public record Vertex(
             String id,
             String name,
@@ -66,7 +68,9 @@ public final class OverlayPicture {
      * @param to the index of the neighbour
      * @param cost the announced cost or, for links of the observing node, its latest measurement
      * @param donated whether the link serves to keep the overlay connected; known only for links of the observing node
+     * @hidden
      */
+    @Internal
     public record Arc(int from, int to, long cost, boolean donated) {}
 
     /**
@@ -74,7 +78,9 @@ public final class OverlayPicture {
      *
      * @param cost the cost of the whole path
      * @param hops the links in order; empty for the path from a node to itself
+     * @hidden
      */
+    @Internal
     public record Path(long cost, List<Arc> hops) {}
 
     private OverlayPicture(PathAlgebra algebra) {

@@ -33,7 +33,12 @@ public final class ConfigReader {
      */
     private final Map<ValueCheck.FromFile, Object> fromFiles = new HashMap<>();
 
-    /** Validates rules that involve several settings. */
+    /**
+     * Validates rules that involve several settings.
+     *
+     * @hidden
+     */
+    @Internal
     @FunctionalInterface
     public interface CrossCheck {
         /**

@@ -67,7 +67,9 @@ public interface Programs {
      * @param jars the paths of the jars that it needs, as written
      * @param type the name of the class to use, or empty
      * @param given the other keys of the reference, with their values
+     * @hidden
      */
+    @Internal
     record Named(String name, Source source, List<String> jars, String type, Map<String, Object> given) {
         public Named {
             jars = List.copyOf(jars);

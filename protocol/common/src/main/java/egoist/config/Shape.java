@@ -30,7 +30,12 @@ public sealed interface Shape {
     @Nullable
     Shape below(YamlValue value, Object part);
 
-    /** A single number, text, duration, flag or file name. */
+    /**
+     * A single number, text, duration, flag or file name.
+     *
+     * @hidden
+     */
+    @Internal
     record Scalar(Parameter parameter) implements Shape {
         @Override
         public String expects() {
@@ -60,7 +65,9 @@ public sealed interface Shape {
      * @param parameter an INTEGER parameter that gives the allowed range of each number
      * @param words a regular expression for keywords that may be written instead of numbers; empty if there are none
      * @param example one such keyword, for messages
+     * @hidden
      */
+    @Internal
     record Sweep(Parameter parameter, String words, String example) implements Shape {
         public Sweep(Parameter parameter) {
             this(parameter, "", "");
@@ -90,7 +97,9 @@ public sealed interface Shape {
      *
      * @param more further TEXT parameters that every entry accepts
      * @param programs opens user programs; null if only built-in entries are allowed
+     * @hidden
      */
+    @Internal
     record Selected(
             Registry<?> registry,
             String discriminator,
@@ -189,7 +198,12 @@ public sealed interface Shape {
         }
     }
 
-    /** A list of items of one kind. A single item may be written without the list. */
+    /**
+     * A list of items of one kind. A single item may be written without the list.
+     *
+     * @hidden
+     */
+    @Internal
     record Several(Shape item, String plural) implements Shape {
         @Override
         public String expects() {
@@ -202,7 +216,12 @@ public sealed interface Shape {
         }
     }
 
-    /** A map of sweep {@link Axis axes}. Each is listed under its dotted key or under a name that the user chose. */
+    /**
+     * A map of sweep {@link Axis axes}. Each is listed under its dotted key or under a name that the user chose.
+     *
+     * @hidden
+     */
+    @Internal
     record Sweeps() implements Shape {
         @Override
         public String expects() {
@@ -215,7 +234,12 @@ public sealed interface Shape {
         }
     }
 
-    /** A map with known keys. */
+    /**
+     * A map with known keys.
+     *
+     * @hidden
+     */
+    @Internal
     record Block(List<Key> keys) implements Shape {
         public Block {
             keys = List.copyOf(keys);

@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class Source {
-    /** The kinds of places that settings can come from, such as a file or an environment variable. */
+    /**
+     * The kinds of places that settings can come from, such as a file or an environment variable.
+     *
+     * @hidden
+     */
+    @Internal
     public enum Kind {
         DEFAULT,
         FILE,

@@ -24,7 +24,9 @@ public sealed interface YamlValue {
      *
      * @param value String, Boolean, Long, BigInteger, Double (may be NaN or infinite), or null
      * @param text the value as written, without quotes
+     * @hidden
      */
+    @Internal
     record YamlScalar(@Nullable Object value, String text, Origin origin) implements YamlValue {
         private static final int SHOWN = 60;
 
@@ -52,7 +54,12 @@ public sealed interface YamlValue {
         }
     }
 
-    /** A YAML sequence. */
+    /**
+     * A YAML sequence.
+     *
+     * @hidden
+     */
+    @Internal
     record YamlList(List<YamlValue> items, Origin origin) implements YamlValue {
         public YamlList {
             items = List.copyOf(items);
@@ -64,13 +71,23 @@ public sealed interface YamlValue {
         }
     }
 
-    /** Keys and their values, in the order of the file. */
+    /**
+     * Keys and their values, in the order of the file.
+     *
+     * @hidden
+     */
+    @Internal
     record YamlMap(Map<String, Entry> entries, Origin origin) implements YamlValue {
         public YamlMap {
             entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));
         }
 
-        /** A value and the location of its key. */
+        /**
+         * A value and the location of its key.
+         *
+         * @hidden
+         */
+        @Internal
         public record Entry(Origin keyOrigin, YamlValue value) {}
 
         @Override

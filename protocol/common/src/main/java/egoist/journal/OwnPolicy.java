@@ -27,7 +27,12 @@ public record OwnPolicy(String name, List<Path> files, List<String> hashes, Stri
     private static final String HASH = "own.sha256.";
     private static final String CLASS = "own.class";
 
-    /** Loads the policy from the recorded files. */
+    /**
+     * Loads the policy from the recorded files.
+     *
+     * @hidden
+     */
+    @Internal
     @FunctionalInterface
     public interface Opener {
         /**

@@ -48,7 +48,9 @@ public final class Replay {
      * @param decisions the number of decisions that were repeated
      * @param difference where and how the peer first differed from the log; null if it never did
      * @param end the peer's state after the last input
+     * @hidden
      */
+    @Internal
     public record Outcome(
             long inputs, long decisions, @Nullable String difference, PeerStatus end) {
         public boolean identical() {

@@ -45,7 +45,9 @@ public final class Assertion {
      * The results of one policy in one setting.
      *
      * @param figures mean of each quantity by name; NaN or missing if it does not apply
+     * @hidden
      */
+    @Internal
     public record Finding(String policy, Setting setting, Map<String, Double> figures) {
         public Finding {
             figures = Map.copyOf(figures);
@@ -55,7 +57,10 @@ public final class Assertion {
     /**
      * The conditions under which policies are compared: the metric, the number of peers n, the links per peer k, and
      * the values of any other parameters that the scenario sweeps over.
+     *
+     * @hidden
      */
+    @Internal
     public record Setting(String metric, int peers, int degree, Point point) {
         /**
          * Creates the conditions of a comparison (metric, n and k) for an experiment that varies no other parameters.
@@ -98,7 +103,9 @@ public final class Assertion {
      * The result of checking an assertion.
      *
      * @param detail the settings in which it holds, or the first in which it fails, with both values
+     * @hidden
      */
+    @Internal
     public record Outcome(String assertion, boolean holds, String detail) {
         /**
          * Returns a line such as {@code ✓ cost.a < cost.b (in all 7 settings)}, with a cross if the assertion failed.

@@ -34,7 +34,12 @@ public final class CheckpointFile {
     private final Path file;
     private final String owner;
 
-    /** A callback that writes a checkpoint's content to a stream or reads it from one. */
+    /**
+     * A callback that writes a checkpoint's content to a stream or reads it from one.
+     *
+     * @hidden
+     */
+    @Internal
     @FunctionalInterface
     public interface Content<S, R> {
         R pass(S stream) throws IOException;
@@ -43,7 +48,10 @@ public final class CheckpointFile {
     /**
      * Thrown if a checkpoint is damaged or was written for another scenario, run or version. The message gives the
      * cause.
+     *
+     * @hidden
      */
+    @Internal
     public static final class UnusableException extends IOException {
         private static final long serialVersionUID = 1L;
 

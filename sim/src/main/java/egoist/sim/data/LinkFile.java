@@ -42,7 +42,9 @@ public record LinkFile(Path file, Map<List<String>, List<Ends>> links, List<Stri
      * @param from the number or name of the peer that owns the link
      * @param to the number or name of its neighbour
      * @param bothWays whether the link is used in both directions
+     * @hidden
      */
+    @Internal
     public record Ends(String place, String from, String to, boolean bothWays) {
         private Ends(String place, String from, String to) {
             this(place, from, to, false);

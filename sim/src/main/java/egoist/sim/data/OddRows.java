@@ -27,7 +27,9 @@ public final class OddRows {
      *
      * @param row the index, from 0
      * @param what a description of the finding
+     * @hidden
      */
+    @Internal
     public record Odd(int row, String name, String what) {}
 
     private OddRows() {}

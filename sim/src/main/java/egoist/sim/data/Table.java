@@ -100,7 +100,12 @@ public final class Table implements Closeable {
         reader.close();
     }
 
-    /** One row of the table. */
+    /**
+     * One row of the table.
+     *
+     * @hidden
+     */
+    @Internal
     public final class Row {
         private final int line;
         private final List<String> cells;

@@ -34,7 +34,9 @@ public record DataSet(
      * A file as its authors published it.
      *
      * @param sha256 the digest of its content, in lower-case hexadecimal digits
+     * @hidden
      */
+    @Internal
     public record RemoteFile(URI address, int bytes, String sha256) {
         /**
          * Returns the last part of the path in the download address. The file is stored in the cache under this name.

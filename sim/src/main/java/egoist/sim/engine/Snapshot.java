@@ -38,7 +38,12 @@ public final class Snapshot<T> {
     private final Class<T> seenType;
     private final Setting setting;
 
-    /** A restored simulation and its earlier observations. */
+    /**
+     * A restored simulation and its earlier observations.
+     *
+     * @hidden
+     */
+    @Internal
     public record Resumed<T>(Simulator simulator, T seen) {}
 
     /** The root of the saved object graph. */

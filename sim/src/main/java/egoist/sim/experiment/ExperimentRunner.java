@@ -28,7 +28,12 @@ public final class ExperimentRunner {
         this.threads = threads;
     }
 
-    /** Receives progress and results, always on the thread that called {@link #run}. */
+    /**
+     * Receives progress and results, always on the thread that called {@link #run}.
+     *
+     * @hidden
+     */
+    @Internal
     public interface Listener {
         /**
          * Reports how many cells are done. A cell's {@link #result} may follow later, after those of earlier cells.

@@ -30,7 +30,10 @@ public record Grid(Map<Point, Scenario> scenarios, Condition where) {
     /**
      * The conditions under which policies are compared: the values of the swept parameters (the point), the number of
      * peers n, the metric, and the links per peer k.
+     *
+     * @hidden
      */
+    @Internal
     public record Setting(Point point, int peers, String metric, int degree) {
         public static Setting of(Cell cell) {
             return new Setting(cell.point(), cell.peers(), cell.metric(), cell.degree());

@@ -28,7 +28,9 @@ public final class MeasureSummary {
      * @param ratio ratio to the reference policy; {@link Interval#NONE} if there is no reference or its value is 0
      * @param point the values of the swept settings
      * @param seeds number of seeds that were run, with or without a value
+     * @hidden
      */
+    @Internal
     public record Row(
             String policy,
             int degree,

@@ -217,7 +217,12 @@ public final class ResultFiles implements AutoCloseable {
         return rows;
     }
 
-    /** The locations and popularity of the peers in one network. */
+    /**
+     * The locations and popularity of the peers in one network.
+     *
+     * @hidden
+     */
+    @Internal
     public interface PeerPlaces {
         int peers();
 

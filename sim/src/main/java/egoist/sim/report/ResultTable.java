@@ -26,7 +26,12 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ResultTable {
     private ResultTable() {}
 
-    /** The output formats that {@code --format} selects. */
+    /**
+     * The output formats that {@code --format} selects.
+     *
+     * @hidden
+     */
+    @Internal
     public enum Format {
         TABLE,
         CSV,

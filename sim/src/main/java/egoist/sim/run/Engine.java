@@ -25,7 +25,9 @@ public interface Engine {
      * @param twins for each cell, the index of the first cell with the same outcome; only that one is run
      * @param store contains the finished cells and receives each new one as soon as it finishes
      * @param watch monitors and checkpoints the simulations on this machine
+     * @hidden
      */
+    @Internal
     record Work(
             RunSpec spec, Grid grid, List<Cell> cells, int[] twins, CellStore store, CellKeys keys, CellWatch watch) {}
 

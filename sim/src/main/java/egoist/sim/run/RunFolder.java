@@ -56,7 +56,12 @@ public final class RunFolder implements AutoCloseable {
     private final List<Failure> failures = new ArrayList<>();
     private ResultFiles files;
 
-    /** A cell (one policy run in one setting with one seed) that could not be run. */
+    /**
+     * A cell (one policy run in one setting with one seed) that could not be run.
+     *
+     * @hidden
+     */
+    @Internal
     public record Failure(Cell cell, RuntimeException cause) {}
 
     private record World(Point point, int peers, int seed) {}

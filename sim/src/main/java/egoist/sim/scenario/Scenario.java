@@ -88,7 +88,10 @@ public record Scenario(
     /**
      * An entry that the scenario selects from a registry, such as a policy or a metric, together with the object
      * created from that entry.
+     *
+     * @hidden
      */
+    @Internal
     public record Chosen<T>(Selection selection, T made) {
         /** Returns the name in the registry. */
         public String name() {
@@ -109,7 +112,9 @@ public record Scenario(
      * @param sampleMicros the time between observations
      * @param joinOverMicros the period during which the initial peers join
      * @param decisionMicros the time that a peer takes to choose a wiring
+     * @hidden
      */
+    @Internal
     public record Timing(
             long durationMicros, long warmupMicros, long sampleMicros, long joinOverMicros, long decisionMicros) {}
 

@@ -67,7 +67,9 @@ public final class FixedWirings implements WiringPolicy {
      *
      * @param degree k
      * @param names the name of each peer's place; an empty string if unknown
+     * @hidden
      */
+    @Internal
     public record Wanted(String metric, int degree, int seed, List<String> names) {
         /** Returns the values that the file's columns metric, n, k and seed must have. */
         private List<String> values() {

@@ -54,7 +54,12 @@ public final class Circuit implements AutoCloseable {
     private volatile long freeNanos = System.nanoTime();
     private volatile long roundTripNanos = -1;
 
-    /** The owner of a circuit. Called by threads that carry data, so all methods except {@link #opened} must return quickly. */
+    /**
+     * The owner of a circuit. Called by threads that carry data, so all methods except {@link #opened} must return quickly.
+     *
+     * @hidden
+     */
+    @Internal
     public interface Owner {
         /**
          * Called when the other node starts a stream. The owner must {@link #accept} or {@link #refuse} the stream.

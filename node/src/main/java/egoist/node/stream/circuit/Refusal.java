@@ -14,7 +14,12 @@ import java.nio.charset.StandardCharsets;
 public record Refusal(Reason reason, String text) {
     private static final int MAX_TEXT = 200;
 
-    /** The kinds of refusal. A frame encodes a reason as its position in this list. */
+    /**
+     * The kinds of refusal. A frame encodes a reason as its position in this list.
+     *
+     * @hidden
+     */
+    @Internal
     public enum Reason {
         /**
          * The node does not expose the service to the requesting member. The member does not learn whether the service

@@ -57,7 +57,12 @@ public final class Relay {
     private final LongAdder back = new LongAdder();
     private volatile StreamRules.Limits limits = StreamRules.Limits.USUAL;
 
-    /** Decides for which members this node relays. */
+    /**
+     * Decides for which members this node relays.
+     *
+     * @hidden
+     */
+    @Internal
     public interface Permission {
         boolean relaysFor(GlobalId entry);
 
@@ -83,7 +88,9 @@ public final class Relay {
      * @param exit the destination node
      * @param there the bytes relayed towards the destination
      * @param back the bytes relayed from the destination
+     * @hidden
      */
+    @Internal
     public record Joint(
             long number,
             GlobalId entry,

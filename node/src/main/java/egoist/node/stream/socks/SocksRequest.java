@@ -30,7 +30,12 @@ public final class SocksRequest {
 
     private SocksRequest() {}
 
-    /** The SOCKS reply codes (RFC 1928, section 6). */
+    /**
+     * The SOCKS reply codes (RFC 1928, section 6).
+     *
+     * @hidden
+     */
+    @Internal
     public enum Reply {
         REACHED(0),
         FAILED(1),
@@ -51,7 +56,10 @@ public final class SocksRequest {
     /**
      * Thrown when the application requests something that this proxy does not support, after the error reply has been
      * sent.
+     *
+     * @hidden
      */
+    @Internal
     public static final class Unfit extends IOException {
         Unfit(String message) {
             super(message);

@@ -24,7 +24,12 @@ public final class RelayPauses {
     @GuardedBy("this")
     private final Map<GlobalId, Long> broke = new HashMap<>();
 
-    /** Why a relay is avoided. */
+    /**
+     * Why a relay is avoided.
+     *
+     * @hidden
+     */
+    @Internal
     public enum Cause {
         /** The relay has reached its limit of relayed connections. */
         BUSY(30),

@@ -134,7 +134,12 @@ public final class WayChoice {
         return now == null || isWorthIt(promise + RELAY_NANOS, now);
     }
 
-    /** The effect that a new round-trip measurement has on the choice of route. */
+    /**
+     * The effect that a new round-trip measurement has on the choice of route.
+     *
+     * @hidden
+     */
+    @Internal
     public enum Outcome {
         NOTHING,
         /** New streams take another route from now on. */

@@ -33,7 +33,12 @@ import org.apache.commons.math3.stat.inference.TTest;
 public record Comparison(
         ResultColumn quantity, List<Row> rows, List<Treatment> onlyA, List<Treatment> onlyB, boolean sameSeed) {
 
-    /** How B compares with A. */
+    /**
+     * How B compares with A.
+     *
+     * @hidden
+     */
+    @Internal
     public enum Verdict {
         BETTER("better"),
         WORSE("worse"),
@@ -61,7 +66,9 @@ public record Comparison(
      * @param relative the difference divided by the magnitude of A's mean; NaN if that mean is 0
      * @param pValue p-value for the hypothesis of no difference, adjusted for the number of rows; NaN if no test is
      *     possible
+     * @hidden
      */
+    @Internal
     public record Row(
             Treatment treatment,
             double meanA,

@@ -49,7 +49,12 @@ public final class ComparisonTable {
 
     private ComparisonTable() {}
 
-    /** The display names of the two sides, A and B, of a comparison. */
+    /**
+     * The display names of the two sides, A and B, of a comparison.
+     *
+     * @hidden
+     */
+    @Internal
     public record Names(String a, String b) {
         /** Names two results folders by their last path elements, or by their whole paths if those are equal. */
         public static Names of(Path a, Path b) {

@@ -22,7 +22,12 @@ public record Figure(
         List<String> categories,
         List<Series> series,
         double warmup) {
-    /** The type of a chart. */
+    /**
+     * The type of a chart.
+     *
+     * @hidden
+     */
+    @Internal
     public enum Kind {
         /** A line chart, with one curve for each data series. */
         LINES,
@@ -34,7 +39,9 @@ public record Figure(
      * The texts of a chart.
      *
      * @param caption one or two sentences on how to read the chart
+     * @hidden
      */
+    @Internal
     public record Words(String title, String caption, String xLabel, String yLabel) {}
 
     /**
@@ -42,7 +49,9 @@ public record Figure(
      *
      * @param name name of the policy or layer
      * @param half half-widths of the 95 % confidence intervals of {@code y}; NaN where there is none
+     * @hidden
      */
+    @Internal
     public record Series(String name, double[] x, double[] y, double[] half) {}
 
     public Figure {

@@ -45,14 +45,21 @@ public record SweepMap(
         this(value, metric, x, y, columns, rows, held, layers, false);
     }
 
-    /** The heat map cells of one policy. */
+    /**
+     * The heat map cells of one policy.
+     *
+     * @hidden
+     */
+    @Internal
     public record Layer(String policy, List<Field> fields) {}
 
     /**
      * One cell of a heat map: a mean over the seeds, at a zero-based column and row.
      *
      * @param half half-width of the 95 % confidence interval; NaN if there is none
+     * @hidden
      */
+    @Internal
     public record Field(int column, int row, double value, double half) {}
 
     private record Page(String metric, Map<String, String> held) {}

@@ -17,7 +17,12 @@ import java.util.List;
  */
 @Internal
 public record World(Point point, int seed, Kind kind, List<Double> xs, List<Double> ys, List<String> names) {
-    /** The coordinate system of the positions. */
+    /**
+     * The coordinate system of the positions.
+     *
+     * @hidden
+     */
+    @Internal
     public enum Kind {
         /** Longitude and latitude on the Earth. */
         GEO,

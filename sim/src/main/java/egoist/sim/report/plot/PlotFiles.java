@@ -29,7 +29,12 @@ import java.util.stream.Stream;
  */
 @Internal
 public final class PlotFiles {
-    /** The output file formats. */
+    /**
+     * The output file formats.
+     *
+     * @hidden
+     */
+    @Internal
     public enum Format {
         PNG,
         SVG,
@@ -54,7 +59,9 @@ public final class PlotFiles {
      * @param epoch the epoch whose topologies are drawn, with new links emphasized; {@link #END} for the end of the
      *     run
      * @param few whether to draw only one chart of each type instead of one for every setting
+     * @hidden
      */
+    @Internal
     public record Choice(
             Predicate<Point> at, List<String> dimensions, String panels, int epoch, boolean few, Size size) {
         /** Value of {@code epoch} that selects the end of the run. */

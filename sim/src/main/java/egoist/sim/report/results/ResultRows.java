@@ -17,7 +17,12 @@ import java.util.Map;
 public final class ResultRows {
     private ResultRows() {}
 
-    /** One row of {@code runs.csv}: a replication, which is one policy in one setting with one seed. */
+    /**
+     * One row of {@code runs.csv}: a replication, which is one policy in one setting with one seed.
+     *
+     * @hidden
+     */
+    @Internal
     public record Run(Treatment treatment, int seed, Map<ResultColumn, Double> figures, String traceHash) {
         /** Returns the value of a quantity, or NaN if it does not apply. */
         public double value(ResultColumn column) {
@@ -25,7 +30,12 @@ public final class ResultRows {
         }
     }
 
-    /** One row of {@code timeseries.csv}: an epoch of a replication. */
+    /**
+     * One row of {@code timeseries.csv}: an epoch of a replication.
+     *
+     * @hidden
+     */
+    @Internal
     public record Sample(
             Treatment treatment,
             int seed,
@@ -71,13 +81,18 @@ public final class ResultRows {
      * One row of {@code measures-summary.csv}.
      *
      * @param value mean and confidence interval over the seeds that have a value
+     * @hidden
      */
+    @Internal
     public record MeasureMean(Treatment treatment, String measure, String at, Interval value) {}
 
     /**
      * One row of {@code paths.csv}: the share {@code level} of all pairs has a path that costs at most {@code cost}.
      * The cost is NaN if fewer pairs have a path.
+     *
+     * @hidden
      */
+    @Internal
     public record PathLevel(Treatment treatment, int seed, double level, double cost) {}
 
     /**
@@ -87,7 +102,9 @@ public final class ResultRows {
      * @param longitude longitude in degrees, or x in the model's plane; NaN if unknown
      * @param latitude latitude in degrees, or y in the model's plane; NaN if unknown
      * @param point the point of the sweep that the network belongs to
+     * @hidden
      */
+    @Internal
     public record PeerPlace(
             int seed, int peers, int peer, String name, double longitude, double latitude, Point point) {}
 
@@ -95,10 +112,17 @@ public final class ResultRows {
      * One row of {@code wirings.csv}: a link at the end of a replication.
      *
      * @param back cost of the reverse direction of a two-way link; otherwise NaN
+     * @hidden
      */
+    @Internal
     public record FinalLink(Treatment treatment, int seed, int peer, Link link, double back) {}
 
-    /** One row of {@code overhead.csv}: the traffic of one kind of message, in bit/s per online peer. */
+    /**
+     * One row of {@code overhead.csv}: the traffic of one kind of message, in bit/s per online peer.
+     *
+     * @hidden
+     */
+    @Internal
     public record Overhead(Treatment treatment, int seed, String kind, double originatedBits, double forwardedBits) {}
 
     /**
@@ -106,7 +130,9 @@ public final class ResultRows {
      *
      * @param back the links in {@code after} with the costs of their reverse direction, if links are two-way;
      *     otherwise empty
+     * @hidden
      */
+    @Internal
     public record RewiringRow(
             Treatment treatment,
             int seed,

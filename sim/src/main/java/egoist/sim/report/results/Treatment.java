@@ -29,7 +29,10 @@ public record Treatment(String policy, int degree, int peers, String metric, Poi
     /**
      * The conditions under which policies are compared: metric, number of peers, links per peer, and point of the
      * sweep.
+     *
+     * @hidden
      */
+    @Internal
     public record Setting(String metric, int peers, int degree, Point point) {
         /** Returns a text such as {@code delay, n = 50, k = 3, loss = 0.1}. */
         @Override
