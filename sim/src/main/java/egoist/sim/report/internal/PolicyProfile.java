@@ -40,108 +40,155 @@ public record PolicyProfile(String source, Knowledge knows, String differences) 
     private static final String REPORT = "EGOIST (technical report BUCS-TR-2007-013, section 5)";
     private static final String BROADCAST = "Smaragdakis et al. on n-way broadcast (INFOCOM 2008)";
     private static final String PERIGEE = "Perigee (Mao et al., PODC 2020, arXiv 2006.14186)";
-    private static final String RING = " If the overlay is not connected, every peer gives one link to a ring.";
+    private static final String RING =
+            " In Egoist, if some peers cannot reach each other, every peer links to the next peer on a ring of all "
+                    + "members. A peer that has no link to spare drops its costliest link to make room.";
     private static final String ROUNDS =
-            "A round is an epoch. Sources of blocks are uniformly random, and in-links are limited only with"
-                    + " in-links or most-links.";
+            "One round of the original corresponds to one epoch in Egoist. Egoist's version draws the source of each "
+                    + "block uniformly at random. It limits the number of links that a peer accepts only if you set the "
+                    + "parameter in-links or most-links.";
 
     private static final Map<String, PolicyProfile> PROFILES = Map.ofEntries(
             entry(
                     "k-random",
                     EGOIST,
                     Knowledge.MEMBERS,
-                    "The paper does not specify which link a peer gives to the ring that keeps the overlay connected;"
-                            + " here it is the costliest."),
+                    "If some peers cannot reach each other, every peer replaces one of its links with a link to the next peer "
+                            + "on a ring of all members. The paper does not say which link is replaced. Egoist's version replaces the "
+                            + "costliest link."),
             entry(
                     "k-closest",
                     EGOIST,
                     Knowledge.OWN_COSTS,
-                    "The paper does not specify which link a peer gives to the ring that keeps the overlay connected;"
-                            + " here it is the costliest."),
-            entry("k-regular", EGOIST, Knowledge.MEMBERS, "None known."),
+                    "If some peers cannot reach each other, every peer replaces one of its links with a link to the next peer "
+                            + "on a ring of all members. The paper does not say which link is replaced. Egoist's version replaces the "
+                            + "costliest link."),
+            entry(
+                    "k-regular",
+                    EGOIST,
+                    Knowledge.MEMBERS,
+                    "Egoist's version has no known differences from the original."),
             entry(
                     "best-response",
                     EGOIST,
                     Knowledge.LINK_STATE,
-                    "The search swaps one link at a time and ends at a local optimum. Links used both ways and their"
-                            + " limits are additions."),
-            entry("best-response-one-swap", "the EGOIST client of 2009", Knowledge.LINK_STATE, "None known."),
-            entry("epsilon-best-response", EGOIST, Knowledge.LINK_STATE, "The search is that of best-response."),
-            entry("hybrid-best-response", EGOIST, Knowledge.LINK_STATE, "The search is that of best-response."),
+                    "Egoist's version swaps one link at a time and stops at a local optimum, where no single swap lowers the "
+                            + "peer's cost. It adds options that the original does not have: links can carry traffic in both directions,"
+                            + " and the number of such links at a peer can be limited."),
+            entry(
+                    "best-response-one-swap",
+                    "the EGOIST client of 2009",
+                    Knowledge.LINK_STATE,
+                    "Egoist's version has no known differences from the original."),
+            entry(
+                    "epsilon-best-response",
+                    EGOIST,
+                    Knowledge.LINK_STATE,
+                    "Egoist's version searches for links in the same way as the policy best-response: it swaps one link at a "
+                            + "time until no swap lowers the peer's cost."),
+            entry(
+                    "hybrid-best-response",
+                    EGOIST,
+                    Knowledge.LINK_STATE,
+                    "Egoist's version searches for links in the same way as the policy best-response: it swaps one link at a "
+                            + "time until no swap lowers the peer's cost."),
             entry(
                     "optimal",
                     "the definition of a best response in EGOIST (Smaragdakis et al., CoNEXT 2008)",
                     Knowledge.LINK_STATE,
-                    "Exhaustive search, which the paper replaces by local search."),
-            entry("full-mesh", EGOIST, Knowledge.MESH, "None known. It ignores k and is a bound, not a competitor."),
+                    "Egoist's version finds the best set of links by exhaustive search. The paper approximates that set by "
+                            + "local search."),
+            entry(
+                    "full-mesh",
+                    EGOIST,
+                    Knowledge.MESH,
+                    "Egoist's version has no known differences from the original. The policy ignores k and links to every "
+                            + "peer, so it shows the best result that an overlay can reach. Do not read it as a competitor of the "
+                            + "policies that have only k links."),
             entry(
                     "one-relay",
                     "RON (Andersen et al., SOSP 2001)",
                     Knowledge.MESH,
-                    "Only the paths are modelled; in a game the traffic comes from a formula. It ignores k."),
+                    "Egoist models only the paths that the original system would choose, not its protocol. In mode game, the "
+                            + "control traffic is calculated from a formula. The policy ignores k."),
             entry(
                     "quorum-mesh",
                     "the quorum system of Sontag et al. (CoNEXT 2009)",
                     Knowledge.MESH,
-                    "Only the paths are modelled; in a game the traffic comes from a formula. It ignores k."),
+                    "Egoist models only the paths that the original system would choose, not its protocol. In mode game, the "
+                            + "control traffic is calculated from a formula. The policy ignores k."),
             entry(
                     "direct",
                     "no overlay: the underlying network",
                     Knowledge.MESH,
-                    "There is no original. It ignores k."),
+                    "This policy is a baseline, so there is no original to differ from. The policy ignores k."),
             entry(
                     "sampled-best-response",
                     REPORT,
                     Knowledge.LINK_STATE,
-                    "The report samples once, for a newcomer; here every peer draws a new sample in every epoch."),
+                    "In the report, a sample of candidates is drawn only once, for a peer that joins the overlay. In Egoist's "
+                            + "version, every peer draws a new sample in every epoch."),
             entry(
                     "topology-biased-best-response",
                     REPORT,
                     Knowledge.LINK_STATE,
-                    "The report samples once, for a newcomer; here every peer draws a new sample in every epoch."),
-            entry("min-max-best-response", JOURNAL, Knowledge.LINK_STATE, "The search ends at a local optimum."),
+                    "In the report, a sample of candidates is drawn only once, for a peer that joins the overlay. In Egoist's "
+                            + "version, every peer draws a new sample in every epoch."),
+            entry(
+                    "min-max-best-response",
+                    JOURNAL,
+                    Knowledge.LINK_STATE,
+                    "In Egoist's version, the search stops at a local optimum, so it can miss the best set of links."),
             entry(
                     "social-best-response",
                     "this project",
                     Knowledge.LINK_STATE,
-                    "There is no original. It ends at a local optimum, not at the best overlay."),
+                    "This policy was designed for Egoist, so there is no original to differ from. Its search stops at a local "
+                            + "optimum, which need not be the best possible overlay."),
             entry(
                     "variable-degree",
                     "Smaragdakis's PhD thesis, section 2.7",
                     Knowledge.LINK_STATE,
-                    "A peer never opens more than k links."),
+                    "In Egoist's version, k is an upper limit: a peer never opens more than k links."),
             entry(
                     "capped-best-response",
                     JOURNAL,
                     Knowledge.LINK_STATE,
-                    "Peers at the cap are not candidates; the paper adds a penalty for links to them."),
+                    "In Egoist's version, a peer does not consider a new link to a peer that has reached the cap on incoming "
+                            + "links, unless too few other candidates remain. The paper instead adds a penalty to the cost of such a "
+                            + "link."),
             entry(
                     "close-random",
                     "CougaR (Kolyvas and Voulgaris, DEBS 2022, arXiv 2207.04911)",
                     Knowledge.OWN_COSTS,
-                    "Written from the abstract and later descriptions. A peer knows the closest of all members at"
-                            + " once, not of a sample."
+                    "Egoist's version is based on the paper's abstract and on later descriptions. In this version, a peer "
+                            + "knows from the start which of all members are closest to it. In the original, a peer finds the closest "
+                            + "peers in a sample."
                             + RING),
             entry(
                     "x-bot",
                     "X-BOT (Leitao et al., SRDS 2009) over HyParView (DSN 2007)",
                     Knowledge.SAMPLED_COSTS,
-                    "A peer changes only links that it opened; the original exchanges links among four peers and"
-                            + " keeps all degrees."
+                    "In Egoist's version, a peer changes only the links that it opened itself. In the original, four peers "
+                            + "exchange links in one step, so that each of them keeps the same number of links."
                             + RING),
             entry(
                     "t-man",
                     "T-Man (Jelasity et al., Computer Networks 2009)",
                     Knowledge.SAMPLED_COSTS,
-                    "Ranks by delay, so it ends as k-closest. A peer hears its partner's links, not its whole view."
+                    "In T-Man, each peer keeps a view, which is a list of the best peers that it knows, and regularly picks a "
+                            + "partner from that list. In the original, the peer learns the partner's whole view. In Egoist's version, "
+                            + "it learns only which peers the partner links to. Egoist's version ranks peers by delay, so over time it "
+                            + "chooses the same links as the policy k-closest."
                             + RING),
             entry(
                     "short-random-rings",
                     "the baseline of DGRO (Wu et al., 2024, arXiv 2410.11142)",
                     Knowledge.ALL_COSTS,
-                    "Written from the abstract. It is not DGRO, which learns its rings. Rings follow the costs at"
-                            + " the start of a run. A real node does not know all delays and builds a longer ring from the"
-                            + " announced links."),
+                    "Egoist's version is a baseline. It is not DGRO itself, which builds its rings by machine learning. This "
+                            + "version is based on the paper's abstract. The simulator builds the short rings from the link costs at the"
+                            + " start of a run. A real Egoist node does not know the delays between all pairs of peers, so it builds its"
+                            + " ring from the announced links, and that ring is longer."),
             entry("perigee-vanilla", PERIGEE, Knowledge.DELIVERIES, ROUNDS + RING),
             entry("perigee-subset", PERIGEE, Knowledge.DELIVERIES, ROUNDS + RING),
             entry(
@@ -149,38 +196,56 @@ public record PolicyProfile(String source, Knowledge knows, String differences) 
                     PERIGEE,
                     Knowledge.DELIVERIES,
                     ROUNDS
-                            + " It decides after a round of blocks; the authors' code decides after every block (blocks: 1)."
+                            + " Egoist's version chooses links after each round of blocks, whereas the authors' code chooses them after "
+                            + "every block. To do the same in Egoist, set the parameter blocks to 1."
                             + RING),
             entry(
                     "scramble",
                     "SCRamble (Kolyvas et al., ICDCN 2026, arXiv 2601.10277)",
                     Knowledge.DELIVERIES_AND_OWN_COSTS,
-                    "Written from descriptions of the paper. A peer knows the closest of all members at once; the"
-                            + " original starts from random neighbours. A round is an epoch."
+                    "Egoist's version is based on descriptions of the paper. In this version, a peer knows from the start "
+                            + "which of all members are closest to it. In the original, a peer starts with random neighbours. One round "
+                            + "of the original corresponds to one epoch in Egoist."
                             + RING),
             entry(
                     "gossipsub",
                     "GossipSub 1.1 (libp2p specifications) with first-delivery scores",
                     Knowledge.DELIVERIES,
-                    "A tuned variant: deployed routers score deliveries only if configured, graft only peers above"
-                            + " the median score, and prune only above D_hi. This one always scores, grafts random peers and"
-                            + " prunes at once. It has no gossip and no flood publishing. For the default see"
-                            + " gossipsub-unscored."),
+                    "Egoist's version is a tuned variant of GossipSub. Deployed routers score their neighbours' deliveries "
+                            + "only if they are configured to. To improve a mesh, they add (graft) only peers whose score is above the "
+                            + "median, and they remove (prune) neighbours only when they have more than D_hi, the maximum mesh size. "
+                            + "Egoist's version always scores deliveries, adds random peers, and removes surplus neighbours at once. It "
+                            + "implements neither gossip nor flood publishing. For the default behaviour of deployed routers, see the "
+                            + "policy gossipsub-unscored."),
             entry(
                     "gossipsub-unscored",
                     "GossipSub 1.1 (libp2p specifications) without topic scores, the default of deployed routers",
                     Knowledge.MEMBERS,
-                    "A peer opens k / 2 links and has at most 1.5 k. A deployed mesh with D = k grafts below D_lo"
-                            + " and ends with more links: 9.3 for D = 8 in the JavaScript router. It has no gossip and no flood"
-                            + " publishing."),
-            entry("max-min-broadcast", BROADCAST, Knowledge.LINK_STATE, "The search ends at a local optimum."),
-            entry("max-sum-broadcast", BROADCAST, Knowledge.LINK_STATE, "The search ends at a local optimum."),
+                    "In Egoist's version, a peer opens k / 2 links and has at most 1.5 k links, including those that other "
+                            + "peers open to it. A deployed router with the target mesh size D = k adds (grafts) neighbours whenever it "
+                            + "has fewer than the minimum, D_lo, and ends up with more links. For example, the JavaScript router has 9.3"
+                            + " links on average for D = 8. Egoist's version implements neither gossip nor flood publishing."),
+            entry(
+                    "max-min-broadcast",
+                    BROADCAST,
+                    Knowledge.LINK_STATE,
+                    "In Egoist's version, the search stops at a local optimum, so it can miss the best set of links."),
+            entry(
+                    "max-sum-broadcast",
+                    BROADCAST,
+                    Knowledge.LINK_STATE,
+                    "In Egoist's version, the search stops at a local optimum, so it can miss the best set of links."),
             entry(
                     "widest-of-random",
                     BROADCAST,
                     Knowledge.SAMPLED_COSTS,
-                    "The subset has twice as many peers as a peer opens links." + RING),
-            entry("wirings", "your file", Knowledge.FILE, "There is no original. The links never change."));
+                    "In Egoist's version, a peer chooses its links from a random subset that holds two candidates for each "
+                            + "link that the peer opens." + RING),
+            entry(
+                    "wirings",
+                    "your file",
+                    Knowledge.FILE,
+                    "The links come from your file, so there is no original to differ from. They never change during a run."));
 
     private static Map.Entry<String, PolicyProfile> entry(
             String name, String source, Knowledge knows, String differences) {
