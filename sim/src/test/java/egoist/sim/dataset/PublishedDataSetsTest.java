@@ -144,9 +144,9 @@ class PublishedDataSetsTest {
                 .map(line -> List.of(line.split(",", -1)))
                 .toList();
         int column = summary.get(0).indexOf("ratio_to_br");
-        for (String policy : List.of("k-Random", "k-Closest", "k-Regular")) {
+        for (String policy : List.of("k-random", "k-closest", "k-regular")) {
             double ratio = summary.stream()
-                    .filter(row -> row.contains(policy.toLowerCase(Locale.ROOT)))
+                    .filter(row -> row.contains(policy))
                     .mapToDouble(row -> Double.parseDouble(row.get(column)))
                     .findFirst()
                     .orElseThrow();
