@@ -159,8 +159,8 @@ final class LinkStateTable {
     }
 
     /**
-     * Stores the latest announcement of {@code origin} in a peer's database if that database holds the announcement
-     * before it; otherwise returns false.
+     * Stores the latest announcement of {@code origin} in a peer's database if that database currently holds
+     * the previous announcement of {@code origin}. Otherwise changes nothing and returns false.
      */
     boolean advance(int peer, int origin) {
         int at = origin * words + (peer >> 6);
