@@ -41,9 +41,22 @@ public final class EntryStream extends StreamEnd {
      * An application's request for a stream.
      *
      * @param number a random number that identifies the stream at the service's node
-     * @param directOnly whether relays are forbidden
+     * @param pinned the only route that the stream may take, or null if the node chooses
      */
-    public record Request(GlobalId exit, int service, long number, boolean directOnly) {}
+    public record Request(
+            GlobalId exit,
+            int service,
+            long number,
+            @Nullable Way pinned) {
+        public Request(GlobalId exit, int service, long number, boolean directOnly) {
+            this(exit, service, number, directOnly ? Way.DIRECT : null);
+        }
+
+        /** Returns whether relays are forbidden. */
+        public boolean directOnly() {
+            return Way.DIRECT.equals(pinned);
+        }
+    }
 
     private enum Purpose {
         NONE,
@@ -110,7 +123,15 @@ public final class EntryStream extends StreamEnd {
         if (purpose == Purpose.PREFER && preferred != null) {
             return List.of(selector.attempt(peer, preferred));
         }
-        return request.directOnly() ? List.of(selector.attempt(peer, Way.DIRECT)) : selector.routes(peer);
+        Way pinned = request.pinned();
+        if (pinned == null) {
+            return selector.routes(peer);
+        }
+        if (!selector.isAllowed(peer, pinned)) {
+            dialFailure = "the forward's relay is excluded, or does not relay";
+            return List.of();
+        }
+        return List.of(selector.attempt(peer, pinned));
     }
 
     private void stopSearch() {
@@ -161,8 +182,8 @@ public final class EntryStream extends StreamEnd {
         }
     }
 
-    boolean mayUseRelays() {
-        return !request.directOnly();
+    boolean isPinned() {
+        return request.pinned() != null;
     }
 
     /** Moves the stream to that route, provided that the other node answers on it soon. */

@@ -3,6 +3,7 @@ package egoist.node.stream.internal;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.way.Way;
 import egoist.node.stream.way.WayChoice;
+import egoist.node.stream.way.internal.RouteRanking;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Set;
 public final class EntryStreams {
     private final Overlay overlay;
     private final StreamMemory memory;
+    private final RouteRanking ranking = new RouteRanking();
     private final RouteSelector selector;
     private final CircuitPool pool;
     private final RateLimitWatch rateLimits;
@@ -23,7 +25,7 @@ public final class EntryStreams {
     public EntryStreams(Overlay overlay, StreamMemory memory) {
         this.overlay = overlay;
         this.memory = memory;
-        this.selector = new RouteSelector(overlay, this::moveAll);
+        this.selector = new RouteSelector(overlay, ranking, this::moveAll);
         this.pool = new CircuitPool(overlay, selector);
         this.rateLimits = new RateLimitWatch(overlay);
     }
@@ -39,7 +41,7 @@ public final class EntryStreams {
     /** Moves the streams to an exit to its best relay. They were opened before the relays' round trips were known. */
     private void moveAll(GlobalId exit, Way route) {
         for (EntryStream stream : List.copyOf(streams)) {
-            if (stream.peer.equals(exit) && stream.mayUseRelays()) {
+            if (stream.peer.equals(exit) && !stream.isPinned()) {
                 stream.prefer(route, overlay.nanos());
             }
         }
@@ -72,6 +74,11 @@ public final class EntryStreams {
     /** Returns the route selection for each node that streams have recently gone to. */
     public Map<GlobalId, WayChoice> choices() {
         return selector.choices();
+    }
+
+    /** Returns the node's ranking of routes, which flows share. Neither this method nor the ranking needs the lock. */
+    public RouteRanking ranking() {
+        return ranking;
     }
 
     public int circuits() {

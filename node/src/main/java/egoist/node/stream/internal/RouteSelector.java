@@ -4,6 +4,8 @@ import egoist.node.identity.GlobalId;
 import egoist.node.stream.way.RelayPauses;
 import egoist.node.stream.way.Way;
 import egoist.node.stream.way.WayChoice;
+import egoist.node.stream.way.internal.RouteRanking;
+import egoist.node.stream.way.internal.Transport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -49,6 +51,7 @@ final class RouteSelector implements CircuitPool.Listener {
     private static final int FALLBACK_RELAYS = 2;
 
     private final Overlay overlay;
+    private final RouteRanking ranking;
     private final BiConsumer<GlobalId, Way> adopted;
     private final RelayPauses pauses = new RelayPauses();
     /** The time of each relayed route's last failure, kept for as long as its relay is being avoided. */
@@ -87,7 +90,8 @@ final class RouteSelector implements CircuitPool.Listener {
      *
      * @param adopted receives each exit that only relays can reach, with the relay that was just chosen for it
      */
-    RouteSelector(Overlay overlay, BiConsumer<GlobalId, Way> adopted) {
+    RouteSelector(Overlay overlay, RouteRanking ranking, BiConsumer<GlobalId, Way> adopted) {
+        this.ranking = ranking;
         this.adopted = adopted;
         this.overlay = overlay;
     }
@@ -257,6 +261,7 @@ final class RouteSelector implements CircuitPool.Listener {
         Exit exit = exits.get(id);
         if (exit != null && isAllowed(id, route)) {
             long now = overlay.nanos();
+            ranking.recordRoundTrip(id, route, Transport.TCP, roundTripNanos, now);
             WayChoice.Outcome outcome = exit.choice.measured(route, roundTripNanos, now);
             if (outcome == WayChoice.Outcome.BROKEN_PROMISE && route.relay() != null) {
                 exit.longer.pause(route.relay(), RelayPauses.Cause.LONGER_THAN_PROMISED, now);

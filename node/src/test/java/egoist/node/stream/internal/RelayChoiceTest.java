@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.node.MeasuredDelays;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.way.Way;
+import egoist.node.stream.way.internal.RouteRanking;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +33,7 @@ class RelayChoiceTest {
         private final List<GlobalId> relays;
         private final List<GlobalId> asked = new ArrayList<>();
         private final List<GlobalId> silent = new ArrayList<>();
-        private final RouteSelector selector = new RouteSelector(this, (exit, route) -> {});
+        private final RouteSelector selector = new RouteSelector(this, new RouteRanking(), (exit, route) -> {});
         private final CircuitPool pool = new CircuitPool(this, selector);
         private long now;
 

@@ -1,0 +1,7 @@
+package egoist.node.stream.way.internal;
+
+/** The protocol that a measurement used. The two are kept apart, because networks often police or block only UDP. */
+public enum Transport {
+    TCP,
+    UDP
+}
