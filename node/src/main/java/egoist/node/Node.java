@@ -163,6 +163,11 @@ public final class Node implements NodeView, AutoCloseable {
         rules.follow(about);
     }
 
+    /** Replaces the advertised endpoints; an empty list detects them. Members learn of a change within seconds. */
+    public void advertise(List<Endpoint> endpoints) {
+        transport.advertise(endpoints);
+    }
+
     /**
      * Returns a warning for each name or id prefix in the link and stream rules that may not refer to the intended
      * member. New warnings are also published to the listeners.

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,14 +25,16 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class OwnEndpoints {
-    /** The maximum number of advertised endpoints. */
+    /** The maximum number of configured endpoints, and of detected ones. */
     public static final int MOST = 4;
+
+    /** Stands for the detected endpoints in a list of configured ones. Users write it as {@code auto}. */
+    public static final Endpoint DETECTED = new Endpoint("auto", Endpoint.DEFAULT_PORT);
 
     private static final int MAX_OBSERVERS = 64;
     private static final List<String> WILDCARDS = List.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 
     private final Endpoint listen;
-    private final List<Endpoint> configured;
     private final LocalNetwork network;
     /** The address at which each other node (observer) recently reported seeing this node. */
     private final Map<Object, Endpoint> seen = new LinkedHashMap<>();
@@ -41,6 +44,7 @@ public final class OwnEndpoints {
      */
     private final Set<Object> earlier = new HashSet<>();
 
+    private List<Endpoint> configured;
     private @Nullable MachineAddresses last;
     private List<Endpoint> before = List.of();
 
@@ -52,10 +56,21 @@ public final class OwnEndpoints {
      */
     public OwnEndpoints(Endpoint listen, List<Endpoint> configured, LocalNetwork network) {
         this.listen = listen;
-        this.configured = configured.stream()
-                .map(one -> one.port() == 0 ? new Endpoint(one.host(), listen.port()) : one)
-                .toList();
+        this.configured = withPorts(configured, listen);
         this.network = network;
+    }
+
+    private static List<Endpoint> withPorts(List<Endpoint> configured, Endpoint listen) {
+        return configured.isEmpty()
+                ? List.of(DETECTED)
+                : configured.stream()
+                        .map(one -> one.port() == 0 ? new Endpoint(one.host(), listen.port()) : one)
+                        .toList();
+    }
+
+    /** Replaces the configured endpoints; an empty list detects them. */
+    public synchronized void configure(List<Endpoint> endpoints) {
+        configured = withPorts(endpoints, listen);
     }
 
     /** Returns whether the host is a wildcard address, such as {@code 0.0.0.0}. */
@@ -64,11 +79,11 @@ public final class OwnEndpoints {
     }
 
     /**
-     * Returns whether the endpoints are detected, which is the case if none are configured and the node listens on a
-     * wildcard address.
+     * Returns whether endpoints are detected, which is the case if the node listens on a wildcard address, and either
+     * none are configured or {@link #DETECTED} is among them.
      */
-    public boolean isFound() {
-        return configured.isEmpty() && isEvery(listen.host());
+    public synchronized boolean isFound() {
+        return configured.contains(DETECTED) && isEvery(listen.host());
     }
 
     /**
@@ -103,9 +118,14 @@ public final class OwnEndpoints {
      * @param others the addresses of the bootstrap nodes
      */
     public synchronized List<Endpoint> now(Collection<InetAddress> others) {
-        if (!isFound()) {
-            return configured.isEmpty() ? List.of(listen) : configured;
-        }
+        List<Endpoint> detected = isFound() ? detected(others) : List.of(listen);
+        return configured.stream()
+                .flatMap(one -> one.equals(DETECTED) ? detected.stream() : Stream.of(one))
+                .distinct()
+                .toList();
+    }
+
+    private List<Endpoint> detected(Collection<InetAddress> others) {
         MachineAddresses machine = new MachineAddresses(network, others);
         forgetOutdated(machine);
         List<Endpoint> voted = voted(machine);

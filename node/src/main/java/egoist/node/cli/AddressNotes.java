@@ -8,9 +8,11 @@ import egoist.node.address.OwnEndpoints;
 import egoist.node.config.NodeConfig;
 import egoist.node.stream.rule.Audience;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Determines the addresses that a node would advertise, and warns about those that other nodes cannot use. */
@@ -18,6 +20,9 @@ final class AddressNotes {
     static final String HIDDEN_RELAY = "'relay' has no effect, because a hidden node does not relay";
 
     private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(3);
+
+    /** The domains that are reserved for local networks. */
+    private static final Pattern LOCAL_DOMAIN = Pattern.compile("(?i).*\\.(local|localhost|internal|home\\.arpa)\\.?");
 
     private AddressNotes() {}
 
@@ -41,7 +46,9 @@ final class AddressNotes {
     }
 
     static String text(List<Endpoint> endpoints) {
-        return endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(", "));
+        return endpoints.stream()
+                .map(one -> one.equals(OwnEndpoints.DETECTED) ? one.host() : one.toString())
+                .collect(Collectors.joining(", "));
     }
 
     /** Returns one warning for each reason why other nodes may be unable to reach these endpoints. */
@@ -101,7 +108,7 @@ final class AddressNotes {
 
     /** Returns whether a host is an address that machines on other networks cannot reach. */
     static boolean isLocal(String host) {
-        return isLoopback(host) || isPrivate(host);
+        return isLoopback(host) || isPrivate(host) || LOCAL_DOMAIN.matcher(host).matches();
     }
 
     private static boolean isLoopback(String host) {
@@ -114,7 +121,11 @@ final class AddressNotes {
             return false;
         }
         InetAddress address = literal(host);
-        boolean unique = address.getAddress().length > 4 && (address.getAddress()[0] & 0xfe) == 0xfc;
-        return unique || address.isSiteLocalAddress();
+        byte[] bytes = address.getAddress();
+        boolean unique = bytes.length > 4 && (bytes[0] & 0xfe) == 0xfc;
+        // Carriers use 100.64.0.0/10 behind their NAT, and 192.0.0.0/29 where they tunnel IPv4 through IPv6.
+        int number = bytes.length == 4 ? ByteBuffer.wrap(bytes).getInt() : 0;
+        boolean carrier = (number & 0xffc0_0000) == 0x6440_0000 || (number & 0xffff_fff8) == 0xc000_0000;
+        return unique || carrier || address.isSiteLocalAddress() || address.isLinkLocalAddress();
     }
 }

@@ -8,8 +8,10 @@ import egoist.node.cli.internal.Invitation;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.Secrets;
 import egoist.node.identity.CertificateAuthority;
+import egoist.node.identity.Identity;
 import egoist.node.identity.IssuedIdentity;
 import egoist.node.identity.OverlayKeys;
+import egoist.node.internal.NameMatching;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -40,9 +42,9 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  egoist node invite --name server --expose '22 to laptop'",
-            "  egoist node invite -c /etc/egoist/node.yaml",
-            "  egoist node invite --ca ca --for laptop"
+            "  egoist node invite --name server --expose '22 to laptop' --for laptop",
+            "  egoist node invite --for desktop --days 30",
+            "  egoist node invite -c /etc/egoist/node.yaml"
         })
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 final class InviteCommand implements Callable<Integer> {
@@ -60,20 +62,27 @@ final class InviteCommand implements Callable<Integer> {
     @Option(
             names = "--ca",
             paramLabel = "DIRECTORY",
-            description = "Use the certificate authority in this directory instead of a shared key. Founding an overlay"
-                    + " creates the authority if there is none.")
+            description = "With --for: the directory of the certificate authority (default: ca beside node.yaml)."
+                    + " Founding an overlay creates the authority if there is none.")
     private @Nullable Path authorityDirectory;
 
-    @Option(names = "--for", paramLabel = "NAME", description = "With --ca: the name of the invited member.")
+    @Option(
+            names = "--for",
+            paramLabel = "NAME",
+            description = "The name of the invited member. The token then holds a certificate for that one member;"
+                    + " without this option it holds a key that all members share.")
     private @Nullable String guest;
 
-    @Option(names = "--days", paramLabel = "N", description = "With --ca: validity of certificates (default: 365).")
+    @Option(
+            names = "--days",
+            paramLabel = "N",
+            description = "With --for: how long the invited member is admitted (default: 365).")
     private @Nullable Integer days;
 
     @Option(
             names = "--ca-password-file",
             paramLabel = "FILE",
-            description = "With --ca: file with the authority's password (default: ca.password beside ca.p12).")
+            description = "With --for: file with the authority's password (default: ca.password beside ca.p12).")
     private @Nullable Path authorityPasswordFile;
 
     @Option(names = "--no-start", description = "When founding, only write the files.")
@@ -106,15 +115,20 @@ final class InviteCommand implements Callable<Integer> {
     }
 
     private void checkArguments() {
-        if (authorityDirectory == null && (guest != null || days != null || authorityPasswordFile != null)) {
-            throw new UserError(
-                    "--for, --days and --ca-password-file need --ca. With a shared key, one token serves all"
-                            + " machines, and each names itself with 'join --name'");
+        if (guest == null && (authorityDirectory != null || days != null || authorityPasswordFile != null)) {
+            throw new UserError("--ca, --days and --ca-password-file need --for NAME, the invited member's name."
+                    + " With a shared key, one token serves all machines, and each names itself with 'join --name'");
         }
-        if (authorityDirectory != null && (guest == null || !guest.matches(Invitation.NAME))) {
-            throw new UserError("--ca needs --for NAME, the invited member's name: 1 to 64 letters, digits, dots,"
-                    + " hyphens or underscores");
+        if (guest != null && !guest.matches(Invitation.NAME)) {
+            throw new UserError("--for takes the invited member's name: 1 to 64 letters, digits, dots, hyphens or"
+                    + " underscores");
         }
+    }
+
+    /** Returns the directory that holds the certificate authority, or will hold it. */
+    private Path authorityDirectory() {
+        return Objects.requireNonNullElse(
+                authorityDirectory, NodeSetup.file(options).resolveSibling("ca"));
     }
 
     /** Founds an overlay and returns a token for it. */
@@ -122,13 +136,13 @@ final class InviteCommand implements Callable<Integer> {
         try (NodeSetup setup = new NodeSetup(options, err())) {
             // Members behind NAT can reach each other only through a relay, and at first this is the only candidate.
             setup.setIfAbsent("relay", "all");
-            if (authorityDirectory == null) {
+            if (guest == null) {
                 setup.install(new Invitation.SharedKey(OverlayKeys.generate()));
             } else {
-                installAuthority(setup, given, new KeyFiles(authorityDirectory, "ca"));
+                installAuthority(setup, given, new KeyFiles(authorityDirectory(), "ca"));
             }
             NodeConfig config = setup.write(!noStart);
-            String token = token(config, AddressNotes.announced(config));
+            String token = token(config, AddressNotes.announced(config), null);
             if (!noStart) {
                 setup.start();
             }
@@ -142,7 +156,11 @@ final class InviteCommand implements Callable<Integer> {
     private void installAuthority(NodeSetup setup, NodeConfig given, KeyFiles files)
             throws IOException, GeneralSecurityException {
         if (!given.name().matches(Invitation.NAME)) {
-            throw new UserError("with --ca, --name must be 1 to 64 letters, digits, dots, hyphens or underscores");
+            throw new UserError("with --for, --name must be 1 to 64 letters, digits, dots, hyphens or underscores");
+        }
+        if (NameMatching.same(given.name(), Objects.requireNonNull(guest))) {
+            throw new UserError("this machine is called " + given.name() + " too: --for names the invited member, and"
+                    + " --name this one");
         }
         if (Files.notExists(files.keyStore()) && authorityPasswordFile == null) {
             CertificateAuthority created = CertificateAuthority.create(given.overlay(), AUTHORITY_VALIDITY);
@@ -151,11 +169,15 @@ final class InviteCommand implements Callable<Integer> {
         }
         CertificateAuthority authority = authority(files);
         setup.setIfAbsent("overlay.name", authority.overlay());
-        setup.install(new Invitation.Certified(
-                new IssuedIdentity(authority.issue(given.name(), validity()), List.of(authority.certificate()))));
+        Identity own = authority.issue(given.name(), Duration.ofDays(CERTIFICATE_DAYS));
+        setup.install(new Invitation.Certified(new IssuedIdentity(own, List.of(authority.certificate()))));
     }
 
     private CertificateAuthority authority(KeyFiles files) throws IOException {
+        if (Files.notExists(files.keyStore())) {
+            throw new UserError("there is no authority at " + files.keyStore() + ": run this command on the machine"
+                    + " that founded the overlay, or name the authority's directory with --ca");
+        }
         Path password = Objects.requireNonNullElse(authorityPasswordFile, files.passwordFile());
         return CertificateAuthority.load(files.keyStore(), Secrets.password(password));
     }
@@ -176,7 +198,7 @@ final class InviteCommand implements Callable<Integer> {
                 .ifPresent(key -> {
                     throw new UserError("--" + key + " applies only when founding an overlay, and this one exists. "
                             + (key.equals("name")
-                                    ? "Name the invited member with 'join --name', or with --for if you use --ca"
+                                    ? "Name the invited member with --for or, if the overlay has a shared key, with 'join --name'"
                                     : "Change the node's configuration and run 'egoist node reload'"));
                 });
         // A machine that only holds the authority has no node, and so no address of its own.
@@ -189,27 +211,34 @@ final class InviteCommand implements Callable<Integer> {
         List<Endpoint> own = running != null && config.advertised().isEmpty()
                 ? running.addresses()
                 : hasNode ? AddressNotes.announced(config) : List.of();
-        return token(config, own);
+        String token = token(config, own, running);
+        if (configured
+                && (options.flags().containsKey("advertise") || options.sets().containsKey("advertise"))) {
+            Path file = NodeSetup.file(options);
+            AdvertiseUpdate.apply(config.advertised(), file, options.written(file), running, err());
+        }
+        return token;
     }
 
-    private String token(NodeConfig config, List<Endpoint> own) throws IOException, GeneralSecurityException {
-        // This node's bootstrap addresses come first: it has joined through them, whereas it may be behind NAT itself.
-        List<Endpoint> addresses = Stream.concat(config.bootstraps().stream(), own.stream())
-                .filter(address -> address.port() > 0)
-                .distinct()
-                .limit(Invitation.MAX_ADDRESSES)
-                .toList();
+    private String token(NodeConfig config, List<Endpoint> own, @Nullable RunningNode running)
+            throws IOException, GeneralSecurityException {
+        List<Endpoint> addresses = TokenAddresses.choose(
+                config.bootstraps(),
+                own,
+                running == null ? List.of() : running.members(),
+                StoredMembers.addresses(config.dataDirectory()));
         if (addresses.isEmpty()) {
             throw new UserError("this node has no fixed address that others can dial: give one with --advertise");
         }
         try {
-            Invitation invitation = authorityDirectory == null
+            Invitation invitation = guest == null
                     ? new Invitation(config.overlay(), addresses, sharedKey(config))
-                    : certified(config, addresses, authority(new KeyFiles(authorityDirectory, "ca")));
+                    : certified(config, addresses);
             err().println("the token leads to " + AddressNotes.text(addresses));
             if (addresses.stream().allMatch(one -> AddressNotes.isLocal(one.host()))) {
                 err().println("note: that is not a public address; to invite a machine from another network, run"
-                        + " 'egoist node invite --advertise PUBLIC_ADDRESS'");
+                        + " 'egoist node invite --advertise PUBLIC_ADDRESS" + (guest == null ? "" : " --for " + guest)
+                        + "'");
             }
             return invitation.token();
         } catch (IllegalArgumentException e) {
@@ -224,23 +253,25 @@ final class InviteCommand implements Callable<Integer> {
         }
         throw new UserError(
                 config.security().authority() != null
-                        ? "this overlay uses certificates: add --ca DIRECTORY --for NAME"
-                        : "there is no secret to put into a token: set security.overlay-key-file, or use --ca");
+                        ? "this overlay uses certificates: add --for NAME, the name of the invited member"
+                        : "there is no secret to put into a token: set security.overlay-key-file, or use --for");
     }
 
-    private Invitation certified(NodeConfig config, List<Endpoint> addresses, CertificateAuthority authority)
+    private Invitation certified(NodeConfig config, List<Endpoint> addresses)
             throws IOException, GeneralSecurityException {
         Path trustStore = config.security().authority();
         if (trustStore == null && SecurityNotes.isChosen(config)) {
-            throw new UserError("this overlay does not use certificates: omit --ca");
+            throw new UserError("this overlay does not use certificates: omit --for"
+                    + (authorityDirectory == null ? "" : " and --ca") + ", and name the new member with 'join --name'");
         }
+        CertificateAuthority authority = authority(new KeyFiles(authorityDirectory(), "ca"));
         List<X509Certificate> trusted = trustStore == null
                 ? List.of(authority.certificate())
                 : CertificateAuthority.readCertificates(trustStore);
         if (trusted.stream()
                 .noneMatch(
                         one -> one.getPublicKey().equals(authority.certificate().getPublicKey()))) {
-            throw new UserError("the authority in " + authorityDirectory + " is not in " + trustStore
+            throw new UserError("the authority in " + authorityDirectory() + " is not in " + trustStore
                     + ", so this node would refuse the invited member");
         }
         IssuedIdentity issued = new IssuedIdentity(authority.issue(Objects.requireNonNull(guest), validity()), trusted);

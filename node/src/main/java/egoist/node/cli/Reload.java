@@ -102,6 +102,7 @@ final class Reload implements Orders {
                 log.warn(lines.get(lines.size() - 1));
             }
         }
+        node.advertise(next.advertised());
         node.follow(next.links());
         List<String> closedPorts = node.streams().follow(next.streams());
         for (String problem : closedPorts) {

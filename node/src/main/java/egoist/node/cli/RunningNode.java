@@ -3,6 +3,8 @@ package egoist.node.cli;
 import egoist.cli.UserError;
 import egoist.node.Endpoint;
 import egoist.node.config.NodeConfig;
+import egoist.node.http.Token;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,16 @@ final class RunningNode {
                 .valueStream()
                 .map(address -> Endpoint.parse(address.asString()))
                 .toList();
+    }
+
+    /** Returns the members that the node knows, including itself. */
+    List<JsonNode> members() {
+        return client.get("/v1/members").path("members").valueStream().toList();
+    }
+
+    /** Sends a request that changes the node, with the API token that its configuration names. */
+    JsonNode order(String path, NodeConfig config) throws IOException {
+        return client.post(path, Token.read(config.api().tokenFile()).header());
     }
 
     /**

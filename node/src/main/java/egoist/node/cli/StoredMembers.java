@@ -1,5 +1,6 @@
 package egoist.node.cli;
 
+import egoist.node.Endpoint;
 import egoist.node.identity.GlobalId;
 import egoist.node.view.Member;
 import egoist.node.wire.NodeRecord;
@@ -10,30 +11,55 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Reads the members that a node has stored in its data directory. Signatures are not verified, so use the result only
- * for warnings.
+ * for warnings and hints.
  */
 final class StoredMembers {
     private StoredMembers() {}
 
     /** Returns the members; none if the node has not run yet, or if its files cannot be read. */
     static List<Member> in(Path dataDirectory) {
-        List<Member> members = new ArrayList<>();
+        return records(dataDirectory).stream()
+                .filter(record -> !record.getRoster())
+                .map(record -> new Member(id(record), record.getName(), "", Member.State.ALIVE, false, -1, -1, "none"))
+                .toList();
+    }
+
+    /** Returns the addresses that each member announces after its first, by the member's id. */
+    static Map<String, List<Endpoint>> addresses(Path dataDirectory) {
+        Map<String, List<Endpoint>> addresses = new HashMap<>();
+        try {
+            for (NodeRecord record : records(dataDirectory)) {
+                addresses.put(
+                        id(record),
+                        record.getFurtherList().stream()
+                                .map(one -> new Endpoint(one.getHost(), one.getPort()))
+                                .toList());
+            }
+        } catch (IllegalArgumentException e) {
+            return Map.of(); // the file is damaged
+        }
+        return addresses;
+    }
+
+    private static String id(NodeRecord record) {
+        return GlobalId.ofKey(record.getPublicKey().toByteArray()).toString();
+    }
+
+    private static List<NodeRecord> records(Path dataDirectory) {
+        List<NodeRecord> records = new ArrayList<>();
         try (InputStream in = Files.newInputStream(dataDirectory.resolve("nodes"))) {
             for (SignedRecord signed : Records.parseFrom(in).getRecordsList()) {
-                NodeRecord record = NodeRecord.parseFrom(signed.getPayload());
-                if (!record.getRoster()) {
-                    String id =
-                            GlobalId.ofKey(record.getPublicKey().toByteArray()).toString();
-                    members.add(new Member(id, record.getName(), "", Member.State.ALIVE, false, -1, -1, "none"));
-                }
+                records.add(NodeRecord.parseFrom(signed.getPayload()));
             }
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException e) {
             return List.of();
         }
-        return members;
+        return records;
     }
 }

@@ -60,6 +60,7 @@ public final class NodeFormat {
 
     /** Settings that a running node reloads on SIGHUP. All others need a restart. */
     private static final Set<String> RELOADED = Set.of(
+            "advertise",
             "links.exclude",
             "links.bias",
             "log.level",
@@ -112,7 +113,7 @@ public final class NodeFormat {
                         "advertise",
                         "",
                         "addresses at which other nodes reach this one, as host:port, comma separated; detected"
-                                + " if empty")),
+                                + " if empty; 'auto' in the list stands for the detected ones")),
                 Key.of(
                         Parameter.choice(
                                 "hidden",

@@ -336,6 +336,11 @@ public class NodeTransport implements AutoCloseable {
         return secrets.poll(true);
     }
 
+    /** Replaces the configured endpoints. The next periodic check of the addresses announces them. */
+    public void advertise(List<Endpoint> endpoints) {
+        context.own().configure(endpoints);
+    }
+
     /**
      * Sets the predicate that decides which local ids may be given to other nodes. The local id of a connected node is
      * never reassigned.

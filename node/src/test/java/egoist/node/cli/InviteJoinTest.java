@@ -12,12 +12,15 @@ import egoist.node.NodeSettings;
 import egoist.node.cli.internal.Invitation;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
+import egoist.node.config.Secrets;
 import egoist.node.stream.rule.Audience;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the files that {@code invite} and {@code join} write. The nodes run in this process. */
@@ -106,6 +110,45 @@ class InviteJoinTest {
     }
 
     @Test
+    void foundingForAMemberCreatesTheAuthorityAndOnlyTheGuestExpiresEarly() throws IOException {
+        join("b", invite("a", "--name=a", "--for=b", "--days=1"));
+        assertEquals(List.of("ca.crt", "ca.p12", "ca.password"), files("a/ca"));
+        assertEquals(List.of(365L, 1L), List.of(days("a"), days("b")));
+        join("c", invite("a", "--for=c"));
+        assertEquals("c", config("c").name());
+        assertEquals(365, days("c"));
+        assertRefused(run("invite", "b", "", "--for=d"), "on the machine that founded the overlay");
+        assertRefused(run("invite", "d", "", "--name=D", "--for=d"), "--for names the invited member");
+        assertRefused(run("invite", "d", "", "--days=1"), "need --for NAME");
+        invite("d");
+        assertRefused(run("invite", "d", "", "--for=e"), "does not use certificates: omit --for");
+    }
+
+    private long days(String machine) throws IOException {
+        Instant end =
+                Secrets.identity(config(machine)).certificate().getNotAfter().toInstant();
+        return Duration.between(Instant.now(), end).plusHours(12).toDays();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "100.64.0.10,true",
+        "100.127.255.1,true",
+        "192.0.0.2,true",
+        "169.254.3.4,true",
+        "[fd00::1],true",
+        "nas.local,true",
+        "100.128.0.1,false",
+        "100.63.0.1,false",
+        "[2001:db8::1],false",
+        "vps.example,false"
+    })
+    void anAddressThatOtherNetworksCannotReachGetsANote(String address, boolean noted) {
+        CommandRun run = run("invite", "a", "", "--advertise=" + address);
+        assertEquals(noted, run.err().contains("not a public address"), run.err());
+    }
+
+    @Test
     void aTokenCarriesTheNewerKeyDuringRotation() throws IOException {
         invite("a");
         Files.writeString(directory.resolve("a/overlay.key"), "the newer overlay key\nthe older overlay key\n");
@@ -152,7 +195,7 @@ class InviteJoinTest {
         String authority = "--ca=" + directory.resolve("ca");
         CommandRun invited = run("invite", "a", "", "--name=a", authority, "--for=b");
         assertEquals(0, invited.code(), invited.err());
-        assertRefused(run("invite", "a", ""), "add --ca DIRECTORY --for NAME");
+        assertRefused(run("invite", "a", ""), "add --for NAME");
         assertRefused(run("join", "b", invited.out(), "--name=c"), "sets name to 'b'");
         join("b", invited.out());
         assertEquals(List.of("b.p12", "b.password", "ca.crt", "deny-list", "node.yaml"), files("b"));

@@ -66,8 +66,13 @@ public record Invitation(String overlay, List<Endpoint> addresses, Secret secret
         require(overlay.matches(NAME), "its overlay name is not valid");
         require(!addresses.isEmpty() && addresses.size() <= MAX_ADDRESSES, "its number of addresses is not valid");
         for (Endpoint address : addresses) {
-            require(address.port() > 0 && address.host().matches("[\\p{L}\\p{N}._:%-]+"), "an address is not valid");
+            require(canHold(address), "an address is not valid");
         }
+    }
+
+    /** Returns whether a token can hold an address. */
+    public static boolean canHold(Endpoint address) {
+        return address.port() > 0 && address.host().matches("[\\p{L}\\p{N}._:%-]+");
     }
 
     private static void require(boolean condition, String otherwise) {

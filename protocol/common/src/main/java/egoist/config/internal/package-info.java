@@ -1,0 +1,5 @@
+/** Changes configuration files on behalf of commands. */
+@NullMarked
+package egoist.config.internal;
+
+import org.jspecify.annotations.NullMarked;
