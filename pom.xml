@@ -401,7 +401,7 @@
         </plugins>
       </build>
     </profile>
-    <profile><!-- ./mvnw verify -Presults -pl sim -am: runs the commands of scenarios/RESULTS.md and compares them with its tables -->
+    <profile><!-- ./mvnw verify -Presults -pl sim -am: runs the commands of the findings and compares them with their tables -->
       <id>results</id>
       <properties>
         <test.groups>results</test.groups>

@@ -19,6 +19,9 @@
         <include>node/docs/**</include>
         <include>protocol/docs/**</include>
         <include>benchmarks/*.md</include>
+        <include>benchmarks/docs/**</include>
+        <include>.github/*.md</include>
+        <include>node/packaging/*.md</include>
         <include>benchmarks/figures/*</include>
         <include>sim/src/main/resources/egoist/sim/program/driver.py</include><!-- an example for other languages -->
         <include>scenarios/**</include>

@@ -317,6 +317,19 @@
                 </configuration>
               </execution>
               <execution>
+                <id>links</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/unlink-sources</executable>
+                  <arguments>
+                    <argument>${folder}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
                 <id>man</id>
                 <phase>prepare-package</phase>
                 <goals>

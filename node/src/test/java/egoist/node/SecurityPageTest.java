@@ -20,9 +20,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The security page names every counter of refused input, and no counter that does not exist. */
+/** The security pages name every counter of refused input, and no counter that does not exist. */
 class SecurityPageTest {
-    private static final Path TABLE = Path.of("SECURITY.md");
+    private static final Path REACTIONS = Path.of("docs/bad-input.md");
+    private static final Path LIMITS = Path.of("docs/resource-limits.md");
     private static final Path SOURCES = Path.of("src/main/java");
     private static final Pattern IN_TICKS = Pattern.compile("`([a-z_-]+)`");
 
@@ -59,8 +60,12 @@ class SecurityPageTest {
         }
     }
 
+    private static String tables() throws IOException {
+        return Files.readString(REACTIONS) + Files.readString(LIMITS);
+    }
+
     private static List<String[]> rows() throws IOException {
-        return Files.readAllLines(TABLE).stream()
+        return tables().lines()
                 .filter(line -> line.startsWith("| ") && !line.startsWith("| ---"))
                 .map(line -> line.split("\\|", -1))
                 .toList();
@@ -97,8 +102,8 @@ class SecurityPageTest {
         }
         assertFalse(counted.isEmpty());
         counted.removeAll(LOCAL_FAILURES);
-        String table = Files.readString(TABLE);
+        String table = tables();
         counted.removeIf(reason -> table.contains('`' + reason + '`'));
-        assertEquals(Set.of(), counted, "counted, but not in " + TABLE);
+        assertEquals(Set.of(), counted, "counted, but not in " + REACTIONS + " or " + LIMITS);
     }
 }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,8 +24,6 @@ class TidyTest {
     private static final int LONGEST_LINE_CHARACTERS = 170;
     private static final Pattern UNFINISHED = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X|HA" + "CK)\\b");
     private static final Pattern COMMENT = Pattern.compile("(?ms)^[ ]*(//[^\\n]*|/\\*.*?\\*/)");
-    private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:|#)([^)#]+)[^)]*\\)");
-    private static final Pattern SECTION_LINK = Pattern.compile("]\\(((?:[^):#]+\\.md)?)#([^)]+)\\)");
     private static final Pattern BANNED_NAME =
             Pattern.compile("(Manager|Helper|Utils?|Impl|Abstract[A-Z]\\w*)\\.java$|/Abstract\\w+\\.java$");
 
@@ -163,44 +160,6 @@ class TidyTest {
                     .toList();
             assertEquals(List.of(), missing);
         }
-    }
-
-    @Test
-    void linksBetweenPagesAndFilesLeadSomewhere() throws IOException {
-        List<String> broken = new ArrayList<>();
-        for (Path page : pages()) {
-            Matcher link = LINK.matcher(Files.readString(page));
-            while (link.find()) {
-                if (!Files.exists(page.resolveSibling(link.group(1)))) {
-                    broken.add(ROOT.relativize(page) + ": " + link.group(1));
-                }
-            }
-        }
-        assertEquals(List.of(), broken);
-    }
-
-    @Test
-    void linksToSectionsFindTheirHeading() throws IOException {
-        List<String> broken = new ArrayList<>();
-        for (Path page : pages()) {
-            Matcher link = SECTION_LINK.matcher(Files.readString(page));
-            while (link.find()) {
-                Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
-                if (!anchors(target).contains(link.group(2))) {
-                    broken.add(ROOT.relativize(page) + ": " + link.group());
-                }
-            }
-        }
-        assertEquals(List.of(), broken);
-    }
-
-    /** Returns the anchors that GitHub derives from a page's headings. */
-    private static List<String> anchors(Path page) throws IOException {
-        return Files.readAllLines(page).stream()
-                .filter(line -> line.matches("#+ .*"))
-                .map(line -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT))
-                .map(heading -> heading.replaceAll("[^\\p{L}\\d _-]", "").replace(' ', '-'))
-                .toList();
     }
 
     /**

@@ -99,26 +99,11 @@ class ArchiveIT {
                 .contains("egoist"));
     }
 
-    /** Links to source files are exempt, because the archive contains no sources. */
     @Test
-    void documentationLinksResolve() throws IOException {
-        Pattern link = Pattern.compile("\\]\\((?!\\w+:)([^)#]+)[^)]*\\)");
-        Pattern code = Pattern.compile(".*(src/main/java|src/test|/?\\.github)/.*");
-        List<Path> pages;
-        try (Stream<Path> files = Files.walk(home)) {
-            pages = files.filter(file -> file.toString().endsWith(".md")).toList();
-        }
-        assertTrue(pages.size() > 5, pages.toString());
-        Set<String> missing = new TreeSet<>();
-        for (Path page : pages) {
-            link.matcher(Files.readString(page))
-                    .results()
-                    .map(found -> found.group(1))
-                    .filter(target -> !code.matcher(target).matches())
-                    .filter(target -> !Files.exists(page.resolveSibling(target)))
-                    .forEach(target -> missing.add(home.relativize(page) + ": " + target));
-        }
-        assertEquals(Set.of(), missing);
+    void theManualIsWholeAndHasNoBrokenLink() throws IOException {
+        Manual manual = new Manual(home);
+        assertEquals(List.of(), manual.brokenLinks());
+        assertEquals(new Manual(ARCHIVES.getParent()).pages(), manual.pages());
     }
 
     /**

@@ -66,7 +66,10 @@ class StreamSettingsTest {
 
     @Test
     void theManualsExampleIsValid() throws IOException {
-        String manual = Files.readString(Path.of("README.md"));
+        StringBuilder manual = new StringBuilder();
+        for (String page : List.of("services", "fallbacks", "udp")) {
+            manual.append(Files.readString(Path.of("docs", page + ".md")));
+        }
         List<StreamRules> examples = new ArrayList<>();
         Matcher blocks = Pattern.compile("(?s)```yaml\n(.*?)```").matcher(manual);
         while (blocks.find()) {

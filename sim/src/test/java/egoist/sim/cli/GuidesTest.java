@@ -50,7 +50,7 @@ class GuidesTest {
     @Test
     void ownPolicyPrintsWhatIsShown() throws IOException {
         Programs.assumeInstalled("python3");
-        for (ManualPage.Block block : prepare("own-policy.md").blocks()) {
+        for (ManualPage.Block block : prepare("write-a-policy.md").blocks()) {
             boolean beaten = block.command().contains("--fail-on better");
             assertShown(block, run(block, beaten ? 3 : 0));
         }

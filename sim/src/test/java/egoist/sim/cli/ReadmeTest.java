@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the manual shows the commands' current output; {@code scenarios/readme.sh} regenerates it. */
 class ReadmeTest {
-    private static final List<String> OVERVIEWS = List.of("README.md", "sim/README.md");
+    private static final List<String> OVERVIEWS =
+            List.of("README.md", "scenarios/docs/writing-scenarios.md", "sim/docs/trace.md");
     private static final Pattern FIGURE = Pattern.compile("!\\[[^]]+]\\(([^)]+)\\)");
 
     @TempDir

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -29,23 +30,27 @@ class ReferencePagesTest {
 
     @Test
     void scenarioKeysAreCurrent() throws IOException {
-        assertGenerated("scenario-keys.md", ScenarioSchema.keys());
+        KeyPages pages = KeyPages.of(ScenarioSchema.keys(), MARK);
+        assertGenerated("scenario-keys.md", pages.top());
+        for (Map.Entry<String, String> section : pages.sections().entrySet()) {
+            assertCurrent(Path.of("docs/keys", section.getKey()), section.getValue());
+        }
+        try (Stream<Path> files = Files.list(Path.of("docs/keys"))) {
+            assertEquals(pages.sections().size(), files.count(), "docs/keys has a page that is not generated");
+        }
     }
 
     @Test
     void policiesAreCurrent() throws IOException {
-        List<String> index = new ArrayList<>(List.of("| policy | a peer knows |", "| --- | --- |"));
+        List<String> index = new ArrayList<>(List.of("| policy | rule |", "| --- | --- |"));
         List<String> sections = new ArrayList<>();
         for (Registry.Entry<?> policy : ScenarioRegistries.standard().policies().entries()) {
             PolicyProfile profile = PolicyProfile.of(policy.name()).orElseThrow();
-            index.add(row(
-                    "[`" + policy.name() + "`](#" + policy.name() + ")",
-                    profile.knows().toString()));
+            index.add(row("[`" + policy.name() + "`](#" + policy.name() + ")", policy.description()));
             sections.addAll(List.of(
                     "",
                     "## " + policy.name(),
                     "",
-                    "- **Rule:** " + policy.description(),
                     "- **Source:** " + profile.source(),
                     "- **A peer knows:** " + profile.knows(),
                     "- **Differences from the source:** " + profile.differences()));
@@ -77,12 +82,15 @@ class ReferencePagesTest {
         Path page = Path.of("docs", name);
         String text = Files.readString(page);
         assertTrue(text.contains(MARK), name);
-        String expected = text.substring(0, text.indexOf(MARK)) + MARK + "\n" + generated;
+        assertCurrent(page, text.substring(0, text.indexOf(MARK)) + MARK + "\n" + generated);
+    }
+
+    private static void assertCurrent(Path page, String expected) throws IOException {
         if ("write".equals(System.getProperty("egoist.golden"))) {
             Files.writeString(page, expected);
         }
         assertTrue(
-                expected.equals(Files.readString(page)),
+                Files.exists(page) && expected.equals(Files.readString(page)),
                 page + " is out of date; run ReferencePagesTest with -Degoist.golden=write");
     }
 
@@ -114,7 +122,7 @@ class ReferencePagesTest {
             }
         }
         missing.addAll(absent(
-                section(page, "measures.csv") + Files.readString(Path.of("docs/graph-measures.md")),
+                Files.readString(Path.of("docs/measures.md")) + Files.readString(Path.of("docs/graph-measures.md")),
                 measures(results).stream()));
         assertEquals(Set.of(), missing);
     }

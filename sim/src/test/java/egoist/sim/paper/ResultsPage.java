@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands and tables of {@code scenarios/RESULTS.md}. HTML comments of {@code key=value} pairs in that page say
+ * The commands and tables of a page of findings. HTML comments of {@code key=value} pairs in the page say
  * where each number comes from. The pairs that apply to a number are those on the line before its table, in its
  * column's heading and in its row's first cell; a name in backticks in that cell is the policy. Columns without a
  * comment hold numbers that Egoist did not produce.

@@ -10,37 +10,54 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that the numbers in the tables of {@code scenarios/RESULTS.md} equal the results of the commands on that
- * page.
+ * Checks that the numbers in the tables of {@code scenarios/findings} and {@code scenarios/papers} equal the results
+ * of the commands on those pages.
  */
 class ResultsPageTest {
-    private static final Path PAGE = Path.of("../scenarios/RESULTS.md");
-
     @TempDir
     private Path folder;
 
     @Test
     void everyTableHasItsCommandAndEveryCommandATable() throws IOException {
-        ResultsPage page = new ResultsPage(Files.readString(PAGE));
+        Set<String> runs = new TreeSet<>();
         Set<String> used = new TreeSet<>();
-        page.filled(run -> {
-            used.add(run);
-            return null;
-        });
-        assertEquals(new TreeSet<>(page.commands().keySet()), used);
-        page.commands().values().forEach(command -> {
-            Path scenario = Path.of("..", command.arguments().get(1));
-            assertTrue(Files.exists(scenario), scenario + " is missing");
-        });
+        for (ResultsPage page : pages().values()) {
+            page.filled(run -> {
+                used.add(run);
+                return null;
+            });
+            page.commands().forEach((run, command) -> {
+                assertTrue(runs.add(run), "two commands write results/" + run);
+                Path scenario = Path.of("..", command.arguments().get(1));
+                assertTrue(Files.exists(scenario), scenario + " is missing");
+            });
+        }
+        assertTrue(runs.size() > 40, runs.toString());
+        assertEquals(runs, used);
+    }
+
+    private static Map<Path, ResultsPage> pages() throws IOException {
+        Map<Path, ResultsPage> pages = new TreeMap<>();
+        for (String folder : List.of("../scenarios/findings", "../scenarios/papers")) {
+            try (Stream<Path> files = Files.list(Path.of(folder))) {
+                for (Path file : files.toList()) {
+                    pages.put(file, new ResultsPage(Files.readString(file)));
+                }
+            }
+        }
+        return pages;
     }
 
     @Test
@@ -63,10 +80,12 @@ class ResultsPageTest {
     @Tag("results")
     @EnabledIfSystemProperty(named = "egoist.results", matches = ".+")
     void theCommandsGiveTheNumbersOnThePage() throws IOException {
-        ResultsPage page = new ResultsPage(Files.readString(PAGE));
+        Map<Path, ResultsPage> pages = pages();
+        Map<String, ResultsPage.Command> commands = new TreeMap<>();
+        pages.values().forEach(page -> commands.putAll(page.commands()));
         String source = System.getProperty("egoist.results");
         Map<String, Path> folders = new HashMap<>();
-        page.commands().forEach((name, command) -> {
+        commands.forEach((name, command) -> {
             if (!source.equals("run")) {
                 folders.put(name, Path.of(source, name));
             } else if (!command.slow()) {
@@ -75,11 +94,16 @@ class ResultsPageTest {
         });
         folders.values().removeIf(results -> !Files.exists(results.resolve("measures-summary.csv")));
         assertTrue(!folders.isEmpty(), "no finished run in " + source);
-        String filled = page.filled(folders::get);
-        if ("write".equals(System.getProperty("egoist.golden"))) {
-            Files.writeString(PAGE, filled);
-        } else {
-            assertEquals(page.text(), filled, "-Degoist.golden=write updates the tables; then check the text");
+        for (Map.Entry<Path, ResultsPage> page : pages.entrySet()) {
+            String filled = page.getValue().filled(folders::get);
+            if ("write".equals(System.getProperty("egoist.golden"))) {
+                Files.writeString(page.getKey(), filled);
+            } else {
+                assertEquals(
+                        page.getValue().text(),
+                        filled,
+                        "-Degoist.golden=write updates the tables; then check the text");
+            }
         }
     }
 
