@@ -14,6 +14,7 @@ import egoist.node.stream.internal.StreamMemory;
 import egoist.node.stream.way.Way;
 import egoist.node.stream.way.WayChoice;
 import java.security.SecureRandom;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -96,21 +97,26 @@ final class Carriers {
      * Creates the exit's application for a stream that asks for a carrier.
      *
      * @param admits tests whether any UDP service is exposed to a member
+     * @param refusalText returns the text with which a member is refused
      */
-    ExitStreams.Service accept(GlobalId entry, Flows flows, Predicate<GlobalId> admits) {
-        return new Accepted(entry, flows, admits);
+    ExitStreams.Service accept(
+            GlobalId entry, Flows flows, Predicate<GlobalId> admits, Function<GlobalId, String> refusalText) {
+        return new Accepted(entry, flows, admits, refusalText);
     }
 
     private final class Accepted extends End implements ExitStreams.Service {
         private final GlobalId entry;
         private final Flows flows;
         private final Predicate<GlobalId> admits;
+        private final Function<GlobalId, String> refusalText;
 
-        private Accepted(GlobalId entry, Flows flows, Predicate<GlobalId> admits) {
+        private Accepted(
+                GlobalId entry, Flows flows, Predicate<GlobalId> admits, Function<GlobalId, String> refusalText) {
             super(new CarrierSocket());
             this.entry = entry;
             this.flows = flows;
             this.admits = admits;
+            this.refusalText = refusalText;
         }
 
         @Override
@@ -127,7 +133,8 @@ final class Carriers {
                 ground.legs()
                         .datagrams()
                         .reject(entry, "flow-not-exposed", ground.label(entry) + " asks for a UDP service");
-                refuse(stream, Refusal.Reason.NOT_EXPOSED);
+                Refusal refusal = new Refusal(Refusal.Reason.NOT_EXPOSED, refusalText.apply(entry));
+                act(stream, () -> stream.refuse(refusal));
                 return;
             }
             // A carrier needs as much memory as any stream, so it counts towards their limit.

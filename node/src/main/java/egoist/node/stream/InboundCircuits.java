@@ -157,7 +157,7 @@ final class InboundCircuits {
             if (exposure.isEmpty()) {
                 registry.refused(
                         "not-exposed", access.entry, ground.label(access.entry) + " asks for " + access.service);
-                return new Refusal(Refusal.Reason.NOT_EXPOSED, "");
+                return new Refusal(Refusal.Reason.NOT_EXPOSED, names.refusalText(access.entry));
             }
             if (registry.isLeaving()) {
                 return new Refusal(Refusal.Reason.LEAVING, "");

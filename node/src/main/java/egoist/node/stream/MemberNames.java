@@ -2,6 +2,7 @@ package egoist.node.stream;
 
 import egoist.config.Nearest;
 import egoist.node.identity.GlobalId;
+import egoist.node.internal.NameAdvice;
 import egoist.node.internal.NameMatching;
 import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.Exposure;
@@ -9,8 +10,11 @@ import egoist.node.stream.rule.Protocol;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.view.Member;
 import java.io.IOException;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>A full id refers to that id.
  *   <li>A name in a certificate refers to the certificate's holder.
- *   <li>A word that was used before is <em>pinned</em> to the member that it referred to then, until the operator
- *       unpins it.
+ *   <li>A word that was resolved before is <em>pinned</em> to the member that it referred to then, in any spelling,
+ *       until the operator unpins it.
  *   <li>A member's name refers to that member.
  *   <li>An id prefix refers to the member with that id.
  * </ol>
@@ -35,6 +39,8 @@ final class MemberNames {
     private final Supplier<List<Member>> members;
     private final Function<GlobalId, @Nullable String> certified;
     private final NameMemory pins;
+    /** The members whose pins the operator has removed. They are pinned again only while they are alive. */
+    private final Set<GlobalId> released = new HashSet<>();
 
     /**
      * Creates a resolver.
@@ -64,14 +70,65 @@ final class MemberNames {
         }
         try {
             GlobalId found = resolve(word);
-            // Remember which member the word refers to, even when checking another member. Otherwise a name like db01
-            // would be read as an id prefix once its owner has left.
-            if (found.equals(id) || NameMatching.looksLikeId(word)) {
+            // Pin the word also when checking another member. A name like db01 is pinned even to a failed member,
+            // because it would be read as an id prefix once its owner has left.
+            if (found.equals(id) || NameMatching.looksLikeId(word) || isAlive(found)) {
                 pin(word, found);
             }
             return found.equals(id);
         } catch (StreamFailure e) {
             return false;
+        }
+    }
+
+    /**
+     * Pins each word of the rules that refers to a live member and is not pinned yet. Waiting for a word's first use
+     * would leave it to whichever member of that name connects first.
+     */
+    synchronized void bind(StreamRules rules) {
+        Set<String> words = new LinkedHashSet<>(rules.relay().members());
+        rules.expose().forEach(one -> words.addAll(one.to().members()));
+        rules.forward().forEach(one -> one.targets().forEach(target -> words.add(target.member())));
+        for (String word : words) {
+            try {
+                if (!isWholeId(word) && pinned(word) == null && isAlive(resolve(word))) {
+                    find(word);
+                }
+            } catch (StreamFailure e) {
+                // The word refers to no member yet, which the check of the rules reports.
+            }
+        }
+    }
+
+    /**
+     * Returns what to do if another live member has the name that a word is pinned to, and so may have replaced the
+     * pinned member; otherwise empty.
+     */
+    synchronized Optional<String> replacement(String word) {
+        try {
+            GlobalId pinned = pinned(word);
+            return pinned == null || isCertified(pinned)
+                    ? Optional.empty()
+                    : named(members.get(), word).stream()
+                            .filter(member -> member.state() == Member.State.ALIVE
+                                    && !id(member).equals(pinned))
+                            .findFirst()
+                            .map(member -> advice("node " + id(member).brief() + " calls itself ", word, pinned));
+        } catch (StreamFailure e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns the text for refusing a member: {@link NameAdvice#TAKEN} if its name is pinned to another member,
+     * otherwise empty. The text does not depend on the service, so it does not reveal which services exist.
+     */
+    synchronized String refusalText(GlobalId id) {
+        try {
+            GlobalId owner = isCertified(id) ? null : pinned(name(id));
+            return owner == null || owner.equals(id) ? "" : NameAdvice.TAKEN;
+        } catch (StreamFailure e) {
+            return "";
         }
     }
 
@@ -91,13 +148,12 @@ final class MemberNames {
     }
 
     /**
-     * Returns the reason why a name or id prefix currently refers to no member, or empty if it refers to one. Does not
-     * remember the result for later uses.
+     * Returns the reason why a name or id prefix currently refers to no member, or to one that seems to have been
+     * replaced; otherwise empty. Does not remember the result for later uses.
      */
     synchronized Optional<String> problem(String word) {
         try {
-            resolve(word);
-            return Optional.empty();
+            return isAlive(resolve(word)) ? Optional.empty() : replacement(word);
         } catch (StreamFailure e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
@@ -135,6 +191,10 @@ final class MemberNames {
      * Forgets which member a name or id prefix referred to at its first use. Returns false if nothing was remembered.
      */
     synchronized boolean forget(String word) throws IOException {
+        GlobalId owner = pins.get(word);
+        if (owner != null) {
+            released.add(owner);
+        }
         return pins.forget(word);
     }
 
@@ -199,10 +259,19 @@ final class MemberNames {
         String claim = named.isEmpty()
                 ? "the id of node " + id(byPrefix.get(0)).brief() + " starts with "
                 : "node " + id(named.get(0)).brief() + " calls itself ";
-        throw new StreamFailure(
-                StreamFailure.Reason.ANOTHER_MEMBER,
-                claim + word + ", which was " + pinned.brief()
-                        + " before; if that is right, run 'egoist node members --forget " + word + "'");
+        throw new StreamFailure(StreamFailure.Reason.ANOTHER_MEMBER, advice(claim, word, pinned));
+    }
+
+    private static String advice(String claim, String word, GlobalId pinned) {
+        return claim + word + ", which was " + pinned.brief() + " before; if that is right, run "
+                + NameAdvice.forget(word) + " on this machine";
+    }
+
+    private boolean isAlive(GlobalId id) {
+        String digits = id.toString();
+        return members.get().stream()
+                .anyMatch(member ->
+                        member.state() == Member.State.ALIVE && member.id().equals(digits));
     }
 
     private void pin(String word, GlobalId id) {
@@ -216,7 +285,7 @@ final class MemberNames {
                 if (NameMatching.looksLikeId(word) && !id.equals(pins.get(word))) {
                     pins.remember(word, id);
                 }
-            } else if (pins.get(word) == null) {
+            } else if (pins.get(word) == null && (!released.contains(id) || isAlive(id))) {
                 pinSpellings(word, id);
             }
         } catch (IOException e) {

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers (<em>pins</em>) the member that each name or id prefix referred to at its first use. Without a certificate
+ * Remembers (<em>pins</em>) the member that each name or id prefix referred to when it was first resolved. Without a certificate
  * authority, members choose their own names, so only this record stops one member from taking another's name. Each
  * line of the file has an id and a name or prefix.
  */

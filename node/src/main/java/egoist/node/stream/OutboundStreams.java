@@ -13,8 +13,13 @@ import java.io.IOException;
 import java.net.Socket;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -22,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Carries the connections of local clients to the services of members. */
 final class OutboundStreams {
+    /** How long a stream waits for a silent member when another live member has the same name. */
+    private static final long REPLACED_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final StreamGround ground;
     private final StreamRegistry registry;
     private final MemberNames names;
@@ -29,6 +37,7 @@ final class OutboundStreams {
     private final StreamMemory memory;
     private final EntryStreams entries;
     private final SecureRandom numbers = new SecureRandom();
+    private final Set<Client> clients = ConcurrentHashMap.newKeySet();
 
     /**
      * Tells a client whether its stream reached the service. SOCKS clients wait for this answer before they send data.
@@ -132,6 +141,7 @@ final class OutboundStreams {
         private Outcome run(EntryStream.Request request, StreamRegistry.Line line) throws InterruptedException {
             SocketCircuit circuit = core.runAsWriter(() -> stream = entries.open(request, this));
             line.track(stream());
+            clients.add(this);
             if (circuit != null) {
                 circuit.write(stream);
             }
@@ -233,6 +243,23 @@ final class OutboundStreams {
         }
     }
 
+    /**
+     * Ends the streams that wait for a member which seems to have been replaced. Nothing else would end them for
+     * minutes, because a silent member may return.
+     */
+    void failReplaced() {
+        List<Client> stalled = core.call(() -> clients.stream()
+                .filter(client -> client.stream().isStalled(REPLACED_NANOS))
+                .toList());
+        Map<String, Boolean> replaced = new HashMap<>();
+        for (Client client : stalled) {
+            if (replaced.computeIfAbsent(
+                    client.attempt.to.member(), word -> names.replacement(word).isPresent())) {
+                core.run(client.stream()::giveUp);
+            }
+        }
+    }
+
     /** Resets a client's connection. Has no effect if the connection is already closed. */
     static void abort(Socket socket) {
         SocketApplication.close(socket, false);
@@ -260,6 +287,7 @@ final class OutboundStreams {
         try {
             outcome = client.run(request, line);
         } finally {
+            clients.remove(client);
             registry.end(line);
         }
         Refusal refusal = client.stream().refusal();
@@ -269,6 +297,11 @@ final class OutboundStreams {
         }
         if (outcome == Outcome.UNREACHABLE) {
             client.attempt.result.silent(to);
+            Optional<String> advice = names.replacement(to.member());
+            if (advice.isPresent()) {
+                throw new StreamFailure(
+                        StreamFailure.Reason.ANOTHER_MEMBER, label + " does not answer; " + advice.get());
+            }
             throw new StreamFailure(
                     StreamFailure.Reason.UNREACHABLE,
                     ground.unreachable(
@@ -276,7 +309,10 @@ final class OutboundStreams {
         }
         if (outcome == Outcome.LOST || outcome == Outcome.DENIED) {
             String reason = line.route().isDirect() ? "exit-lost" : "relay-lost";
-            String text = "the connection to " + label + " broke and could not be resumed, " + reason;
+            String text = "the connection to " + label + " broke and could not be resumed, " + reason
+                    + names.replacement(to.member())
+                            .map(advice -> "; " + advice)
+                            .orElse("");
             registry.failed(exit, from, to.toString(), reason, text);
         }
         return client.endedNormally();

@@ -1,5 +1,6 @@
 package egoist.node.stream;
 
+import egoist.node.internal.NameAdvice;
 import egoist.node.stream.circuit.Refusal;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
@@ -57,7 +58,11 @@ public final class StreamFailure extends IOException {
     static StreamFailure of(Refusal refusal, String member, int service, String self) {
         return switch (refusal.reason()) {
             case NOT_EXPOSED ->
-                new StreamFailure(Reason.NOT_EXPOSED, member + " does not expose " + service + " to " + self);
+                new StreamFailure(
+                        Reason.NOT_EXPOSED,
+                        refusal.text().equals(NameAdvice.TAKEN)
+                                ? NameAdvice.refused(member, self)
+                                : member + " does not expose " + service + " to " + self);
             case SERVICE_DOWN -> new StreamFailure(Reason.SERVICE_DOWN, member + ": " + refusal.text());
             case BUSY -> new StreamFailure(Reason.BUSY, member + " has reached its limit of streams");
             case LEAVING -> new StreamFailure(Reason.LEAVING, member + " is leaving");

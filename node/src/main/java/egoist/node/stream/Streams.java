@@ -2,6 +2,7 @@ package egoist.node.stream;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.NodeThreads;
+import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.internal.EntryStreams;
 import egoist.node.stream.internal.Outcome;
@@ -190,8 +191,17 @@ public final class Streams implements AutoCloseable {
             inbound.exits().maintain();
         });
         writers.retryPostponed();
+        bindNames();
+        outbound.failReplaced();
         inbound.enforceRules();
         relay.lookAfter();
+    }
+
+    /** Pins the names in the rules as soon as they refer to members. A certificate needs no pin. */
+    private void bindNames() {
+        if (ground.settings().credentials().admission() != Credentials.Admission.CERTIFICATE) {
+            names.bind(registry.rules());
+        }
     }
 
     /** Returns the rules in force. */

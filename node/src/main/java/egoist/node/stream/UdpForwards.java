@@ -2,6 +2,7 @@ package egoist.node.stream;
 
 import egoist.node.Endpoint;
 import egoist.node.identity.GlobalId;
+import egoist.node.internal.NameAdvice;
 import egoist.node.stream.flow.internal.Carrier;
 import egoist.node.stream.flow.internal.FlowFailure;
 import egoist.node.stream.flow.internal.FlowNetwork;
@@ -164,7 +165,7 @@ final class UdpForwards {
 
     /** Creates the application of a stream that asks for a carrier. */
     ExitStreams.Service accept(GlobalId entry) {
-        return carriers.accept(entry, flows, this::admits);
+        return carriers.accept(entry, flows, this::admits, names::refusalText);
     }
 
     private boolean admits(GlobalId entry) {
@@ -305,9 +306,16 @@ final class UdpForwards {
 
         @Override
         public void failed(@Nullable GlobalId exit, String client, Target target, FlowFailure failure) {
-            String text = failure.reason().equals(FlowFailure.NOT_EXPOSED)
-                    ? target.member() + " does not expose " + target.service() + "/udp to " + ground.selfName()
-                    : String.valueOf(failure.getMessage());
+            String text = String.valueOf(failure.getMessage());
+            if (failure.reason().equals(FlowFailure.NOT_EXPOSED)) {
+                text = text.contains(NameAdvice.TAKEN)
+                        ? NameAdvice.refused(target.member(), ground.selfName())
+                        : target.member() + " does not expose " + target.service() + "/udp to " + ground.selfName();
+            } else if (failure.reason().equals(StreamFailure.Reason.UNREACHABLE.label())) {
+                text += names.replacement(target.member())
+                        .map(advice -> "; " + advice)
+                        .orElse("");
+            }
             registry.failed(exit == null ? ground.self() : exit, client, target + "/udp", failure.reason(), text);
         }
 

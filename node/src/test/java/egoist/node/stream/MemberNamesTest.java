@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.identity.GlobalId;
+import egoist.node.internal.NameAdvice;
+import egoist.node.stream.rule.StreamRules;
 import egoist.node.view.Member;
 import egoist.node.view.Namesakes;
 import java.io.IOException;
@@ -13,6 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +75,47 @@ class MemberNamesTest {
         member(SECOND, "db1", Member.State.ALIVE);
         assertEquals(FIRST, names().find("db1"));
         assertTrue(Namesakes.among(members).get(0).startsWith("2 members are called db1: "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"22 to laptop,,nobody", "53/udp to LAPTOP,,nobody", ",2222 -> other:22 or laptop:22,nobody", ",,laptop"
+    })
+    void aRuleBindsANameBeforeItIsUsed(@Nullable String expose, @Nullable String forward, String relay) {
+        StreamRules rules = StreamRules.of(
+                Objects.toString(expose, ""), Objects.toString(forward, ""), "", relay, StreamRules.Limits.USUAL);
+        MemberNames names = names();
+        names.bind(rules);
+        member(FIRST, "Laptop", Member.State.ALIVE);
+        names.bind(rules);
+        member(SECOND, "laptop", Member.State.ALIVE);
+        for (Member.State state : List.of(Member.State.ALIVE, Member.State.FAILED, Member.State.LEFT)) {
+            member(FIRST, "Laptop", state);
+            names().bind(rules);
+            assertFalse(names().isCalled(SECOND, "laptop"), state.label());
+            assertEquals(state != Member.State.LEFT, names().isCalled(FIRST, "laptop"));
+            assertEquals(state != Member.State.ALIVE, names().problem("laptop").isPresent());
+            assertEquals(NameAdvice.TAKEN, names().refusalText(SECOND));
+            assertEquals("", names().refusalText(FIRST));
+        }
+    }
+
+    @Test
+    void aForgottenNameDoesNotReturnToItsFailedOwner() throws IOException {
+        MemberNames names = names();
+        member(FIRST, "db1", Member.State.ALIVE);
+        names.find("db1");
+        member(FIRST, "db1", Member.State.FAILED);
+        assertEquals(Optional.empty(), names.replacement("db1"));
+        assertTrue(names.forget("db1"));
+        assertEquals(FIRST, names.find("db1"));
+        member(SECOND, "db1", Member.State.ALIVE);
+        assertEquals(SECOND, names.find("db1"));
+    }
+
+    @Test
+    void theAdviceQuotesANameForTheShell() {
+        assertEquals("'egoist node members --forget zürich-1'", NameAdvice.forget("zürich-1"));
+        assertEquals("'egoist node members --forget=\"a \\$(b)\"'", NameAdvice.forget("a $(b)"));
     }
 
     @Test

@@ -102,6 +102,18 @@ public final class EntryStream extends StreamEnd {
         }
     }
 
+    /** Returns whether the stream needs a route, and has not heard from the service's node for that long. */
+    public boolean isStalled(long nanos) {
+        long now = overlay.nanos();
+        Purpose needed = neededSearch(now);
+        return (needed == Purpose.OPEN || needed == Purpose.RECOVER) && now - heardNanos > nanos;
+    }
+
+    /** Ends the stream as if its wait for a route had timed out. */
+    public void giveUp() {
+        finish(open ? Outcome.LOST : Outcome.UNREACHABLE);
+    }
+
     private Purpose neededSearch(long now) {
         if (finished || (open && !resumable)) {
             return Purpose.NONE;
