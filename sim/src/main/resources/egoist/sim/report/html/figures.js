@@ -98,7 +98,7 @@ function across(figure, turned) {
   }
   const room = low === high ? 1 : (high - low) * 0.03;
   return { type: 'value', min: low - room, max: high + room, minInterval: 1, axisLabel: { color: color('--quiet'), hideOverlap: true, margin: 10,
-    showMinLabel: null, showMaxLabel: null, formatter: value => Number.isInteger(value) ? String(value) : '' } };
+    showMinLabel: false, showMaxLabel: false, formatter: value => Number.isInteger(value) && value >= Math.min(0, low) ? String(value) : '' } };
 }
 
 /** The mark of an axis that does not begin at zero. */

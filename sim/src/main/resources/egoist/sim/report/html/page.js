@@ -64,7 +64,8 @@ function penaltySentence(rows, unit) {
 
 function showHeadline() {
   const notes = data.meta.notes.map(note => make('p', { class: 'quiet' }, 'Note: ' + note));
-  byId('headline').replaceChildren(make('p', {}, sentence(chosen)), ...notes);
+  const trends = trendsOf(chosen);
+  byId('headline').replaceChildren(...trends, ...(trends.length ? [make('h3', {}, 'At ' + chosen.point)] : []), make('p', {}, sentence(chosen)), ...notes);
 }
 
 const isPart = column => ['path-cost', 'unreachable-share'].includes(column.name);

@@ -269,8 +269,38 @@ class ReportInBrowserTest {
         load(sweepPage, scheme, 1280);
         theHeatMapShowsTheSummary();
         if (scheme.equals("light")) {
+            theOverviewFollowsEachAxis();
+            noAxisLabelLiesOutsideItsValues();
             everyAxisOfASweepHasItsChoiceAndEveryPointItsFigures();
         }
+    }
+
+    private static void theOverviewFollowsEachAxis() {
+        assertEquals(
+                List.of("Along game.epochs", "Along eps", "At game.epochs = 2, eps = 0"),
+                run("return [...document.querySelectorAll('#headline h3')].map(h => h.textContent)"));
+        String overview = (String) run("return document.getElementById('headline').textContent");
+        String expected = (String) run("""
+                const cost = eps => data.summary.filter(row => row.policy === 'BR' && row.k === chosen.k
+                  && row.point === 'game.epochs = 2, eps = ' + eps).map(row => withHalf(row.cost, row.half) + '\\u00a0ms at ' + eps);
+                return 'BR: the cost goes from ' + cost('0') + ' to ' + cost('0.5');
+                """);
+        assertTrue(overview.contains(expected), expected + " is not in " + overview);
+        assertTrue(overview.contains("full-mesh: the cost stays at"), overview);
+        assertEquals("goes from 10 at 0% to 8 at 100% (−20 %), with a peak of 12 at 50%", run("""
+                        const points = [['0%', 10], ['50%', 12], ['100%', 8]].map(([at, mean]) => ({ at, mean, half: null }));
+                        return course(points, true, '').replace('\\u00a0', ' ');
+                        """));
+    }
+
+    /** The axis of shares from 0 to 100 % has a margin of 3 % on both sides, whose ends must get no label. */
+    private static void noAxisLabelLiesOutsideItsValues() {
+        assertEquals(List.of("0", "20", "40", "60", "80", "100"), run("""
+                const chart = echarts.init(null, null, { renderer: 'svg', ssr: true, width: 600, height: 300 });
+                const xAxis = across({ id: 'shares', categories: [], series: [{ x: [0, 50, 100] }] });
+                chart.setOption({ xAxis, yAxis: { show: false }, series: [{ type: 'line', data: [[0, 1], [100, 1]] }] });
+                return [...chart.renderToSVGString().matchAll(/<text[^>]*>([^<]+)</g)].map(label => label[1]);
+                """));
     }
 
     private static void everyAxisOfASweepHasItsChoiceAndEveryPointItsFigures() {
