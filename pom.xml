@@ -72,7 +72,7 @@
         <artifactId>jgrapht-core</artifactId>
         <version>1.5.3</version>
       </dependency>
-      <dependency><!-- reads GML and GraphML, the formats of most published topologies -->
+      <dependency><!-- writes overlays as GraphML -->
         <groupId>org.jgrapht</groupId>
         <artifactId>jgrapht-io</artifactId>
         <version>1.5.3</version>
