@@ -10,6 +10,7 @@ import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.internal.RuleWarnings;
 import egoist.node.transport.NodeTransport;
 import egoist.node.transport.WallClock;
+import egoist.node.view.Access;
 import egoist.node.view.Announced;
 import egoist.node.view.Carried;
 import egoist.node.view.FlightEvents;
@@ -281,7 +282,8 @@ public final class Node implements NodeView, AutoCloseable {
     /**
      * Reloads the secret files that have changed, and returns a description of the changes or an empty string.
      *
-     * @throws IOException if a file cannot be used; the message names it, and the previous secrets stay in effect
+     * @throws IOException if a file cannot be used; the message names it. Its previous contents stay in effect, and
+     *     the other files are reloaded.
      */
     public String readSecrets() throws IOException {
         return transport.readSecrets();
@@ -396,6 +398,11 @@ public final class Node implements NodeView, AutoCloseable {
     @Override
     public boolean forgetName(String name) throws IOException {
         return streams.forgetName(name);
+    }
+
+    @Override
+    public Access access() {
+        return transport.access();
     }
 
     @Override

@@ -4,6 +4,7 @@ import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.node.FileTrouble;
 import egoist.node.identity.CertificateAuthority;
+import egoist.node.identity.internal.AuthorityFolder;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -72,6 +73,7 @@ public final class CaCreateCommand implements Callable<Integer> {
             CertificateAuthority authority = CertificateAuthority.create(overlay, validity(days));
             authority.store(files.keyStore(), files.password(passwordFile));
             authority.writeCertificate(files.certificate());
+            AuthorityFolder.beginRecord(authority, directory.resolve(AuthorityFolder.ISSUED));
         } catch (IOException e) {
             throw new UserError(ExitCodes.ERROR, FileTrouble.text(e));
         }

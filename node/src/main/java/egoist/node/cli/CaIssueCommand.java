@@ -6,11 +6,13 @@ import egoist.node.FileTrouble;
 import egoist.node.config.Secrets;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.Identity;
+import egoist.node.identity.internal.AuthorityFolder;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.InstantSource;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -79,7 +81,9 @@ public final class CaIssueCommand implements Callable<Integer> {
             CertificateAuthority authority =
                     CertificateAuthority.load(authorityFiles.keyStore(), Secrets.password(passwordFile));
             overlay = authority.overlay();
-            identity = authority.issue(name, CaCreateCommand.validity(days));
+            try (AuthorityFolder folder = AuthorityFolder.open(authority, authorityDirectory, InstantSource.system())) {
+                identity = folder.issue(name, CaCreateCommand.validity(days));
+            }
             identity.store(files.keyStore(), files.password(null));
             authority.writeCertificate(directory.resolve("ca.crt"));
         } catch (IOException e) {

@@ -7,10 +7,12 @@ import egoist.node.config.Secrets;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.CertificateFiles;
 import egoist.node.identity.Identity;
+import egoist.node.identity.internal.AuthorityFolder;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.InstantSource;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -79,7 +81,9 @@ public final class CaRenewCommand implements Callable<Integer> {
             CertificateAuthority authority =
                     CertificateAuthority.load(authorityFiles.keyStore(), Secrets.password(passwordFile));
             Identity node = CertificateFiles.identity(files.keyStore(), files.passwordFile());
-            renewed = authority.renew(node, CaCreateCommand.validity(days));
+            try (AuthorityFolder folder = AuthorityFolder.open(authority, authorityDirectory, InstantSource.system())) {
+                renewed = folder.renew(node, CaCreateCommand.validity(days));
+            }
             authority.addCertificate(trusted);
             renewed.store(files.keyStore(), Secrets.password(files.passwordFile()));
         } catch (IOException e) {

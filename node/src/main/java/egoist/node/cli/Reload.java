@@ -114,28 +114,31 @@ final class Reload implements Orders {
             log.info(lines.get(lines.size() - 1));
         }
         hadClosedPorts = !closedPorts.isEmpty();
-        secrets(lines);
+        boolean secretsRead = secrets(lines);
         if (lines.isEmpty()) {
             lines.add("the configuration was reloaded and is unchanged");
             log.info(lines.get(0));
         }
         lines.addAll(node.checkRules()); // not logged here, because checkRules logs the warnings
-        return new Outcome(closedPorts.isEmpty(), List.copyOf(lines));
+        return new Outcome(closedPorts.isEmpty() && secretsRead, List.copyOf(lines));
     }
 
     private static String oneLine(String value) {
         return value.strip().replace("\n", "\\n");
     }
 
-    private void secrets(List<String> lines) {
+    /** Reloads the secret files, and returns whether all could be used. */
+    private boolean secrets(List<String> lines) {
         try {
             String changes = node.readSecrets();
             if (!changes.isEmpty()) {
                 lines.add(changes); // not logged here, because readSecrets logs the changes
             }
+            return true;
         } catch (IOException e) {
             lines.add(FileTrouble.text(e));
             log.error(lines.get(lines.size() - 1));
+            return false;
         }
     }
 }

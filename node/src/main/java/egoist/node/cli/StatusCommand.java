@@ -124,6 +124,7 @@ public final class StatusCommand extends Reading {
                     refusal.path("text").asString() + "; next attempt in "
                             + Texts.duration(refusal.path("againSeconds").asLong()));
         }
+        status.path("accessWarnings").forEach(warning -> line(out, "warning", warning.asString()));
         ReachNotes.warnings(status).forEach(warning -> line(out, "warning", warning));
         for (JsonNode namesakes : status.path("namesakes")) {
             line(out, "warning", namesakes.asString());

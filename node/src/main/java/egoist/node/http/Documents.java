@@ -93,6 +93,7 @@ final class Documents {
                         .put("againSeconds", refusal.againSeconds()));
         ArrayNode namesakes = document.putArray("namesakes");
         Namesakes.among(view.members()).forEach(namesakes::add);
+        view.access().warnings().forEach(document.putArray("accessWarnings")::add);
         document.put("insecure", status.insecure());
         if (status.certificateExpiryMillis() > 0) {
             document.put(

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import org.bouncycastle.operator.ContentSigner;
 
 /**
  * The certificate authority of an overlay. Its certificates prove membership. The operator keeps its key store. Nodes receive
@@ -25,6 +26,9 @@ import java.util.List;
  */
 @Internal
 public final class CertificateAuthority {
+    /** How long before its issue a certificate's validity begins. */
+    public static final Duration BACKDATED = Certificates.BACKDATED;
+
     private final Identity identity;
     private final String overlay;
 
@@ -71,9 +75,15 @@ public final class CertificateAuthority {
 
     /** Creates a node identity with a new key and a certificate from this authority. */
     public Identity issue(String name, Duration validity) throws GeneralSecurityException {
+        Instant now = Instant.now();
+        return issue(name, now.minus(BACKDATED), now.plus(validity));
+    }
+
+    /** Creates a node identity whose certificate is valid between two times. */
+    public Identity issue(String name, Instant start, Instant end) throws GeneralSecurityException {
         KeyPair keys = Identity.newKey();
         X509Certificate certificate = Certificates.issued(
-                identity.certificate(), identity.privateKey(), keys.getPublic(), name, overlay, validity);
+                identity.certificate(), identity.privateKey(), keys.getPublic(), name, overlay, start, end);
         return Identity.certified(keys, List.of(certificate));
     }
 
@@ -83,6 +93,12 @@ public final class CertificateAuthority {
      * @throws IllegalArgumentException if the identity belongs to another overlay
      */
     public Identity renew(Identity node, Duration validity) throws GeneralSecurityException {
+        Instant now = Instant.now();
+        return renew(node, now.minus(BACKDATED), now.plus(validity));
+    }
+
+    /** Renews a certificate like {@link #renew(Identity, Duration)}, with a validity between two times. */
+    public Identity renew(Identity node, Instant start, Instant end) throws GeneralSecurityException {
         String of = Certificates.overlay(node.certificate());
         if (!of.equals(overlay)) {
             throw new IllegalArgumentException(
@@ -94,8 +110,14 @@ public final class CertificateAuthority {
                 node.certificate().getPublicKey(),
                 node.name(),
                 overlay,
-                validity);
+                start,
+                end);
         return node.under(certificate);
+    }
+
+    /** Returns a signer with the authority's key, for a revocation list. */
+    public ContentSigner signer() throws GeneralSecurityException {
+        return Certificates.signer(identity.privateKey());
     }
 
     public X509Certificate certificate() {
@@ -129,7 +151,8 @@ public final class CertificateAuthority {
         write(file, all);
     }
 
-    static void write(Path file, List<X509Certificate> certificates) throws IOException {
+    /** Writes certificates as PEM. */
+    public static void write(Path file, List<X509Certificate> certificates) throws IOException {
         StringBuilder text = new StringBuilder();
         for (X509Certificate certificate : certificates) {
             text.append("-----BEGIN CERTIFICATE-----\n")

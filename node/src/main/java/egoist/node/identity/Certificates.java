@@ -30,6 +30,7 @@ import org.bouncycastle.cert.CertIOException;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
@@ -38,7 +39,7 @@ final class Certificates {
     private static final byte[] SPKI_PREFIX = HexFormat.of().parseHex("302a300506032b6570032100");
     private static final String SCHEME = "egoist:";
     private static final int URI_NAME = 6; // tag of a uniformResourceIdentifier among subject alternative names
-    private static final Duration BACKDATED = Duration.ofHours(1); // tolerates clock differences between machines
+    static final Duration BACKDATED = Duration.ofHours(1); // tolerates clock differences between machines
     private static final int SERIAL_BITS = 127;
 
     private Certificates() {}
@@ -46,21 +47,30 @@ final class Certificates {
     static X509Certificate selfSigned(KeyPair keys, String name, String overlay, Duration validity, Instant now)
             throws GeneralSecurityException {
         X500Name self = distinguished(name);
-        X509v3CertificateBuilder builder = builder(self, self, keys.getPublic(), validity, now);
+        X509v3CertificateBuilder builder =
+                builder(self, self, keys.getPublic(), now.minus(BACKDATED), now.plus(validity));
         return node(builder, keys.getPublic(), overlay, keys.getPrivate());
     }
 
     static X509Certificate issued(
-            X509Certificate authority, PrivateKey signer, PublicKey key, String name, String overlay, Duration validity)
+            X509Certificate authority,
+            PrivateKey signer,
+            PublicKey key,
+            String name,
+            String overlay,
+            Instant start,
+            Instant end)
             throws GeneralSecurityException {
         X500Name issuer =
                 X500Name.getInstance(authority.getSubjectX500Principal().getEncoded());
-        return node(builder(issuer, distinguished(name), key, validity, Instant.now()), key, overlay, signer);
+        return node(builder(issuer, distinguished(name), key, start, end), key, overlay, signer);
     }
 
     static X509Certificate authority(KeyPair keys, String overlay, Duration validity) throws GeneralSecurityException {
         X500Name self = distinguished("authority of " + overlay);
-        X509v3CertificateBuilder builder = builder(self, self, keys.getPublic(), validity, Instant.now());
+        Instant now = Instant.now();
+        X509v3CertificateBuilder builder =
+                builder(self, self, keys.getPublic(), now.minus(BACKDATED), now.plus(validity));
         try {
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
@@ -72,12 +82,12 @@ final class Certificates {
     }
 
     private static X509v3CertificateBuilder builder(
-            X500Name issuer, X500Name subject, PublicKey key, Duration validity, Instant now) {
+            X500Name issuer, X500Name subject, PublicKey key, Instant start, Instant end) {
         return new JcaX509v3CertificateBuilder(
                 issuer,
                 new BigInteger(SERIAL_BITS, new SecureRandom()),
-                Date.from(now.minus(BACKDATED)),
-                Date.from(now.plus(validity)),
+                Date.from(start),
+                Date.from(end),
                 subject,
                 key);
     }
@@ -100,9 +110,12 @@ final class Certificates {
 
     private static X509Certificate signed(X509v3CertificateBuilder builder, PrivateKey signer)
             throws GeneralSecurityException {
+        return new JcaX509CertificateConverter().getCertificate(builder.build(signer(signer)));
+    }
+
+    static ContentSigner signer(PrivateKey key) throws GeneralSecurityException {
         try {
-            return new JcaX509CertificateConverter()
-                    .getCertificate(builder.build(new JcaContentSignerBuilder("Ed25519").build(signer)));
+            return new JcaContentSignerBuilder("Ed25519").build(key);
         } catch (OperatorCreationException e) {
             throw new GeneralSecurityException(e);
         }

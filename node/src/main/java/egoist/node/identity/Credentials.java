@@ -7,8 +7,11 @@ import java.security.KeyStore;
 import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
@@ -39,6 +42,7 @@ public final class Credentials {
     private final InstantSource clock;
     private volatile Certified certified;
     private volatile @Nullable Context context;
+    private final AtomicLong version = new AtomicLong();
 
     /**
      * The certificates in effect, which a reload replaces together.
@@ -85,8 +89,8 @@ public final class Credentials {
      * @throws IOException if a file cannot be used; the message names it
      */
     public static Credentials certified(CertificateFiles files, DenyList denyList) throws IOException {
-        return new Credentials(
-                files.read(denyList), Admission.CERTIFICATE, files, null, denyList, InstantSource.system());
+        InstantSource clock = InstantSource.system();
+        return new Credentials(files.read(denyList, clock), Admission.CERTIFICATE, files, null, denyList, clock);
     }
 
     /** Admits nodes that know an overlay key. */
@@ -99,8 +103,13 @@ public final class Credentials {
         return new Credentials(identity, Admission.ANYONE, null, denyList);
     }
 
-    /** Returns a copy that uses another clock. */
-    Credentials at(InstantSource time) {
+    /**
+     * Returns a copy that uses another clock.
+     *
+     * @hidden
+     */
+    @Internal
+    public Credentials at(InstantSource time) {
         return new Credentials(certified, admission, files, keys, denyList, time);
     }
 
@@ -127,6 +136,36 @@ public final class Credentials {
 
     public DenyList denyList() {
         return denyList;
+    }
+
+    /**
+     * Returns the trusted authorities; none if admission is not by certificate.
+     *
+     * @hidden
+     */
+    @Internal
+    public List<X509Certificate> authorities() {
+        return certified.authorities();
+    }
+
+    /**
+     * Returns the time against which certificates are checked.
+     *
+     * @hidden
+     */
+    @Internal
+    public Instant now() {
+        return clock.instant();
+    }
+
+    /**
+     * Returns a number that increases when the overlay keys or certificates have changed.
+     *
+     * @hidden
+     */
+    @Internal
+    public long version() {
+        return version.get();
     }
 
     /**
@@ -160,7 +199,8 @@ public final class Credentials {
     /**
      * Reloads the overlay keys, certificates and deny list if their files have changed.
      *
-     * @throws IOException if a file cannot be used; the message names it, and the previous contents stay in effect
+     * @throws IOException if a file cannot be used; the message names it. Its previous contents stay in effect, and
+     *     the other files are reloaded.
      */
     public Changes reload() throws IOException {
         return reload(false);
@@ -171,16 +211,52 @@ public final class Credentials {
      *
      * @param atOnce whether to read certificate files even if they changed a moment ago and may be incomplete
      */
-    public synchronized Changes reload(boolean atOnce) throws IOException {
-        int held = keys != null && keys.reload() ? keys.count() : 0;
-        int denied = denyList.reload() ? denyList.size() : -1;
-        Certified read = files == null ? null : files.changed(certified, denyList, atOnce);
-        if (read == null) {
-            return new Changes(held, denied);
+    public Changes reload(boolean atOnce) throws IOException {
+        Reloaded reloaded = reloadEach(atOnce);
+        if (!reloaded.problems.isEmpty()) {
+            throw reloaded.problems.get(0);
         }
+        return reloaded.changes;
+    }
+
+    /**
+     * The result of reloading each secret file on its own.
+     *
+     * @param problems one exception for each file that cannot be used; its message names the file
+     * @hidden
+     */
+    @Internal
+    public record Reloaded(Changes changes, List<IOException> problems) {}
+
+    /**
+     * Reloads the secret files like {@link #reload(boolean)}, and reports the changes even if some files are broken.
+     *
+     * @hidden
+     */
+    @Internal
+    public synchronized Reloaded reloadEach(boolean atOnce) {
+        List<IOException> problems = new ArrayList<>();
+        int held = 0;
+        try {
+            held = keys != null && keys.reload() ? keys.count() : 0;
+        } catch (IOException e) {
+            problems.add(e);
+        }
+        int deniedBefore = denyList.size();
+        int denied;
+        try {
+            denied = denyList.reload() ? denyList.size() : -1;
+        } catch (IOException e) {
+            denied = denyList.size() > deniedBefore ? denyList.size() : -1;
+            problems.add(e);
+        }
+        Certified read = files == null ? certified : files.reload(certified, clock, atOnce, problems);
         String text = CertificateFiles.difference(certified, read);
         certified = read;
-        return new Changes(held, denied, text);
+        if (held > 0 || !text.isEmpty()) {
+            version.incrementAndGet();
+        }
+        return new Reloaded(new Changes(held, denied, text), List.copyOf(problems));
     }
 
     /**

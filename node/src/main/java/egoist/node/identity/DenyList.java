@@ -36,27 +36,34 @@ public final class DenyList {
     }
 
     /**
-     * Reads the file again, whatever its modification time, which deployment tools may preserve. If it is invalid,
-     * the previous list stays in effect.
+     * Reads the file again, whatever its modification time, which deployment tools may preserve. If a line is invalid
+     * or the file has vanished, the nodes that were denied stay denied, and the ids on the valid lines are added.
      *
      * @return whether the list changed
      */
     public synchronized boolean reload() throws IOException {
-        if (file == null || !Files.exists(file)) {
+        if (file == null || (Files.notExists(file) && denied.isEmpty())) {
             return false;
         }
         Set<GlobalId> found = new HashSet<>();
+        IOException invalid = null;
         int line = 0;
-        for (String text : Files.readAllLines(file)) {
+        for (String text : SecretText.ascii(file).lines().toList()) {
             line++;
-            String id = text.replaceAll("#.*", "").strip();
-            if (!id.isEmpty()) {
-                try {
+            String id = text.replaceAll("(?s)#.*", "").strip();
+            try {
+                if (!id.isEmpty()) {
                     found.add(GlobalId.parse(id));
-                } catch (IllegalArgumentException e) {
-                    throw new IOException(file + " line " + line + ": " + e.getMessage(), e);
                 }
+            } catch (IllegalArgumentException e) {
+                invalid =
+                        invalid != null ? invalid : new IOException(file + " line " + line + ": " + e.getMessage(), e);
             }
+        }
+        if (invalid != null) {
+            found.addAll(denied);
+            denied = Set.copyOf(found);
+            throw invalid;
         }
         boolean differs = !found.equals(denied);
         denied = Set.copyOf(found);

@@ -13,6 +13,7 @@ import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.EdECPrivateKey;
@@ -130,7 +131,13 @@ public final class Identity {
     public static Identity load(Path keyStore, char[] password) throws IOException {
         try (InputStream in = Files.newInputStream(keyStore)) {
             KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(in, password);
+            try {
+                store.load(in, password);
+            } catch (IOException | RuntimeException e) {
+                boolean locked = e.getCause() instanceof UnrecoverableKeyException;
+                throw new IOException(
+                        keyStore + (locked ? ": the password is incorrect" : " is not a PKCS#12 key store"), e);
+            }
             for (String alias : Collections.list(store.aliases())) {
                 if (store.getKey(alias, password) instanceof EdECPrivateKey key) {
                     List<X509Certificate> chain = Arrays.stream(store.getCertificateChain(alias))
@@ -172,6 +179,15 @@ public final class Identity {
     /** Returns the node name in a certificate, which is its common name. */
     public static String nameIn(X509Certificate certificate) {
         return Certificates.commonName(certificate);
+    }
+
+    /**
+     * Returns the id of the node that a certificate belongs to.
+     *
+     * @throws IllegalArgumentException if its key is not an Ed25519 key
+     */
+    public static GlobalId idIn(X509Certificate certificate) {
+        return GlobalId.ofKey(rawKey(certificate.getPublicKey()));
     }
 
     /** Returns the public key as the 32 raw bytes of RFC 8032. */

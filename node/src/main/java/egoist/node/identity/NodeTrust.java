@@ -1,9 +1,11 @@
 package egoist.node.identity;
 
+import egoist.protocol.annotation.Internal;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
 import java.util.List;
@@ -69,6 +71,21 @@ public final class NodeTrust extends X509ExtendedTrustManager {
         return id;
     }
 
+    /**
+     * Returns the time until which a certificate that passes {@link #check} is valid.
+     *
+     * @hidden
+     */
+    @Internal
+    public Instant expiry(X509Certificate certificate) throws CertificateException {
+        if (authorities.isEmpty()) {
+            return Instant.MAX;
+        }
+        Instant own = certificate.getNotAfter().toInstant();
+        Instant above = issuer(certificate).getNotAfter().toInstant();
+        return own.isBefore(above) ? own : above;
+    }
+
     /** Returns the trusted authority that signed the certificate, or throws if there is none. */
     private X509Certificate issuer(X509Certificate certificate) throws CertificateException {
         for (X509Certificate authority : authorities) {
@@ -79,7 +96,7 @@ public final class NodeTrust extends X509ExtendedTrustManager {
         throw new CertificateException("certificate is not of this overlay's authority");
     }
 
-    private static boolean isSignedBy(X509Certificate certificate, X509Certificate authority) {
+    static boolean isSignedBy(X509Certificate certificate, X509Certificate authority) {
         try {
             certificate.verify(authority.getPublicKey());
             return true;

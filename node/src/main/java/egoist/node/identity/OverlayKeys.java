@@ -83,9 +83,10 @@ public final class OverlayKeys {
         if (file == null) {
             return false;
         }
-        List<byte[]> found = Files.readAllLines(file).stream()
+        List<byte[]> found = SecretText.exact(file)
+                .lines()
                 .map(String::strip)
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.startsWith("\uFEFF#"))
                 .map(line -> line.getBytes(StandardCharsets.UTF_8))
                 .toList();
         if (found.isEmpty() || found.size() > MAX_KEYS || found.stream().anyMatch(k -> k.length < MIN_CHARACTERS)) {

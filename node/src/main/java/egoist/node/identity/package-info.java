@@ -5,13 +5,13 @@
  *   <li>Identity: {@link egoist.node.identity.Identity} holds the Ed25519 key, {@code GlobalId} is its hash, and
  *       {@code Signing} makes signatures.
  *   <li>Admission: {@code NodeTrust} verifies certificates, {@code OverlayKeys} verifies knowledge of a shared key,
- *       and {@code DenyList} overrides both.
+ *       and {@code DenyList} overrides both. Revocation lists are in {@code egoist.node.identity.internal}.
  *   <li>Certificates: {@code CertificateAuthority} issues them, {@code Certificates} encodes them, and
  *       {@code CertificateFiles} reloads them.
  * </ul>
  *
- * <p>The classes are thread-safe and start no threads. A failed reload keeps the previous secrets, and a reload never
- * changes the node's id.
+ * <p>The classes are thread-safe and start no threads. A broken file keeps its previous contents in effect, and a reload
+ * never changes the node's id.
  */
 @NullMarked
 package egoist.node.identity;

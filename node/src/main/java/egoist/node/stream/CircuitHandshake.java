@@ -14,7 +14,7 @@ import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Performs the TLS 1.3 handshake in which the two end nodes of a circuit, the entry and the exit, prove their keys to
- * each other. A relay between them sees only ciphertext.
+ * each other. A relay between them sees only ciphertext. A key proves no membership, which the caller must check.
  */
 final class CircuitHandshake {
     private static final String[] PROTOCOLS = {"TLSv1.3"};

@@ -88,11 +88,17 @@ final class InboundCircuits {
         }
         try {
             SSLSocket tls = new CircuitHandshake(ground).toEntry(leg);
+            if (!ground.legs().admitsEntry(leg)) {
+                registry.refused("not-a-member", leg.about(), ground.label(leg.about()) + " is not a member");
+                return;
+            }
             boolean resumable = CircuitHandshake.isResumable(tls);
             SocketCircuit circuit = overlay.circuit(leg, tls);
             circuit.run(() -> exits.add(leg.about(), route, resumable, circuit));
         } catch (IOException e) {
             registry.refused("circuit", leg.next(), String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 

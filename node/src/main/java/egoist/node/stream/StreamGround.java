@@ -87,8 +87,8 @@ public record StreamGround(
         return both + "; set relay: all on an open member" + (relays.isEmpty() ? "" : " of this version");
     }
 
-    /** Returns whether a member is on the deny list, or its overlay key or authority is no longer accepted. */
+    /** Returns whether a node cannot prove that it is a member now. */
     boolean denies(GlobalId id) {
-        return settings.credentials().denyList().denies(id) || legs.isRevoked(id);
+        return legs.isRevoked(id);
     }
 }

@@ -13,11 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +36,10 @@ final class Directory implements IdMap {
     private static final int MAX_FILE_BYTES = 8 << 20;
 
     private final int limit;
-    /** Concurrent, because streams read it under their own lock. */
-    private final Set<GlobalId> revoked = ConcurrentHashMap.newKeySet();
+
+    /** The former members, for display only: {@link Membership} decides on admission. */
+    @GuardedBy("this")
+    private final Set<GlobalId> dropped = new HashSet<>();
 
     @GuardedBy("this")
     private final Map<GlobalId, Integer> locals = new HashMap<>();
@@ -148,6 +150,7 @@ final class Directory implements IdMap {
                 texts.set(candidate, id.toString());
                 locals.remove(old);
                 records.remove(old);
+                dropped.remove(old);
                 reuse.reused(candidate, old);
                 locals.put(id, candidate);
                 return candidate;
@@ -194,7 +197,7 @@ final class Directory implements IdMap {
                 return false;
             }
             records.put(node.id(), node);
-            revoked.remove(node.id());
+            dropped.remove(node.id());
             changed = true;
             listener = renewed;
         }
@@ -204,23 +207,19 @@ final class Directory implements IdMap {
         return true;
     }
 
-    /** Removes the record of a node that is no longer admitted. */
-    synchronized void forget(GlobalId id) {
-        if (!id.equals(globals.get(SELF))) {
-            records.remove(id);
-            changed = true;
+    /** Removes another node's record, which is no longer valid. Returns false if a newer one has replaced it. */
+    synchronized boolean drop(KnownNode node) {
+        if (!records.remove(node.id(), node)) {
+            return false;
         }
+        dropped.add(node.id());
+        changed = true;
+        return true;
     }
 
-    /** Marks a forgotten node as having lost its credentials, until it presents a valid record again. */
-    synchronized void revoke(GlobalId id) {
-        if (!records.containsKey(id)) {
-            revoked.add(id);
-        }
-    }
-
-    boolean isRevoked(GlobalId id) {
-        return revoked.contains(id);
+    /** Returns whether a node's record was dropped, and no valid one has arrived since. */
+    synchronized boolean wasDropped(GlobalId id) {
+        return dropped.contains(id);
     }
 
     /** Returns the records of all other nodes, in no particular order. */

@@ -10,6 +10,7 @@ import egoist.node.wire.Hello;
 import egoist.node.wire.LinkEnvelope;
 import egoist.node.wire.NodeRecord;
 import egoist.node.wire.Reject;
+import egoist.protocol.message.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -37,6 +38,8 @@ final class Handshake {
 
     private static final int MAX_FRAME = 4096;
     private static final int MAX_NAME = 64;
+    private static final int MAX_REFUSAL = 200;
+    private static final int LINGER_MILLIS = 1000;
     private static final int CHALLENGE_BYTES = 32;
     private static final long MILLIS_PER_SECOND = 1000;
 
@@ -151,11 +154,28 @@ final class Handshake {
             e.name = name(hello);
             if (!e.byOther()) {
                 send(out, LinkEnvelope.newBuilder().setReject(reject(e)).build());
+                awaitClose(in, e);
             }
             throw e;
         }
         seen(id, hello);
         return new Other(node, hello.getBootNonce(), aheadMillis, crossesNat(hello));
+    }
+
+    /**
+     * Lets a node with a revoked certificate read why it is refused. It has finished its handshake and is sending
+     * frames, and closing a socket with unread input would reset the connection.
+     */
+    private void awaitClose(InputStream in, Refused refused) {
+        if (refused.reason == Reject.Reason.ADMISSION
+                && context.settings().credentials().admission() == Credentials.Admission.CERTIFICATE) {
+            try {
+                socket.setSoTimeout(LINGER_MILLIS);
+                in.skipNBytes(Limits.FRAME);
+            } catch (IOException e) {
+                // The other end has closed the connection or is silent, as expected.
+            }
+        }
     }
 
     private boolean crossesNat(Hello hello) {
@@ -324,15 +344,17 @@ final class Handshake {
             throw new Frames.BadFrame("a malformed hello");
         }
         if (envelope.hasReject()) {
-            String text = envelope.getReject().getText();
             Reject.Reason reason = envelope.getReject().getReason();
             boolean known = reason != Reject.Reason.UNRECOGNIZED;
-            throw new Refused(
-                    known ? reason : Reject.Reason.REASON_UNSPECIFIED,
-                    text.length() > 200 ? text.substring(0, 200) : text,
-                    true);
+            throw new Refused(known ? reason : Reject.Reason.REASON_UNSPECIFIED, text(envelope.getReject()), true);
         }
         return envelope;
+    }
+
+    /** Returns the explanation in another node's refusal as one line of bounded length. */
+    static String text(Reject reject) {
+        String text = reject.getText();
+        return text.substring(0, Math.min(text.length(), MAX_REFUSAL)).replaceAll("\\p{Cc}", " ");
     }
 
     private static X509Certificate certificate(SSLSocket socket) throws SSLPeerUnverifiedException {

@@ -42,7 +42,7 @@ final class Housekeeping {
             Path cache = context.settings().dataDirectory().resolve(LinkContext.CACHE);
             attempt(() -> context.directory().save(cache));
         }
-        attempt(() -> secrets.poll(false));
+        secrets.poll(false).problems().forEach(problem -> context.refuse("", LinkContext.FILE, problem));
         surroundings.poll();
         reach.poll();
         outbound.retry();

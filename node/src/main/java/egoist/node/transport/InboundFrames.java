@@ -27,6 +27,7 @@ import egoist.protocol.message.Ping;
 import egoist.protocol.message.Pong;
 import egoist.protocol.message.SyncRequest;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -69,7 +70,10 @@ final class InboundFrames implements Connection.FrameReceiver {
         default void runsTwice(Connection from) {}
 
         /** Called when the other end refuses this node's certificate after this node has finished the handshake. */
-        default void notAdmitted(Connection from) {}
+        default void notAdmitted(Connection from, String why) {}
+
+        /** Called with a revocation list in DER that has not been verified. */
+        default void revocationList(byte[] list) throws GeneralSecurityException {}
 
         default void pinged(Connection from, StreamPing ping) {}
 
@@ -291,6 +295,7 @@ final class InboundFrames implements Connection.FrameReceiver {
                 }
             }
             case CALL_ME -> hooks.calledFor(from, envelope.getCallMe());
+            case REVOCATION_LIST -> revocationList(from, envelope.getRevocationList());
             case FAREWELL -> from.close(Connection.IDLE);
             case REJECT -> rejected(from, envelope.getReject());
             case HELLO, ADMISSION, BODY_NOT_SET ->
@@ -314,11 +319,23 @@ final class InboundFrames implements Connection.FrameReceiver {
                                     "duplicate-id",
                                     "it is connected to another node that runs with this node's key, and keeps that connection"));
         } else if (reject.getReason() == Reject.Reason.ADMISSION) {
-            hooks.notAdmitted(from);
+            hooks.notAdmitted(from, Handshake.text(reject));
         } else {
             refuse(from, "unknown-message", "sent a refusal after the handshake");
         }
         from.close("refused");
+    }
+
+    private void revocationList(Connection from, ByteString list) {
+        if (!from.mayVerify()) {
+            refuse(from, "verification-rate", "exceeded its rate limit for signature checks");
+            return;
+        }
+        try {
+            hooks.revocationList(list.toByteArray());
+        } catch (GeneralSecurityException e) {
+            refuse(from, "certificate", "sent a revocation list that cannot be used: " + e.getMessage());
+        }
     }
 
     private void refuse(Connection from, String reason, String detail) {

@@ -3,9 +3,11 @@ package egoist.node.transport;
 import com.google.protobuf.InvalidProtocolBufferException;
 import egoist.node.Endpoint;
 import egoist.node.identity.GlobalId;
+import egoist.node.view.Access;
 import egoist.node.wire.NodeRecord;
 import egoist.node.wire.SignedRecord;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The verified record of a node: its addresses and keys.
@@ -64,6 +66,22 @@ record KnownNode(
         } catch (InvalidProtocolBufferException e) {
             return 0;
         }
+    }
+
+    /** Returns the numbers of the revocation lists that the node has stored, or null if it does not accept any. */
+    @Nullable
+    List<Long> revocationLists() {
+        try {
+            NodeRecord record = NodeRecord.parseFrom(signed.getPayload());
+            return record.hasRevocations() ? record.getRevocations().getNumbersList() : null;
+        } catch (InvalidProtocolBufferException e) {
+            return null;
+        }
+    }
+
+    Access.Confirmation confirmation() {
+        List<Long> lists = revocationLists();
+        return new Access.Confirmation(id.toString(), name, lists != null, lists == null ? List.of() : lists);
     }
 
     boolean isHidden() {

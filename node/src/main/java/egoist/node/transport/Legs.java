@@ -61,6 +61,7 @@ public final class Legs {
     private final LinkContext context;
     private final ProbeKeys keys;
     private final OwnRecord own;
+    private final Membership membership;
     private final Reach reach;
     private final CallRequests calls;
     private final DatagramPort datagrams;
@@ -101,6 +102,7 @@ public final class Legs {
             LinkContext context,
             ProbeKeys keys,
             OwnRecord own,
+            Membership membership,
             Reach reach,
             CallRequests calls,
             InetAddress from,
@@ -112,6 +114,7 @@ public final class Legs {
         this.keys = keys;
         this.seen = new SeenNumbers(Duration.ofHours(1), context.clock()::nanos);
         this.own = own;
+        this.membership = membership;
         this.from = from;
         this.ownPort = new InetSocketAddress(from.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : from, port);
         this.tag = ProbeRecord.tag(context.settings().overlay());
@@ -200,9 +203,17 @@ public final class Legs {
                 : node == null ? "" : NodeRecords.certifiedName(node.signed());
     }
 
-    /** Returns whether a member was dropped because its overlay key or its authority is no longer accepted. */
+    /** Returns whether a node lacks a currently valid proof of membership, so that nothing may be carried for it. */
     public boolean isRevoked(GlobalId id) {
-        return context.directory().isRevoked(id);
+        return !membership.admits(id);
+    }
+
+    /**
+     * Returns whether the first node of an incoming circuit is a member now. Waits a few seconds for its record if it
+     * has come through a relay and is unknown.
+     */
+    public boolean admitsEntry(Leg leg) throws InterruptedException {
+        return membership.awaitAdmission(leg.about(), leg.next());
     }
 
     /** Returns members that advertise relaying. */

@@ -69,7 +69,8 @@ record LinkContext(
             throws IOException {
         try {
             settings.credentials().tls(settings.overlay()); // fail at startup if the credentials are invalid
-            NodeRecords verifier = new NodeRecords(settings.credentials(), settings.overlay());
+            NodeRecords verifier =
+                    new NodeRecords(settings.credentials(), settings.overlay(), settings.dataDirectory());
             verifier.reach(OwnReach.initial(settings));
             Endpoint listen = new Endpoint(settings.listen().host(), server.getLocalPort());
             Names names = new Names(settings.underlay()::lookUp);

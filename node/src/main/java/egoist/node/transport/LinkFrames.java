@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import egoist.node.identity.GlobalId;
+import egoist.node.identity.internal.RevocationList;
 import egoist.node.wire.CallMe;
 import egoist.node.wire.Farewell;
 import egoist.node.wire.LinkEnvelope;
@@ -91,6 +92,18 @@ final class LinkFrames {
         ids.stream().limit(MAX_RECORDS).forEach(id -> request.addIds(ByteString.copyFrom(id.bytes())));
         return Outgoing.of(
                 LinkEnvelope.newBuilder().setRecordRequest(request).build().toByteArray(), "record_request");
+    }
+
+    /** Returns the frames that send revocation lists to a node, and then ask for its record as the confirmation. */
+    static List<Outgoing> revocationLists(List<RevocationList> lists, GlobalId to) {
+        List<Outgoing> frames = new ArrayList<>();
+        for (RevocationList list : lists) {
+            LinkEnvelope.Builder envelope =
+                    LinkEnvelope.newBuilder().setRevocationList(ByteString.copyFrom(list.der()));
+            frames.add(Outgoing.of(envelope.build().toByteArray(), "revocation_list"));
+        }
+        frames.add(request(List.of(to)));
+        return frames;
     }
 
     /** Packs records into as many frames as necessary. */

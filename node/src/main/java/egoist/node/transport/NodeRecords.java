@@ -6,16 +6,22 @@ import egoist.node.Endpoint;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
 import egoist.node.identity.Identity;
+import egoist.node.identity.NodeTrust;
 import egoist.node.identity.Signing;
+import egoist.node.identity.internal.Revocation;
+import egoist.node.identity.internal.RevocationStore;
 import egoist.node.wire.NodeAddress;
 import egoist.node.wire.NodeRecord;
+import egoist.node.wire.Revocations;
 import egoist.node.wire.SignedRecord;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,12 +43,33 @@ final class NodeRecords {
 
     private final Credentials credentials;
     private final String overlay;
+    private final RevocationStore revocations;
     private volatile int carries;
     private volatile Reachability reach = Reachability.UNSTATED;
 
+    /** Creates a verifier that stores no revocation lists. */
     NodeRecords(Credentials credentials, String overlay) {
+        this(credentials, overlay, null);
+    }
+
+    /** Creates a verifier, and loads the revocation lists in a data directory. */
+    NodeRecords(Credentials credentials, String overlay, @Nullable Path dataDirectory) {
         this.credentials = credentials;
         this.overlay = overlay;
+        this.revocations = new RevocationStore(isCertified() ? dataDirectory : null, credentials::authorities);
+        revocations.reload(); // the first poll of the secret files reports any problems
+    }
+
+    Credentials credentials() {
+        return credentials;
+    }
+
+    RevocationStore revocations() {
+        return revocations;
+    }
+
+    private boolean isCertified() {
+        return credentials.admission() == Credentials.Admission.CERTIFICATE;
     }
 
     /** Thrown for an invalid record. */
@@ -94,7 +121,11 @@ final class NodeRecords {
                 ? identity.name()
                 : identity.name().substring(0, MAX_NAME);
         Reachability stated = reach;
-        byte[] payload = stated.writeTo(NodeRecord.newBuilder())
+        NodeRecord.Builder record = NodeRecord.newBuilder();
+        if (isCertified()) {
+            record.setRevocations(Revocations.newBuilder().addAllNumbers(revocations.stored()));
+        }
+        byte[] payload = stated.writeTo(record)
                 .setPublicKey(ByteString.copyFrom(identity.publicKey()))
                 .setProbeKey(ByteString.copyFrom(probeKey))
                 .setName(name)
@@ -110,7 +141,7 @@ final class NodeRecords {
         SignedRecord.Builder signed = SignedRecord.newBuilder()
                 .setPayload(ByteString.copyFrom(payload))
                 .setSignature(ByteString.copyFrom(identity.sign(PURPOSE, overlay, payload)));
-        if (credentials.admission() == Credentials.Admission.CERTIFICATE) {
+        if (isCertified()) {
             signed.setCertificate(encoded(identity.certificate()));
         }
         for (byte[] proof : credentials.proofs(domain(), payload)) {
@@ -181,30 +212,30 @@ final class NodeRecords {
                 signed);
     }
 
-    private void admitted(SignedRecord signed, GlobalId id) throws BadRecord {
-        if (!provesOverlayKey(signed)) {
-            throw new BadRecord("a record made without the overlay key");
-        }
-        if (credentials.admission() == Credentials.Admission.CERTIFICATE) {
-            certified(signed, id);
+    /**
+     * How long a record proves membership.
+     *
+     * @param refusal why it does not, or null
+     */
+    record Validity(Instant until, @Nullable String refusal) {}
+
+    /** Checks whether a record that was verified earlier still proves membership. */
+    Validity validity(KnownNode node) {
+        try {
+            return new Validity(admitted(node.signed(), node.id()), null);
+        } catch (BadRecord e) {
+            return new Validity(Instant.MIN, String.valueOf(e.getMessage()));
         }
     }
 
-    /** Returns whether a record was made with one of the current overlay keys, or the overlay has no such key. */
-    boolean provesOverlayKey(SignedRecord signed) {
+    /** Verifies a record's proof of membership, and returns when it expires. */
+    private Instant admitted(SignedRecord signed, GlobalId id) throws BadRecord {
         List<byte[]> proofs =
                 signed.getAdmissionsList().stream().map(ByteString::toByteArray).toList();
-        return credentials.admits(proofs, domain(), signed.getPayload().toByteArray());
-    }
-
-    /** Returns whether the certificate in a previously verified record is still valid. */
-    boolean isCertified(SignedRecord signed) {
-        try {
-            certified(signed, null);
-            return true;
-        } catch (BadRecord e) {
-            return false;
+        if (!credentials.admits(proofs, domain(), signed.getPayload().toByteArray())) {
+            throw new BadRecord("a record made without the overlay key");
         }
+        return isCertified() ? certified(signed, id) : Instant.MAX;
     }
 
     private static X509Certificate certificate(SignedRecord signed) throws CertificateException {
@@ -222,13 +253,19 @@ final class NodeRecords {
         }
     }
 
-    private void certified(SignedRecord signed, @Nullable GlobalId id) throws BadRecord {
+    private Instant certified(SignedRecord signed, GlobalId id) throws BadRecord {
         try {
             X509Certificate certificate = certificate(signed);
-            GlobalId holder = credentials.trust(overlay).check(certificate);
-            if (id != null && !holder.equals(id)) {
+            NodeTrust trust = credentials.trust(overlay);
+            if (!trust.check(certificate).equals(id)) {
                 throw new BadRecord("a record with another node's certificate");
             }
+            // TLS does not check this, so that the handshake can go on and give the removed member the reason.
+            Revocation revocation = revocations.revocationOf(certificate);
+            if (revocation != null) {
+                throw new BadRecord(revocation.text());
+            }
+            return trust.expiry(certificate);
         } catch (CertificateException e) {
             throw new BadRecord("a record without a valid certificate: " + e.getMessage());
         }

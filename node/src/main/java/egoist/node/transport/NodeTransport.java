@@ -6,7 +6,9 @@ import egoist.node.NodeSettings;
 import egoist.node.NodeThreads;
 import egoist.node.address.LocalNetwork;
 import egoist.node.identity.GlobalId;
+import egoist.node.view.Access;
 import egoist.node.view.LinkHealth;
+import egoist.node.view.NodeEvent;
 import egoist.node.view.Refusal;
 import egoist.node.wire.CallMe;
 import egoist.node.wire.StreamPing;
@@ -22,10 +24,12 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +56,7 @@ public class NodeTransport implements AutoCloseable {
     private final CallRequests calls;
     private final CallReceiver callReceiver;
     private final SecretFiles secrets;
+    private final RevocationExchange revocations;
     private final NodeThreads.Standing housekeeper;
     private volatile boolean closed;
 
@@ -103,11 +108,16 @@ public class NodeTransport implements AutoCloseable {
         this.messages = new MessageSender(context, links.frameLinks(), outbound, gate, snapshots);
         RenewedRecords renewed = new RenewedRecords(links, clock);
         this.own = new OwnRecord(context, keys.publicKey(), renewed);
-        this.legs = new Legs(context, keys, own, reach, calls, server.getInetAddress(), server.getLocalPort());
+        Membership membership = new Membership(context.directory(), context.verifier(), outbound::sendFrame);
+        this.legs =
+                new Legs(context, keys, own, membership, reach, calls, server.getInetAddress(), server.getLocalPort());
         links.leaveLegsTo(legs);
         this.callReceiver = new CallReceiver(
                 context.directory(), keys, tag, direct, new CallAnswers(context, direct, legs, calls), clock::nanos);
-        this.secrets = new SecretFiles(context, links, outbound, own);
+        this.revocations = new RevocationExchange(
+                context.directory(), context.verifier().revocations(), direct, outbound::sendFrame, clock::nanos);
+        this.secrets =
+                new SecretFiles(context.directory(), context.verifier(), membership, revocations, new Enforcement());
         Surroundings surroundings = new Surroundings(context, LocalNetwork.KERNEL, links, outbound, own);
         try {
             this.probes = new ProbeSocket(context, keys, ports.udp(), new Datagrams(), legs.datagrams());
@@ -136,6 +146,7 @@ public class NodeTransport implements AutoCloseable {
             keys.forget(before);
             reach.forget(before);
             callReceiver.forget(before);
+            revocations.forget(before);
         });
         OwnReach ownReach = new OwnReach(context, reach, links, outbound, surroundings, own, pinger, calls);
         this.housekeeper = threads.standing(
@@ -211,6 +222,7 @@ public class NodeTransport implements AutoCloseable {
                 return;
             }
             outbound.alive(local);
+            revocations.heardFrom(local);
             switch (probe.type()) {
                 case ProbeRecord.PING -> {
                     pinger.heardFrom(local, from, at);
@@ -251,8 +263,13 @@ public class NodeTransport implements AutoCloseable {
         }
 
         @Override
-        public void notAdmitted(Connection from) {
-            links.refusedLate(from, "refused-admission", "its certificate is denied or no longer trusted");
+        public void notAdmitted(Connection from, String why) {
+            links.refusedLate(from, "refused-admission", "its certificate is not accepted (" + why + ")");
+        }
+
+        @Override
+        public void revocationList(byte[] list) throws GeneralSecurityException {
+            secrets.received(list);
         }
 
         @Override
@@ -279,6 +296,28 @@ public class NodeTransport implements AutoCloseable {
         }
     }
 
+    private final class Enforcement implements SecretFiles.Effects {
+        @Override
+        public void report(NodeEvent event) {
+            context.reporter().happened(event);
+        }
+
+        @Override
+        public void renewRecord() {
+            own.renew();
+        }
+
+        @Override
+        public void resetBackoff() {
+            outbound.resetBackoff();
+        }
+
+        @Override
+        public void closeLinks(Predicate<GlobalId> to) {
+            links.closeIf(link -> to.test(link.node().id()), "admission");
+        }
+    }
+
     private void learned(KnownNode node) {
         int local = context.directory().local(node.id());
         if (local >= 0) {
@@ -299,6 +338,7 @@ public class NodeTransport implements AutoCloseable {
             KnownNode node = connection.node();
             reach.tried(node, connection.dialled() ? HiddenPairs.Approach.DIAL : HiddenPairs.Approach.CALL_BACK, true);
             calls.connected(node.id());
+            revocations.connected(connection);
             learned(node);
         }
 
@@ -330,10 +370,25 @@ public class NodeTransport implements AutoCloseable {
      * Reloads the secret files that have changed, without waiting for them to be stable.
      *
      * @return a description of the changes, or an empty string
-     * @throws IOException if a file cannot be used; the message names it
+     * @throws IOException if files cannot be used; the message names them, and the changes in the other files
      */
     public String readSecrets() throws IOException {
-        return secrets.poll(true);
+        SecretFiles.Result result = secrets.poll(true);
+        if (!result.problems().isEmpty()) {
+            String others = result.changes().isEmpty() ? "the other secret files are in effect" : result.changes();
+            throw new IOException(String.join("; ", result.problems()) + "; " + others);
+        }
+        return result.changes();
+    }
+
+    /** Returns the state of the secret files, and which revocation lists the known nodes have stored. */
+    public Access access() {
+        return new Access(
+                secrets.warnings(),
+                context.verifier().revocations().stored(),
+                context.directory().others().stream()
+                        .map(KnownNode::confirmation)
+                        .toList());
     }
 
     /** Replaces the configured endpoints. The next periodic check of the addresses announces them. */
@@ -422,12 +477,11 @@ public class NodeTransport implements AutoCloseable {
         return node == null ? null : new Card(node.id(), node.name(), node.endpoint(), node.roster());
     }
 
-    /** Returns whether a node is on the deny list. */
+    /** Returns whether a node is on the deny list, or has lost its membership while this node was running. */
     public boolean denies(int local) {
-        return context.settings()
-                .credentials()
-                .denyList()
-                .denies(context.directory().global(local));
+        GlobalId id = context.directory().global(local);
+        return context.settings().credentials().denyList().denies(id)
+                || context.directory().wasDropped(id);
     }
 
     /** Returns the latest round-trip time to a node in microseconds, or -1. */

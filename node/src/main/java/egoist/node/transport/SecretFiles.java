@@ -1,85 +1,146 @@
 package egoist.node.transport;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import egoist.node.FileTrouble;
 import egoist.node.identity.Credentials;
-import egoist.node.identity.DenyList;
 import egoist.node.identity.GlobalId;
+import egoist.node.identity.internal.Revocation;
+import egoist.node.identity.internal.RevocationList;
+import egoist.node.identity.internal.RevocationStore;
 import egoist.node.view.NodeEvent;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Watches the files of overlay keys, certificates and denied nodes, and applies their changes to the open connections.
+ * Watches the files of overlay keys, certificates, denied nodes and revocation lists, and drops the nodes that are no
+ * longer members. A file that cannot be used keeps its previous contents in effect, and does not affect the others.
  */
 final class SecretFiles {
-    /**
-     * The number of polls, one each second, after which a change is enforced once more. A handshake that had passed
-     * its checks just before the change has finished by then.
-     */
-    private static final int RECHECK_POLLS = 6;
-
-    private final LinkContext context;
-    private final LinkTransport links;
-    private final Outbound outbound;
-    private final OwnRecord own;
+    private final Directory directory;
+    private final Credentials credentials;
+    private final RevocationStore revocations;
+    private final Membership membership;
+    private final RevocationExchange exchange;
+    private final Effects effects;
 
     @GuardedBy("this")
-    private int pollsUntilRecheck;
+    private List<RevocationList> reported;
 
-    SecretFiles(LinkContext context, LinkTransport links, Outbound outbound, OwnRecord own) {
-        this.context = context;
-        this.links = links;
-        this.outbound = outbound;
-        this.own = own;
+    private volatile List<String> problems = List.of();
+
+    /** What a change of the secrets does to the rest of the transport. */
+    interface Effects {
+        void report(NodeEvent event);
+
+        /** Issues and floods a new record of this node. */
+        void renewRecord();
+
+        /** Ends the pauses before dialling nodes that refused this one. */
+        void resetBackoff();
+
+        void closeLinks(Predicate<GlobalId> to);
     }
 
     /**
-     * Reloads the files that have changed and applies the changes.
+     * The result of reading the files.
+     *
+     * @param changes a description of the changes, or an empty string
+     * @param problems one message for each file that cannot be used
+     */
+    record Result(String changes, List<String> problems) {}
+
+    SecretFiles(
+            Directory directory,
+            NodeRecords verifier,
+            Membership membership,
+            RevocationExchange exchange,
+            Effects effects) {
+        this.directory = directory;
+        this.credentials = verifier.credentials();
+        this.revocations = verifier.revocations();
+        this.membership = membership;
+        this.exchange = exchange;
+        this.effects = effects;
+        this.reported = revocations.lists();
+    }
+
+    /**
+     * Reloads the files that have changed, and drops the nodes whose credentials were withdrawn or have expired.
      *
      * @param atOnce whether to read certificate files even if they changed a moment ago
-     * @return a description of the changes, or an empty string
-     * @throws IOException if a file cannot be used; the message names it, and the previous secrets stay in effect
      */
-    synchronized String poll(boolean atOnce) throws IOException {
-        Credentials credentials = context.settings().credentials();
-        Credentials.Changes changes = credentials.reload(atOnce);
-        if (changes.none()) {
-            if (pollsUntilRecheck > 0 && --pollsUntilRecheck == 0) {
-                enforce();
+    synchronized Result poll(boolean atOnce) {
+        Credentials.Reloaded reloaded = credentials.reloadEach(atOnce);
+        List<IOException> failures = new ArrayList<>(reloaded.problems());
+        failures.addAll(revocations.reload());
+        problems = failures.stream().map(FileTrouble::text).toList();
+
+        Credentials.Changes changes = reloaded.changes();
+        String text = Stream.of(changes.text(), newLists())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("; "));
+        if (!text.isEmpty()) {
+            effects.report(new NodeEvent(NodeEvent.Kind.CREDENTIALS, "", "", text));
+        }
+        if (!changes.none()) {
+            effects.resetBackoff();
+        }
+        List<Long> stated = directory.self().revocationLists();
+        if (changes.keys() > 0
+                || !changes.certificates().isEmpty()
+                || (stated != null && !stated.equals(revocations.stored()))) {
+            effects.renewRecord();
+        }
+        for (Membership.Dropped dropped : membership.dropInvalid()) {
+            KnownNode node = dropped.record();
+            String detail = node.name() + " is no longer admitted: " + dropped.reason();
+            effects.report(new NodeEvent(NodeEvent.Kind.WARNING, node.id().toString(), "not-admitted", detail));
+        }
+        effects.closeLinks(id -> !membership.isMember(id));
+        exchange.poll();
+        return new Result(text, problems);
+    }
+
+    @GuardedBy("this")
+    private String newLists() {
+        List<RevocationList> before = reported;
+        reported = revocations.lists();
+        return reported.stream()
+                .filter(list -> !before.contains(list))
+                .map(list -> "revocation list " + list.number() + " is in effect")
+                .collect(Collectors.joining("; "));
+    }
+
+    /**
+     * Stores, enforces and forwards a revocation list that another node has sent.
+     *
+     * @throws GeneralSecurityException if it is malformed, or not signed by a trusted authority
+     */
+    void received(byte[] list) throws GeneralSecurityException {
+        if (revocations.add(list)) {
+            poll(false);
+        }
+    }
+
+    /** Returns the files that could not be used at the last poll, and what is wrong with this node's certificate. */
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>(problems);
+        if (credentials.admission() == Credentials.Admission.CERTIFICATE) {
+            X509Certificate own = credentials.identity().certificate();
+            Revocation revocation = revocations.revocationOf(own);
+            if (revocation != null) {
+                warnings.add("this node is no longer a member: " + revocation.text());
+            } else if (credentials.now().isAfter(own.getNotAfter().toInstant())) {
+                warnings.add("this node is no longer a member: its certificate expired at "
+                        + own.getNotAfter().toInstant());
             }
-            return "";
         }
-        context.reporter().happened(new NodeEvent(NodeEvent.Kind.CREDENTIALS, "", "", changes.text()));
-        outbound.resetBackoff();
-        if (changes.keys() > 0 || !changes.certificates().isEmpty()) {
-            own.renew();
-        }
-        enforce();
-        pollsUntilRecheck = RECHECK_POLLS;
-        return changes.text();
-    }
-
-    /** Drops the nodes that the current secrets no longer admit. */
-    private void enforce() {
-        Credentials credentials = context.settings().credentials();
-        DenyList denied = credentials.denyList();
-        evict(node -> denied.denies(node.id()), "denied");
-        Set<GlobalId> revoked = credentials.admission() == Credentials.Admission.CERTIFICATE
-                ? evict(node -> !context.verifier().isCertified(node.signed()), "certificate")
-                : evict(node -> !context.verifier().provesOverlayKey(node.signed()), "admission");
-        revoked.forEach(context.directory()::revoke);
-    }
-
-    /** Closes the connections to the matching nodes, removes their records, and returns their ids. */
-    private Set<GlobalId> evict(Predicate<KnownNode> which, String because) {
-        List<KnownNode> out =
-                context.directory().others().stream().filter(which).toList();
-        Set<GlobalId> ids = out.stream().map(KnownNode::id).collect(Collectors.toSet());
-        links.closeIf(link -> ids.contains(link.node().id()), because);
-        ids.forEach(context.directory()::forget);
-        return ids;
+        return warnings;
     }
 }

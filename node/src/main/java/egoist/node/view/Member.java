@@ -72,7 +72,7 @@ public record Member(
         FAILED,
         /** The member announced its departure. */
         LEFT,
-        /** The member is on this node's deny list. Other nodes may still accept it. */
+        /** This node no longer admits the member: it is denied, removed or expired. Others may still accept it. */
         DENIED;
 
         public String label() {

@@ -37,7 +37,7 @@ public record NodeEvent(Kind kind, String peer, String reason, String detail) {
         IN_LINK_CLOSED,
         /** A rewiring decision changed the set of neighbours that this node links to. */
         REWIRED,
-        /** Overlay keys, certificates or the deny list were reloaded. */
+        /** Overlay keys, certificates, the deny list or the revocation list changed. */
         CREDENTIALS,
         /** This node's advertised addresses changed. */
         ADDRESS,

@@ -58,6 +58,11 @@ public interface NodeView {
         return false;
     }
 
+    /** Returns the state of the secret files, and which members have stored the revocation lists. */
+    default Access access() {
+        return Access.NONE;
+    }
+
     /** Returns the state of each open connection to another node. */
     List<LinkHealth> linkHealth();
 

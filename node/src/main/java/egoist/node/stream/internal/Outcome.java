@@ -16,7 +16,7 @@ public enum Outcome {
     UNREACHABLE,
     /** The rule that admitted the stream was removed. */
     RULE_GONE,
-    /** The other node was put on the deny list. */
+    /** The other node is no longer a member. */
     DENIED,
     /** This node stopped. */
     STOPPED;

@@ -42,7 +42,7 @@ public interface Overlay {
         return List.of();
     }
 
-    /** Returns whether that member is on the deny list. */
+    /** Returns whether that node is not a member now: denied, removed, expired, or without a valid record. */
     boolean denies(GlobalId member);
 
     /** Returns whether the setting {@code links.exclude} names that member. */

@@ -1,0 +1,275 @@
+package egoist.node.identity.internal;
+
+import egoist.node.files.DurableFiles;
+import egoist.node.identity.CertificateAuthority;
+import egoist.node.identity.GlobalId;
+import egoist.node.identity.Identity;
+import egoist.node.internal.NameMatching;
+import java.io.Closeable;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A certificate authority with its records: the certificates that it has issued ({@value #ISSUED}) and its latest
+ * revocation list ({@value #LIST}). The folder is locked while it is open, so that concurrent commands lose no entry.
+ *
+ * <p>The record of certificates is <em>complete</em> if it begins with the authority's own. An authority that version
+ * 0.3 or an earlier one created may have issued certificates for any name.
+ */
+public final class AuthorityFolder implements Closeable {
+    public static final String ISSUED = "issued.crt";
+    public static final String LIST = "ca.crl";
+
+    /** The maximum number of standard entries, which leaves more than half of a list for the revocations. */
+    private static final int MAX_SERIALS = 500;
+
+    private final CertificateAuthority authority;
+    private final Path folder;
+    private final InstantSource clock;
+    /** Null for an authority of an earlier version on a read-only medium, which works without records. */
+    private final @Nullable FileChannel lock;
+
+    private final Set<X509Certificate> issued = new LinkedHashSet<>();
+    private final Map<String, Revocation> revocations = new TreeMap<>();
+    private final List<RevocationList> known = new ArrayList<>();
+    private @Nullable RevocationList latest;
+
+    private AuthorityFolder(
+            CertificateAuthority authority, Path folder, InstantSource clock, @Nullable FileChannel lock) {
+        this.authority = authority;
+        this.folder = folder;
+        this.clock = clock;
+        this.lock = lock;
+    }
+
+    /** Writes the file {@value #ISSUED} of a new authority. */
+    public static void beginRecord(CertificateAuthority authority, Path file) throws IOException {
+        authority.writeCertificate(file);
+    }
+
+    /**
+     * Locks an authority's folder and reads its records.
+     *
+     * @throws IOException if a file cannot be used; the message names it
+     */
+    public static AuthorityFolder open(CertificateAuthority authority, Path folder, InstantSource clock)
+            throws IOException {
+        boolean records = Files.isWritable(folder) || Files.exists(folder.resolve(ISSUED));
+        FileChannel lock = records
+                ? FileChannel.open(folder.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+                : null;
+        AuthorityFolder opened = new AuthorityFolder(authority, folder, clock, lock);
+        try {
+            if (lock != null) {
+                lock.lock();
+            }
+            opened.read();
+            return opened;
+        } catch (IOException | RuntimeException e) {
+            opened.close();
+            throw e;
+        }
+    }
+
+    private void read() throws IOException {
+        if (Files.exists(folder.resolve(ISSUED))) {
+            issued.addAll(CertificateAuthority.readCertificates(folder.resolve(ISSUED)));
+        }
+        Path file = folder.resolve(LIST);
+        if (Files.exists(file)) {
+            try {
+                learn(List.of(), List.of(RevocationList.fromPem(Files.readAllBytes(file), own())));
+            } catch (GeneralSecurityException e) {
+                throw new IOException(
+                        file + " cannot be used: " + e.getMessage()
+                                + "; replace it with the file revoked-*.crl from a member's data directory",
+                        e);
+            }
+        }
+    }
+
+    private List<X509Certificate> own() {
+        return List.of(authority.certificate());
+    }
+
+    public CertificateAuthority authority() {
+        return authority;
+    }
+
+    /** Adds what a node of the overlay has stored, which the folder lacks if it is old or was restored from a backup. */
+    public void learn(Collection<X509Certificate> certificates, Collection<RevocationList> lists) {
+        issued.addAll(certificates);
+        for (RevocationList list : lists) {
+            known.add(list);
+            list.revocations().forEach(one -> revocations.merge(one.name(), one, Revocation::merge));
+            if (list.isSignedByAny(own()) && (latest == null || latest.number() < list.number())) {
+                latest = list;
+            }
+        }
+    }
+
+    /** Returns whether every certificate of this authority is on record. */
+    public boolean isComplete() {
+        return !issued.isEmpty() && issued.iterator().next().equals(authority.certificate());
+    }
+
+    /** Returns the known certificates of nodes, including expired and revoked ones. */
+    public List<X509Certificate> certificates() {
+        return issued.stream().filter(one -> one.getBasicConstraints() < 0).toList();
+    }
+
+    /** Returns the known certificates for a name in any spelling, including expired and revoked ones. */
+    public List<X509Certificate> certificates(String name) {
+        return certificates().stream()
+                .filter(one -> NameMatching.same(Identity.nameIn(one), name))
+                .toList();
+    }
+
+    /** Returns the ids of the known members that have a valid certificate for a name. */
+    public List<GlobalId> holders(String name) {
+        return certificates(name).stream()
+                .filter(one -> !hasExpired(one) && !isRevoked(one))
+                .map(Identity::idIn)
+                .distinct()
+                .toList();
+    }
+
+    private boolean hasExpired(X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant().isBefore(clock.instant());
+    }
+
+    public boolean isRevoked(X509Certificate certificate) {
+        return known.stream().anyMatch(list -> list.revocationOf(certificate) != null);
+    }
+
+    /** Returns this authority's latest revocation list, or null if it has revoked nothing. */
+    public @Nullable RevocationList list() {
+        return latest;
+    }
+
+    /** Creates a member, and leaves other holders of its name alone. */
+    public Identity issue(String name, Duration validity) throws GeneralSecurityException, IOException {
+        return record(authority.issue(name, start(name), clock.instant().plus(validity)));
+    }
+
+    /** Creates a member that replaces all earlier holders of its name. If there may be any, signs a new list. */
+    public Identity replace(String name, Duration validity) throws GeneralSecurityException, IOException {
+        boolean mayBeHeld = !isComplete() || !holders(name).isEmpty();
+        if (mayBeHeld) {
+            revoke(name, true, Set.of());
+        }
+        return issue(name, validity);
+    }
+
+    /**
+     * Returns a member's identity with a new certificate.
+     *
+     * @throws IllegalArgumentException if the member was removed or replaced, or belongs to another overlay
+     */
+    public Identity renew(Identity node, Duration validity) throws GeneralSecurityException, IOException {
+        for (RevocationList list : known) {
+            Revocation revocation = list.revocationOf(node.certificate());
+            if (revocation != null) {
+                throw new IllegalArgumentException(
+                        "this certificate is revoked and is not renewed: " + revocation.text()
+                                + ". To admit the machine again, run 'egoist node invite --for " + node.name() + "'");
+            }
+        }
+        return record(authority.renew(node, start(node.name()), clock.instant().plus(validity)));
+    }
+
+    /** Revokes all certificates that were issued for a name so far, and returns the new list. */
+    public RevocationList remove(String name) throws GeneralSecurityException, IOException {
+        return revoke(name, false, new HashSet<>(holders(name)));
+    }
+
+    /** Returns the start of a new certificate's validity, which no revocation of its name reaches. */
+    private Instant start(String name) throws IOException {
+        Instant start = clock.instant().minus(CertificateAuthority.BACKDATED);
+        Revocation earlier = revocations.get(NameMatching.key(name));
+        if (earlier != null && earlier.cutoff().isAfter(clock.instant())) {
+            throw new IOException("the certificates for " + name + " are revoked up to " + earlier.cutoff()
+                    + ", which is ahead of this machine's clock; set the clock, or choose another name");
+        }
+        return earlier == null ? start : later(start, earlier.cutoff());
+    }
+
+    private Identity record(Identity identity) throws IOException {
+        issued.add(identity.certificate());
+        if (lock != null) {
+            CertificateAuthority.write(folder.resolve(ISSUED), List.copyOf(issued));
+        }
+        return identity;
+    }
+
+    private RevocationList revoke(String name, boolean replaced, Set<GlobalId> ids)
+            throws GeneralSecurityException, IOException {
+        Instant now = clock.instant();
+        String key = NameMatching.key(name);
+        // The cutoff must pass every earlier certificate, even if the clock has been set back since it was issued.
+        Instant newest = now.minus(CertificateAuthority.BACKDATED).truncatedTo(ChronoUnit.SECONDS);
+        for (X509Certificate one : certificates(name)) {
+            newest = later(newest, one.getNotBefore().toInstant());
+        }
+        Revocation earlier = revocations.get(key);
+        newest = earlier == null ? newest : later(newest, earlier.cutoff());
+        revocations.merge(key, new Revocation(key, newest.plusSeconds(1), replaced, ids), Revocation::merge);
+
+        long number = Math.max(now.toEpochMilli(), latest == null ? 0 : latest.number() + 1);
+        RevocationList list = RevocationList.sign(authority, number, now, revocations.values(), serials());
+        if (list.der().length > RevocationList.MAX_BYTES) {
+            throw new IOException("the revocation list is full with " + revocations.size()
+                    + " names; replace the authority with a new one");
+        }
+        if (lock != null) {
+            DurableFiles.write(folder.resolve(LIST), list.pem(), DurableFiles.Readers.EVERYONE);
+        }
+        learn(List.of(), List.of(list));
+        return list;
+    }
+
+    private List<BigInteger> serials() {
+        return certificates().stream()
+                .filter(one -> {
+                    Revocation revocation = revocations.get(RevocationList.nameOf(one));
+                    return revocation != null
+                            && one.getNotBefore().toInstant().isBefore(revocation.cutoff())
+                            && !hasExpired(one);
+                })
+                .sorted(Comparator.comparing(X509Certificate::getNotBefore).reversed())
+                .limit(MAX_SERIALS)
+                .map(X509Certificate::getSerialNumber)
+                .toList();
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (lock != null) {
+            lock.close();
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package egoist.node.identity.internal;
+
+import egoist.node.identity.GlobalId;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The revocation of the certificates that were issued for one name. It names no serial numbers, because an authority
+ * may not know them all: version 0.3 kept no record of what it issued or renewed.
+ *
+ * @param name the name, in the spelling of {@code NameMatching.key}
+ * @param cutoff certificates for the name are revoked if their validity begins before this time
+ * @param replaced whether the name was given to a new member
+ * @param ids the removed holders of the name, which no later certificate admits again
+ */
+public record Revocation(String name, Instant cutoff, boolean replaced, Set<GlobalId> ids) {
+    public Revocation {
+        ids = Set.copyOf(ids);
+    }
+
+    /** Returns whether this revokes at least what another revocation of the same name does. */
+    boolean covers(Revocation other) {
+        return !cutoff.isBefore(other.cutoff) && ids.containsAll(other.ids);
+    }
+
+    /** Returns the revocation that covers this one and another one of the same name. */
+    Revocation merge(Revocation other) {
+        Set<GlobalId> all = new HashSet<>(ids);
+        all.addAll(other.ids);
+        Instant latest = Collections.max(List.of(cutoff, other.cutoff));
+        return new Revocation(name, latest, latest.equals(cutoff) ? replaced : other.replaced, all);
+    }
+
+    /** Describes what happened to the former holder. */
+    public String text() {
+        return replaced
+                ? "the authority has given the name " + name + " to another machine"
+                : "the authority has removed " + name + " from the overlay";
+    }
+}
