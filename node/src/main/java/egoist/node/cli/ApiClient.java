@@ -28,12 +28,17 @@ final class ApiClient {
     private final HttpClient client;
 
     ApiClient(Endpoint endpoint, Duration timeout) {
-        this.endpoint = endpoint;
+        this.endpoint = LocalNode.dialable(endpoint);
         this.timeout = timeout;
         this.client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(timeout)
+                .proxy(HttpClient.Builder.NO_PROXY) // a proxy would see the token
                 .build();
+    }
+
+    Endpoint endpoint() {
+        return endpoint;
     }
 
     static String encoded(String text) {
@@ -103,7 +108,9 @@ final class ApiClient {
         String why = e.getMessage() == null ? "no connection" : e.getMessage();
         return new UserError(
                 NodeExitCodes.UNREACHABLE,
-                "no node answers at " + endpoint + " (" + why + "); check that it runs and that --api is right");
+                "no node answers at " + endpoint + " (" + why
+                        + "); check that it is running, and run this command in its"
+                        + " folder or name it with -c or --api");
     }
 
     /**

@@ -4,11 +4,8 @@ import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.node.Endpoint;
 import egoist.node.config.NodeConfig;
+import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,39 +15,59 @@ import tools.jackson.databind.JsonNode;
 
 /** A node that runs {@code egoist node start} in a process of its own, which outlives the command that started it. */
 final class BackgroundNode {
-    /** By name, because the entry point depends on this package. */
-    private static final String MAIN_CLASS = "egoist.node.NodeCli";
-    /** Part of the summary that a node prints when all its ports are open. */
-    private static final String STARTED = "told others as";
-
     private static final long POLL_MILLIS = 100;
     /** How long a node that was refused may still be admitted through another address. */
     private static final Duration REFUSAL_GRACE = Duration.ofSeconds(3);
 
     private final Process process;
-    private final Path log;
-    private final long logStart;
+    private final NodeLog log;
 
-    private BackgroundNode(Process process, Path log, long logStart) {
+    private BackgroundNode(Process process, NodeLog log) {
         this.process = process;
         this.log = log;
-        this.logStart = logStart;
     }
 
-    /** Starts the process with this process's Java runtime and options. Its output is appended to an existing file. */
+    /** Starts the node that a configuration file describes. */
     static BackgroundNode start(Path configuration, Path log) throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));
-        command.addAll(List.of("start", "-c", configuration.toAbsolutePath().toString()));
-        long logStart = Files.size(log);
-        Process process = new ProcessBuilder(command)
+        return start(List.of("start", "-c", configuration.toAbsolutePath().toString()), log);
+    }
+
+    /**
+     * Starts the process with this process's Java runtime and options, and appends its output to a log.
+     *
+     * @param arguments the command {@code start} or {@code bootstrap}, and its options
+     */
+    static BackgroundNode start(List<String> arguments, Path logFile) throws IOException {
+        NodeLog log = new NodeLog(logFile);
+        log.create();
+        List<String> command = new ArrayList<>(detacher(System.getenv().getOrDefault("PATH", "")));
+        command.addAll(NodeLaunch.current().command(arguments));
+        command.add(RunOptions.ROTATE_LOG + "=" + logFile.toAbsolutePath());
+        ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                .start();
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile.toFile()));
+        // The node is not the main process of a systemd service that may have run this command.
+        builder.environment().remove(StartNotice.SOCKET);
+        Process process = builder.start();
         process.getOutputStream().close();
-        return new BackgroundNode(process, log, logStart);
+        return new BackgroundNode(process, log);
+    }
+
+    /**
+     * Returns the prefix of a command line that runs the rest in a new session, where the terminal's signals do not
+     * reach it. Java has no call for this. Each prefix replaces itself with the command, so the process id is the node's.
+     */
+    static List<String> detacher(String searchPath) {
+        String folders = searchPath + File.pathSeparator + "/usr/bin" + File.pathSeparator + "/bin";
+        return NodeLaunch.find("setsid", folders)
+                .map(setsid -> List.of(setsid.toString()))
+                .or(() -> NodeLaunch.find("perl", folders).map(BackgroundNode::perlDetacher))
+                .orElse(List.of());
+    }
+
+    /** Returns the prefix for macOS, which has Perl but no {@code setsid} program. */
+    static List<String> perlDetacher(Path perl) {
+        return List.of(perl.toString(), "-MPOSIX", "-e", "POSIX::setsid(); exec { $ARGV[0] } @ARGV or die $!", "--");
     }
 
     long pid() {
@@ -63,7 +80,7 @@ final class BackgroundNode {
      * @throws UserError if it exits instead
      */
     void awaitStart() throws IOException, InterruptedException {
-        while (!output().contains(STARTED)) {
+        while (!log.showsStart()) {
             pause();
         }
     }
@@ -110,15 +127,7 @@ final class BackgroundNode {
 
     private void pause() throws IOException, InterruptedException {
         if (process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-            String last = output().strip().lines().reduce("", (earlier, later) -> later);
-            throw new UserError(ExitCodes.ERROR, "the node stopped: " + last.replaceFirst("^egoist node: ", ""));
-        }
-    }
-
-    private String output() throws IOException {
-        try (InputStream in = Files.newInputStream(log)) {
-            in.skipNBytes(logStart);
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            throw new UserError(ExitCodes.ERROR, "the node stopped: " + log.lastMessage());
         }
     }
 

@@ -5,8 +5,6 @@ import egoist.protocol.annotation.Internal;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /**
  * Runs a bootstrap node.
@@ -28,8 +26,8 @@ import picocli.CommandLine.Spec;
 public final class BootstrapCommand implements Callable<Integer> {
     private final HangUps hangUps;
 
-    @Spec
-    private CommandSpec spec;
+    @Mixin
+    private RunOptions run;
 
     @Mixin(name = ConfigOptions.MIXIN)
     private ConfigOptions options;
@@ -40,6 +38,6 @@ public final class BootstrapCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return StartCommand.run(options, spec, hangUps, NodeSettings.Role.BOOTSTRAP);
+        return run.start(options, hangUps, NodeSettings.Role.BOOTSTRAP);
     }
 }

@@ -1,22 +1,44 @@
 package egoist.node.cli;
 
+import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.node.Endpoint;
+import egoist.node.FileTrouble;
+import egoist.node.config.NodeConfig;
+import egoist.node.config.NodeConfigReader;
 import egoist.node.config.NodeFormat;
+import egoist.node.http.Token;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import tools.jackson.databind.JsonNode;
 
 /** Command-line options that select the node to query and the request timeout. */
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 final class ClientOptions {
     private final Map<String, String> environment;
 
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    @Option(
+            names = {"-c", "--config"},
+            paramLabel = "FILE",
+            description = "Configuration file of the node (default: $EGOIST_CONFIG, else node.yaml if it exists).")
+    private @Nullable Path file;
+
     @Option(
             names = "--api",
             paramLabel = "HOST:PORT",
-            description = "Address of the node's HTTP API (default: $EGOIST_API, else 127.0.0.1:61224).")
+            description = "Address of the node's HTTP API (default: $EGOIST_API, else that of the configured node,"
+                    + " else 127.0.0.1:61224).")
     private @Nullable String api;
 
     @Option(
@@ -34,22 +56,84 @@ final class ClientOptions {
 
     /** Returns the API client. The client is reused because a node accepts only a few API connections. */
     ApiClient client() {
-        ApiClient before = client;
-        if (before == null) {
-            before = connect();
-            client = before;
+        Endpoint given = givenAddress();
+        if (client == null || (client.endpoint().port() == 0 && given == null)) {
+            client = new ApiClient(given != null ? given : localNode().address(), timeout(timeoutSeconds));
         }
-        return before;
+        return client;
     }
 
-    private ApiClient connect() {
-        String address = api != null ? api : environment.getOrDefault("EGOIST_API", "127.0.0.1:" + NodeFormat.API_PORT);
+    /**
+     * Sends a POST request with the API token. Later requests of this command go to the same node.
+     *
+     * <p>Any local user can listen on a free port, so a token goes only to the running node that it belongs to, unless
+     * the user has named both the token and the address.
+     *
+     * @param tokenFile the token file that the user has named, if any
+     */
+    JsonNode post(String path, @Nullable Path tokenFile) {
         Duration timeout = timeout(timeoutSeconds);
+        Endpoint address = givenAddress();
+        String authorization;
+        if (tokenFile != null && address != null) {
+            authorization = authorization(tokenFile);
+        } else {
+            LocalNode node = localNode();
+            if (tokenFile != null) {
+                node = node.withToken(tokenFile, namedFile() != null);
+            }
+            authorization = authorization(node.tokenFile());
+            address = node.addressForToken(address);
+        }
+        client = new ApiClient(address, timeout);
+        return client.post(path, authorization);
+    }
+
+    private static String authorization(Path tokenFile) {
         try {
-            return new ApiClient(Endpoint.parse(address, NodeFormat.API_PORT), timeout);
+            return Token.read(tokenFile).header();
+        } catch (IOException e) {
+            throw new UserError(
+                    ExitCodes.USAGE,
+                    FileTrouble.text(e) + "; run the command in the node's folder, or name its configuration with -c"
+                            + " or its token (api.token in its data directory) with --token-file");
+        }
+    }
+
+    private @Nullable Endpoint givenAddress() {
+        String address = api != null ? api : environment.get("EGOIST_API");
+        try {
+            return address == null ? null : Endpoint.parse(address, NodeFormat.API_PORT);
         } catch (IllegalArgumentException e) {
             throw new UserError("--api: " + e.getMessage());
         }
+    }
+
+    private @Nullable Path namedFile() {
+        return ConfigOptions.named(file, environment);
+    }
+
+    private LocalNode localNode() {
+        Path named = namedFile();
+        if (named != null && !Files.isReadable(named) && file != null) {
+            throw new UserError(named + (Files.exists(named) ? ": permission denied" : ": no such file"));
+        }
+        Path from = named == null && Files.exists(ConfigOptions.DEFAULT_FILE) ? ConfigOptions.DEFAULT_FILE : named;
+        NodeConfigReader reader = new NodeConfigReader(environment);
+        NodeConfig config = reader.read(from, List.of()).value();
+        if (config != null) {
+            NodeConfig beside = from == null ? config : LocalNode.startedBeside(from, config, reader);
+            return LocalNode.of(NodePresence.hasRun(beside.dataDirectory()) ? beside : config, from != null);
+        }
+        // An error in the file must not keep the operator from the node, which runs with its earlier settings.
+        LocalNode guessed = LocalNode.inspect(from);
+        if (from != null && NodePresence.apiAddress(guessed.dataDirectory()).isEmpty()) {
+            command.commandLine()
+                    .getErr()
+                    .println("note: " + from + " cannot be used ('egoist node config check' shows why), so this"
+                            + " command may miss its API address");
+        }
+        return guessed;
     }
 
     /** Checks and converts the value of {@code --timeout}. */

@@ -33,6 +33,9 @@ final class Commands implements IFactory {
         if (type == JoinCommand.class) {
             return type.cast(new JoinCommand(in));
         }
+        if (type == ServiceOptions.class) {
+            return type.cast(new ServiceOptions(environment));
+        }
         if (type == BootstrapCommand.class) {
             return type.cast(new BootstrapCommand(hangUps));
         }

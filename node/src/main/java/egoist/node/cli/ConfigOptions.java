@@ -9,11 +9,13 @@ import egoist.config.Nearest;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.NodeFormat;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -28,6 +30,8 @@ final class ConfigOptions {
     /** The name under which commands include this mixin. A command with this mixin gets one flag per setting. */
     static final String MIXIN = "configuration";
 
+    static final Path DEFAULT_FILE = Path.of("node.yaml");
+
     private final Map<String, String> environment;
 
     @Spec(Spec.Target.MIXEE)
@@ -36,7 +40,7 @@ final class ConfigOptions {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "YAML configuration file (default: $EGOIST_CONFIG, else none).")
+            description = "YAML configuration file (default: $EGOIST_CONFIG, else node.yaml).")
     private @Nullable Path file;
 
     @Option(
@@ -46,6 +50,9 @@ final class ConfigOptions {
                     + " also has a flag of its own, such as --listen or --protocol.ping: 'egoist node config"
                     + " keys' lists them.")
     private List<String> sets = new ArrayList<>();
+
+    private boolean sourceChosen;
+    private @Nullable Path source;
 
     ConfigOptions(Map<String, String> environment) {
         this.environment = environment;
@@ -72,10 +79,49 @@ final class ConfigOptions {
         return new NodeConfigReader(environment);
     }
 
+    /** Returns the file that the user has named, if any. */
     @Nullable
     Path file() {
+        return named(file, environment);
+    }
+
+    static @Nullable Path named(@Nullable Path option, Map<String, String> environment) {
         String variable = environment.get("EGOIST_CONFIG");
-        return file != null ? file : variable == null ? null : Path.of(variable);
+        return option != null ? option : variable == null ? null : Path.of(variable);
+    }
+
+    /**
+     * Returns the file to read: the named one, or else {@code node.yaml} in the working directory. That file is ignored
+     * if flags or variables describe a node of their own, by giving it secrets or a data directory. The choice is made
+     * once, so that a reload reads the same file.
+     */
+    @Nullable
+    Path source() {
+        if (!sourceChosen) {
+            sourceChosen = true;
+            source = file() == null && Files.exists(DEFAULT_FILE) && !describesOwnNode() ? DEFAULT_FILE : file();
+        }
+        return source;
+    }
+
+    private boolean describesOwnNode() {
+        Stream<String> variables = NodeFormat.settings().stream()
+                .filter(setting -> environment.containsKey(setting.variable()))
+                .map(NodeFormat.Setting::path);
+        return Stream.concat(variables, Stream.concat(flags().keySet().stream(), sets().keySet().stream()))
+                .anyMatch(key -> key.equals("data-dir") || key.startsWith("security"));
+    }
+
+    /** Returns arguments that give another process in this working directory the same configuration. */
+    List<String> arguments() {
+        List<String> arguments = new ArrayList<>();
+        Path from = source();
+        if (from != null) {
+            arguments.add("--config=" + from.toAbsolutePath());
+        }
+        sets.forEach(set -> arguments.add("--set=" + set));
+        flags().forEach((path, value) -> arguments.add("--" + path + "=" + value));
+        return arguments;
     }
 
     private List<GivenSetting> given() {
@@ -109,7 +155,7 @@ final class ConfigOptions {
 
     /** Returns the configuration, or the errors found in it. */
     Checked<NodeConfig> read() {
-        return reader().read(file(), given());
+        return reader().read(source(), given());
     }
 
     /**
@@ -118,7 +164,7 @@ final class ConfigOptions {
      * @throws UserError if the configuration is invalid; the message lists all errors
      */
     NodeConfig config() {
-        return config(file());
+        return config(source());
     }
 
     /** Returns the configuration like {@link #config()}, but from another file or, if that is null, from none. */
@@ -131,7 +177,7 @@ final class ConfigOptions {
         return valid(reader().read(from, List.of()));
     }
 
-    private static NodeConfig valid(Checked<NodeConfig> read) {
+    static NodeConfig valid(Checked<NodeConfig> read) {
         if (read.value() == null) {
             throw new UserError(
                     ExitCodes.USAGE,

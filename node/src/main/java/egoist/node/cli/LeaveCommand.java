@@ -25,10 +25,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
-        footer = {
-            "  egoist node leave --token-file /var/lib/egoist/api.token",
-            "  egoist node leave --restart --token-file /var/lib/egoist/api.token"
-        })
+        footer = {"  egoist node leave", "  egoist node leave --restart --token-file /var/lib/egoist/api.token"})
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 public final class LeaveCommand implements Callable<Integer> {
     @Spec

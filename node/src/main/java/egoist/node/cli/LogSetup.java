@@ -8,11 +8,17 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.EncoderBase;
+import egoist.node.FileTrouble;
 import egoist.node.config.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Path;
 import org.slf4j.LoggerFactory;
 
 /** Configures logging to standard error, as plain text or as one JSON object per line. */
 final class LogSetup {
+    /** The key of the {@link NodeLog} in the logging context. */
+    private static final String ROTATED = "egoist.rotated";
+
     private LogSetup() {}
 
     /** Sets the lowest level that is logged. */
@@ -23,13 +29,25 @@ final class LogSetup {
     }
 
     static void apply(NodeConfig.Log log) {
-        if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
-            return;
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+            apply(context, log);
         }
+    }
+
+    /** Makes the log rotate the file to which standard error is appended. This stays in effect when the settings change. */
+    static void rotate(Path file) {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+            context.putObject(ROTATED, new NodeLog(file));
+        }
+    }
+
+    private static void apply(LoggerContext context, NodeConfig.Log log) {
         EncoderBase<ILoggingEvent> encoder = log.json() ? json() : text();
         encoder.setContext(context);
         encoder.start();
-        ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
+        ConsoleAppender<ILoggingEvent> appender = context.getObject(ROTATED) instanceof NodeLog file
+                ? new RotatingAppender(file)
+                : new ConsoleAppender<>();
         appender.setContext(context);
         appender.setTarget("System.err");
         appender.setEncoder(encoder);
@@ -40,6 +58,32 @@ final class LogSetup {
         root.setLevel(Level.WARN);
         level(log.level());
         context.getLogger(AccessLog.LOGGER).setLevel(log.access() ? Level.INFO : Level.OFF);
+    }
+
+    /** Rotates between two lines, so that no line is lost or cut. */
+    private static final class RotatingAppender extends ConsoleAppender<ILoggingEvent> {
+        private final NodeLog file;
+        private boolean failing;
+
+        RotatingAppender(NodeLog file) {
+            this.file = file;
+        }
+
+        @Override
+        protected void subAppend(ILoggingEvent event) {
+            synchronized (file) {
+                try {
+                    file.rotateIfFull();
+                    failing = false;
+                } catch (IOException e) {
+                    if (!failing) {
+                        System.err.println("egoist node: the log could not be rotated: " + FileTrouble.text(e));
+                    }
+                    failing = true;
+                }
+                super.subAppend(event);
+            }
+        }
     }
 
     private static EncoderBase<ILoggingEvent> json() {

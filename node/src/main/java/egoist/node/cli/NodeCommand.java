@@ -30,6 +30,7 @@ import picocli.CommandLine.Spec;
             InviteCommand.class,
             JoinCommand.class,
             StartCommand.class,
+            ServiceCommand.class,
             BootstrapCommand.class,
             DevCommand.class,
             StatusCommand.class,

@@ -208,7 +208,7 @@ final class NodeSetup implements AutoCloseable {
     }
 
     private Path log() {
-        return file.resolveSibling("node.log");
+        return NodeLog.beside(file);
     }
 
     /** Keeps the files and the running node, and reports them. */
@@ -216,12 +216,14 @@ final class NodeSetup implements AutoCloseable {
         committed = true;
         err.println("wrote "
                 + String.join(", ", created.stream().map(Path::toString).toList()));
-        String start = "'egoist node start -c " + file + "'";
+        String option = RunOptions.configOption(file);
         if (node == null) {
-            err.println("start the node with " + start);
+            err.println("start the node with 'egoist node start" + option
+                    + "', or as a service with 'egoist node service install" + option + "'");
         } else {
             err.println("the node runs in the background (process " + node.pid() + ") and logs to " + log());
-            err.println("'egoist node leave' stops it, and " + start + " starts it again");
+            err.println("'egoist node leave" + option + "' stops it, and 'egoist node service install" + option
+                    + "' starts it at every boot");
         }
     }
 

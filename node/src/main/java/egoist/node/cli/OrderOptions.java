@@ -14,6 +14,6 @@ final class OrderOptions {
 
     /** Sends an authorised POST request to an API path and returns the response. */
     JsonNode post(String path) {
-        return node.client().post(path, token.authorization(node));
+        return token.post(node, path);
     }
 }

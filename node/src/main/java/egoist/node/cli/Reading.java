@@ -77,7 +77,7 @@ public sealed class Reading implements Callable<Integer>
 
     /** Sends an authorised POST request, for commands that change something before they read. */
     void order(String page, TokenOption token) {
-        client().post(page, token.authorization(node));
+        token.post(node, page);
     }
 
     @Override

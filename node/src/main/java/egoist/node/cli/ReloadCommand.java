@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  egoist node reload --token-file /var/lib/egoist/api.token",
+            "  egoist node reload",
             "  egoist node reload --log-level debug --token-file /var/lib/egoist/api.token"
         })
 @SuppressWarnings("NullAway.Init") // picocli injects the fields

@@ -14,6 +14,7 @@ import egoist.node.http.About;
 import egoist.node.http.StatusServer;
 import egoist.node.http.Token;
 import egoist.node.view.NodeView;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -117,6 +118,7 @@ final class ServiceRun {
             node.close();
             throw new UserError(ExitCodes.ERROR, String.valueOf(e.getMessage()));
         }
+        Closeable published = publishAddress(api);
         printSummary(node, api);
         StartNotice.send(LOG);
         for (long second = 1; !leaveRequested.await(1, TimeUnit.SECONDS); second++) {
@@ -130,9 +132,26 @@ final class ServiceRun {
             }
         }
         node.leave(LEAVE_TIMEOUT, restarts);
+        try {
+            published.close(); // before the port becomes free for others
+        } catch (IOException e) {
+            LOG.debug("the API address stays published until the process exits", e);
+        }
         if (api != null) {
             api.close();
         }
+    }
+
+    private Closeable publishAddress(@Nullable StatusServer api) {
+        Endpoint listen = config.api().listen();
+        try {
+            if (api != null && listen != null) {
+                return NodePresence.publish(config.dataDirectory(), new Endpoint(listen.host(), api.port()));
+            }
+        } catch (IOException e) {
+            LOG.warn("commands may need --api, because the API address could not be stored: {}", FileTrouble.text(e));
+        }
+        return () -> {};
     }
 
     private @Nullable StatusServer startApi(Node node, Reload reload) throws IOException {
@@ -186,12 +205,11 @@ final class ServiceRun {
         out.println("Egoist " + role.label() + " " + Version.text());
         line("name", config.name() + ", id " + node.id());
         line("overlay", config.overlay());
-        // Scripts wait for the words "told others as", so they must not change.
-        line("listens", config.listen() + ", told others as " + joined(node.endpoints()));
+        line("listens", config.listen() + ", " + NodeLog.STARTED + " " + joined(node.endpoints()));
         line(
                 "joins",
                 config.bootstraps().isEmpty()
-                        ? "nobody: it waits for others to connect"
+                        ? "through no bootstrap address; waits for members to connect"
                         : "through " + joined(config.bootstraps()));
         line(
                 "wiring",

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
  * this uses systemd's own tool.
  */
 final class StartNotice {
-    private static final String SOCKET = "NOTIFY_SOCKET";
+    static final String SOCKET = "NOTIFY_SOCKET";
     private static final int TIMEOUT_SECONDS = 20;
 
     private StartNotice() {}

@@ -1,13 +1,9 @@
 package egoist.node.cli;
 
-import egoist.cli.ExitCodes;
-import egoist.cli.UserError;
-import egoist.node.FileTrouble;
-import egoist.node.http.Token;
-import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** The option that names the file with the API token, which state-changing requests require. */
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
@@ -18,24 +14,12 @@ final class TokenOption {
             names = "--token-file",
             paramLabel = "FILE",
             description = "File with the node's API token: api.token in its data directory (default:"
-                    + " $EGOIST_API_TOKEN_FILE, else egoist-data/api.token).")
+                    + " $EGOIST_API_TOKEN_FILE, else that of the configured node).")
     private @Nullable Path tokenFile;
 
-    /**
-     * Reads the token and returns the value of the Authorization header.
-     *
-     * @param node supplies the environment, which may name the token file
-     */
-    String authorization(ClientOptions node) {
+    /** Sends an authorised POST request to an API path of a node, and returns the response. */
+    JsonNode post(ClientOptions node, String path) {
         String variable = node.variable(VARIABLE);
-        Path file = tokenFile != null ? tokenFile : Path.of(variable == null ? "egoist-data/api.token" : variable);
-        try {
-            return Token.read(file).header();
-        } catch (IOException e) {
-            throw new UserError(
-                    ExitCodes.USAGE,
-                    FileTrouble.text(e) + "; the node's token is the file api.token in its data directory: name it with"
-                            + " --token-file");
-        }
+        return node.post(path, tokenFile != null || variable == null ? tokenFile : Path.of(variable));
     }
 }

@@ -211,7 +211,7 @@ class NodeCommandTest {
         assertEquals(
                 NodeExitCodes.UNREACHABLE,
                 run("status", "--api", Loopback.freeEndpoint().toString()));
-        assertTrue(err.toString().contains("check that it runs"), err.toString());
+        assertTrue(err.toString().contains("check that it is running"), err.toString());
     }
 
     @Test

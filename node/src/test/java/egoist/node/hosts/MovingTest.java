@@ -87,7 +87,7 @@ class MovingTest {
         String late = hosts.host("b");
         List<HostNode> nodes = three(late, "10.2.0.1:61223");
         hosts.await("a warning", 60, () -> nodes.get(1).log().contains("no address but loopback"));
-        hosts.await("its address", 60, () -> nodes.get(1).log().contains("told others as 127.0.0.1:"));
+        hosts.await("its address", 60, () -> nodes.get(1).log().contains("advertised as 127.0.0.1:"));
         hosts.plug(late);
         hosts.address(late, "10.2.0.2/24");
         hosts.await(

@@ -1,0 +1,95 @@
+package egoist.node.cli;
+
+import egoist.cli.ExitCodes;
+import egoist.cli.UserError;
+import egoist.node.FileTrouble;
+import egoist.node.NodeSettings;
+import egoist.node.config.NodeConfig;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The options of {@code start} and {@code bootstrap} that decide in which process the node runs. */
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
+final class RunOptions {
+    static final String ROTATE_LOG = "--rotate-log";
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = "--background",
+            description = "Detach from the terminal, log to node.log, and return when the node listens. To start the"
+                    + " node at boot too, use 'egoist node service install'.")
+    private boolean background;
+
+    @Option(
+            names = ROTATE_LOG,
+            paramLabel = "FILE",
+            description =
+                    "The file to which you append the node's output (>>FILE 2>&1). The node rotates it at 10 MiB.")
+    private @Nullable Path rotatedLog;
+
+    /** Runs the node, or starts it in the background, and returns the exit code. */
+    int start(ConfigOptions options, HangUps hangUps, NodeSettings.Role role) throws InterruptedException {
+        NodeConfig config = options.config();
+        PrintWriter err = spec.commandLine().getErr();
+        options.warnings().forEach(warning -> err.println("egoist node: " + warning));
+        DegreeNotes.of(config.recipe()).forEach(warning -> err.println("egoist node: " + warning));
+        StartChecks.pass(config);
+        if (background) {
+            detach(options, config);
+            return ExitCodes.OK;
+        }
+        if (rotatedLog != null) {
+            LogSetup.rotate(rotatedLog);
+        }
+        new ServiceRun(config, options::read, hangUps, role, spec.commandLine().getOut()).run();
+        return ExitCodes.OK;
+    }
+
+    private void detach(ConfigOptions options, NodeConfig config) throws InterruptedException {
+        Path file = options.source();
+        Path log = rotatedLog != null ? rotatedLog : NodeLog.beside(file == null ? ConfigOptions.DEFAULT_FILE : file);
+        List<String> arguments = new ArrayList<>(List.of(spec.name()));
+        arguments.addAll(options.arguments());
+        try {
+            BackgroundNode node = BackgroundNode.start(arguments, log);
+            node.awaitStart();
+            PrintWriter out = spec.commandLine().getOut();
+            out.println("the node runs in the background (process " + node.pid() + ") and logs to " + log);
+            out.println(stopAdvice(options, config, node.pid()) + " stops it");
+            out.flush();
+        } catch (IOException e) {
+            throw new UserError(ExitCodes.ERROR, FileTrouble.text(e));
+        }
+    }
+
+    private static String stopAdvice(ConfigOptions options, NodeConfig config, long pid) {
+        // Flags may have moved the token away from where the file, or the defaults, put it.
+        NodeConfig written = options.reader().read(options.source(), List.of()).value();
+        boolean found = config.api().listen() != null
+                && written != null
+                && written.dataDirectory().equals(config.dataDirectory())
+                && written.api().tokenFile().equals(config.api().tokenFile())
+                && (options.source() != null || Files.notExists(ConfigOptions.DEFAULT_FILE));
+        return found ? "'egoist node leave" + configOption(options.source()) + "'" : "'kill " + pid + "'";
+    }
+
+    /** Returns the option with which a command in this working directory finds a configuration; empty if it needs none. */
+    static String configOption(@Nullable Path file) {
+        return file == null || file.normalize().equals(ConfigOptions.DEFAULT_FILE) ? "" : " -c " + word(file);
+    }
+
+    /** Returns a path as one word for the shell, without the single quotes that surround commands in messages. */
+    private static String word(Path path) {
+        return path.toString().replaceAll("[^\\p{L}\\p{N}/._+-]", "\\\\$0");
+    }
+}

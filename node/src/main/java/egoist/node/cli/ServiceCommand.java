@@ -1,0 +1,15 @@
+package egoist.node.cli;
+
+import egoist.cli.CommandGroup;
+import picocli.CommandLine.Command;
+
+/** The commands that make a node a service of the operating system. */
+@Command(
+        name = "service",
+        description = "Installs or removes the service that starts a node at boot.",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        subcommands = {ServiceInstallCommand.class, ServiceUninstallCommand.class},
+        footerHeading = "%nExamples:%n",
+        footer = {"  egoist node service install", "  egoist node service uninstall"})
+final class ServiceCommand extends CommandGroup {}

@@ -1,0 +1,62 @@
+package egoist.node.cli;
+
+import egoist.cli.ExitCodes;
+import egoist.cli.UserError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Selects the node and the init system for the commands of {@code egoist node service}. */
+final class ServiceOptions {
+    private final Map<String, String> environment;
+
+    @Option(
+            names = {"-c", "--config"},
+            paramLabel = "FILE",
+            description = "Configuration file of the node (default: $EGOIST_CONFIG, else node.yaml).")
+    private @Nullable Path file;
+
+    ServiceOptions(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    Map<String, String> environment() {
+        return environment;
+    }
+
+    /** Returns the configuration file as the user named it. */
+    Path file() {
+        return Objects.requireNonNullElse(ConfigOptions.named(file, environment), ConfigOptions.DEFAULT_FILE);
+    }
+
+    /** Returns the path that identifies the node's service, however its folder was reached. The file need not exist. */
+    Path canonicalFile() throws IOException {
+        Path absolute = file().toAbsolutePath();
+        Path folder = absolute.resolveSibling("");
+        return Files.isDirectory(folder) && absolute.getFileName() != null
+                ? folder.toRealPath().resolve(absolute.getFileName())
+                : absolute.normalize();
+    }
+
+    Account account() throws IOException, InterruptedException {
+        return Account.current(environment);
+    }
+
+    InitSystem initSystem(Account account) {
+        String system = System.getProperty("os.name");
+        if (system.startsWith("Mac")) {
+            return new Launchd(account);
+        }
+        if (system.equals("Linux")) {
+            return new Systemd(account);
+        }
+        throw new UserError(
+                ExitCodes.ERROR,
+                "services need Linux with systemd, or macOS. On " + system + ", make the system run 'egoist node start"
+                        + " -c FILE' at boot");
+    }
+}

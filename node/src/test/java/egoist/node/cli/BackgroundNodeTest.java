@@ -1,0 +1,95 @@
+package egoist.node.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import egoist.node.Await;
+import egoist.node.ClassPath;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(600)
+class BackgroundNodeTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theNodeOfTheFolderRunsDetachedAndRotatesItsLog() throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("node.yaml"),
+                "listen: 127.0.0.1:0\napi.listen: 127.0.0.1:0\nsecurity.insecure: true\nprotocol.drain: 0s\n");
+        Path log = folder.resolve("node.log");
+        fill(log);
+        Path data = folder.resolve("egoist-data");
+        String output = output(ClassPath.nodeCommand("start", "--background", "--name=n 1"));
+        ProcessHandle node = NodePresence.process(data).orElseThrow(() -> new AssertionError(output));
+        try {
+            assertTrue(output.contains("(process " + node.pid() + ")"), output);
+            assertTrue(output.endsWith("'egoist node leave' stops it\n"), output);
+            Path stat = Path.of("/proc", Long.toString(node.pid()), "stat");
+            if (Files.exists(stat)) {
+                assertEquals(node.pid(), Long.parseLong(Files.readString(stat).split(" ")[5]), "the session");
+            }
+            CommandRun status = CommandRun.of("status", "--format=json", "-c", file.toString());
+            assertEquals("n 1", status.json().path("name").asString(), status.err());
+            CommandRun leave = CommandRun.of("leave", "-c", file.toString());
+            assertEquals(0, leave.code(), leave.err());
+            Await.until("the end of the node", () -> !NodePresence.isRunning(data), () -> output);
+        } finally {
+            node.destroyForcibly();
+        }
+        assertTrue(Files.size(folder.resolve("node.log.1")) >= NodeLog.MAX_BYTES);
+        assertTrue(Files.size(log) > 0 && Files.size(log) < 10_000);
+    }
+
+    @Test
+    void withoutSetsidPerlStartsTheSession() throws Exception {
+        Optional<Path> perl = NodeLaunch.find("perl", System.getenv("PATH"));
+        assumeTrue(perl.isPresent(), "needs perl");
+        List<String> command = new ArrayList<>(BackgroundNode.perlDetacher(perl.get()));
+        command.addAll(List.of(perl.get().toString(), "-e", "print getpgrp() == $$, @ARGV", "--", "-a $b"));
+        assertEquals("1-a $b", output(command));
+    }
+
+    @Test
+    void threeOldLogsAreKept() throws IOException {
+        Path file = folder.resolve("node.log");
+        NodeLog log = new NodeLog(file);
+        for (int round = 1; round <= 5; round++) {
+            log.rotateIfFull();
+            fill(file);
+            Files.write(file, new byte[round], StandardOpenOption.APPEND);
+        }
+        assertEquals(NodeLog.MAX_BYTES + 4, Files.size(folder.resolve("node.log.1")));
+        assertEquals(NodeLog.MAX_BYTES + 2, Files.size(folder.resolve("node.log.3")));
+        assertFalse(Files.exists(folder.resolve("node.log.4")));
+    }
+
+    private static void fill(Path log) throws IOException {
+        try (RandomAccessFile sparse = new RandomAccessFile(log.toFile(), "rw")) {
+            sparse.setLength(NodeLog.MAX_BYTES);
+        }
+    }
+
+    private String output(List<String> command) throws Exception {
+        Process process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), output);
+        return output;
+    }
+}
