@@ -14,7 +14,7 @@ public final class TestCommands {
         return commandLine(environment, InputStream.nullInputStream());
     }
 
-    static CommandLine commandLine(Map<String, String> environment, InputStream in) {
+    public static CommandLine commandLine(Map<String, String> environment, InputStream in) {
         return NodeCommand.commandLine(environment, new HangUps(), in)
                 .setDefaultValueProvider(argument -> argument instanceof OptionSpec option
                                 && option.longestName().equals("--timeout")
