@@ -113,7 +113,7 @@ public final class Node implements NodeView, AutoCloseable {
                             settings,
                             transport.legs(),
                             threads,
-                            this::members,
+                            () -> transport.withSighted(members()),
                             distances(toDriver),
                             announcer,
                             announcer::streamOpened),
@@ -200,13 +200,31 @@ public final class Node implements NodeView, AutoCloseable {
     }
 
     /**
+     * Starts a node whose first record already advertises the roles that these rules give it, so that no member
+     * concludes that it exposes nothing. The caller must still apply the rules.
+     *
+     * @hidden
+     */
+    @Internal
+    public static Node start(NodeSettings settings, NodeListener listener, StreamRules announced) throws IOException {
+        return start(settings, listener, UnaryOperator.identity(), announced);
+    }
+
+    /**
      * Starts a node for a test. The function {@code lens} wraps the interface through which the node's peer sends
      * messages, so that the test can make the node misbehave.
      */
     static Node start(NodeSettings settings, NodeListener listener, UnaryOperator<Environment> lens)
             throws IOException {
+        return start(settings, listener, lens, StreamRules.NONE);
+    }
+
+    private static Node start(
+            NodeSettings settings, NodeListener listener, UnaryOperator<Environment> lens, StreamRules announced)
+            throws IOException {
         Node node = make(settings, listener, lens);
         try {
+            node.streams.announce(announced);
             if (settings.credentials().admission() == Credentials.Admission.ANYONE) {
                 node.announcer.happened(
                         NodeEvent.Kind.WARNING, "", "insecure", "anyone who reaches this node may join its overlay");
@@ -252,6 +270,7 @@ public final class Node implements NodeView, AutoCloseable {
         NodeSnapshot now = machine.snapshot(readiness, clock.micros());
         ready = now.notReady().isEmpty();
         NodeSnapshot before = snapshot.getAndSet(now);
+        transport.forgetSighted(now.members());
         if (before != null) {
             announcer.changed(before, now);
         }

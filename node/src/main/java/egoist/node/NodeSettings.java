@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param underlay emulated network conditions; {@link Underlay#REAL} in production
  * @param journal the file that records the peer's inputs, or null
  * @param hidden whether other members must ask this node to call back instead of dialling it
+ * @param httpProxy the proxy through which this node dials other nodes, or null
  */
 public record NodeSettings(
         Role role,
@@ -38,7 +39,8 @@ public record NodeSettings(
         NodeLimits limits,
         Underlay underlay,
         @Nullable Path journal,
-        Hidden hidden) {
+        Hidden hidden,
+        @Nullable HttpProxy httpProxy) {
 
     /** Whether a node is hidden, that is, behind a NAT or firewall that keeps other members from dialling it. */
     public enum Hidden {
@@ -70,6 +72,38 @@ public record NodeSettings(
         }
         further = List.copyOf(further);
         bootstraps = List.copyOf(bootstraps);
+    }
+
+    /** Creates the settings of a node without an HTTP proxy. */
+    public NodeSettings(
+            Role role,
+            String overlay,
+            Endpoint listen,
+            @Nullable Endpoint advertise,
+            List<Endpoint> further,
+            List<Endpoint> bootstraps,
+            Path dataDirectory,
+            Credentials credentials,
+            PeerRecipe peer,
+            NodeLimits limits,
+            Underlay underlay,
+            @Nullable Path journal,
+            Hidden hidden) {
+        this(
+                role,
+                overlay,
+                listen,
+                advertise,
+                further,
+                bootstraps,
+                dataDirectory,
+                credentials,
+                peer,
+                limits,
+                underlay,
+                journal,
+                hidden,
+                null);
     }
 
     /** Creates the settings of a node that detects whether it is hidden. */
@@ -171,7 +205,8 @@ public record NodeSettings(
                 limits,
                 underlay,
                 journal,
-                hidden);
+                hidden,
+                httpProxy);
     }
 
     public NodeSettings withAdvertise(@Nullable Endpoint at) {
@@ -188,7 +223,8 @@ public record NodeSettings(
                 limits,
                 underlay,
                 journal,
-                hidden);
+                hidden,
+                httpProxy);
     }
 
     /** Returns a copy that advertises these endpoints, in order of preference. An empty list enables detection. */
@@ -206,7 +242,8 @@ public record NodeSettings(
                 limits,
                 underlay,
                 journal,
-                hidden);
+                hidden,
+                httpProxy);
     }
 
     public NodeSettings withBootstraps(List<Endpoint> through) {
@@ -223,7 +260,8 @@ public record NodeSettings(
                 limits,
                 underlay,
                 journal,
-                hidden);
+                hidden,
+                httpProxy);
     }
 
     public NodeSettings withLimits(NodeLimits within) {
@@ -240,7 +278,8 @@ public record NodeSettings(
                 within,
                 underlay,
                 journal,
-                hidden);
+                hidden,
+                httpProxy);
     }
 
     public NodeSettings withUnderlay(Underlay over) {
@@ -257,7 +296,8 @@ public record NodeSettings(
                 limits,
                 over,
                 journal,
-                hidden);
+                hidden,
+                httpProxy);
     }
 
     public NodeSettings withJournal(@Nullable Path file) {
@@ -274,7 +314,8 @@ public record NodeSettings(
                 limits,
                 underlay,
                 file,
-                hidden);
+                hidden,
+                httpProxy);
     }
 
     /** Returns a copy in which the node detects whether it is hidden, or is declared hidden or open. */
@@ -292,6 +333,26 @@ public record NodeSettings(
                 limits,
                 underlay,
                 journal,
-                as);
+                as,
+                httpProxy);
+    }
+
+    /** Returns a copy that dials other nodes through an HTTP proxy, or directly if it is null. */
+    public NodeSettings withHttpProxy(@Nullable HttpProxy through) {
+        return new NodeSettings(
+                role,
+                overlay,
+                listen,
+                advertise,
+                further,
+                bootstraps,
+                dataDirectory,
+                credentials,
+                peer,
+                limits,
+                underlay,
+                journal,
+                hidden,
+                through);
     }
 }

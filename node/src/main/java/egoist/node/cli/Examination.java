@@ -3,6 +3,7 @@ package egoist.node.cli;
 import com.sun.management.UnixOperatingSystemMXBean;
 import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
+import egoist.node.HttpProxy;
 import egoist.node.NodeSettings;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.Secrets;
@@ -122,7 +123,14 @@ final class Examination {
         if (config.bootstraps().isEmpty()) {
             found(Verdict.NOTE, "bootstrap", "none given: this node is the first one, or waits for others to connect");
         }
+        HttpProxy proxy = config.httpProxy();
+        if (proxy != null) {
+            findings.addAll(ProxyExamination.findings(proxy, config.bootstraps()));
+        }
         for (Endpoint bootstrap : config.bootstraps()) {
+            if (proxy != null && proxy.carries(bootstrap)) {
+                continue;
+            }
             String connectError = connectError(bootstrap);
             boolean there = connectError.isEmpty();
             found(

@@ -33,7 +33,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 final class NodeSetup implements AutoCloseable {
     private static final String DENY_LIST = "security.deny-list";
     /** The settings that name files. In a flag they are relative to the working directory, in a file to that file. */
-    private static final Set<String> PATHS = Set.of("data-dir", "journal", "api.token-file", DENY_LIST);
+    private static final Set<String> PATHS =
+            Set.of("data-dir", "journal", "api.token-file", "http-proxy.credentials-file", DENY_LIST);
 
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9/](?!.*: )[A-Za-z0-9/._=>,: -]*(?<![ :])");
     /** Matches the plain values that YAML might read as a number, a truth value or null. */

@@ -94,7 +94,7 @@ final class ServiceRun {
         EventLog log = new EventLog(LOG, config.log().repeatMicros(), () -> System.nanoTime() / 1000);
         Node node;
         try {
-            node = Node.start(config.nodeSettings(role), log);
+            node = Node.start(config.nodeSettings(role), log, config.streams());
             log.names(node::name);
         } catch (IOException | IllegalArgumentException e) {
             throw new UserError(

@@ -3,7 +3,9 @@ package egoist.node.config;
 import egoist.config.ConfigCodes;
 import egoist.config.Problem;
 import egoist.config.Section;
+import egoist.config.internal.HostPatterns;
 import egoist.node.Endpoint;
+import egoist.node.HttpProxy;
 import egoist.node.LinkRules;
 import egoist.node.address.OwnEndpoints;
 import egoist.node.stream.rule.StreamRules;
@@ -29,6 +31,7 @@ final class NodeChecks {
         NodeChecks checks = new NodeChecks();
         checks.names(root);
         checks.addresses(root);
+        checks.httpProxy(root);
         checks.api(root);
         checks.security(root);
         checks.links(root);
@@ -72,6 +75,17 @@ final class NodeChecks {
                 add(overlay, "bootstrap", String.valueOf(e.getMessage()));
             }
         }
+    }
+
+    private void httpProxy(Section root) {
+        if (!root.sound("http-proxy")) {
+            return;
+        }
+        Section proxy = root.section("http-proxy");
+        if (proxy.sound("url") && !proxy.parameters().text("url").isEmpty()) {
+            stream(proxy, "url", HttpProxy::parseAddress);
+        }
+        stream(proxy, "except", text -> HostPatterns.split(text).forEach(HostPatterns::check));
     }
 
     private void advertise(Section root) {

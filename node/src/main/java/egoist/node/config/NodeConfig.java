@@ -2,6 +2,7 @@ package egoist.node.config;
 
 import egoist.config.Setting;
 import egoist.node.Endpoint;
+import egoist.node.HttpProxy;
 import egoist.node.LinkRules;
 import egoist.node.NodeLimits;
 import egoist.node.NodeSettings;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param log the log settings
  * @param settings every effective setting with its origin; includes the paths of secret files but no secrets
  * @param hidden whether other members must ask this node to call back
+ * @param httpProxy the proxy through which the node dials other nodes, or null
  * @hidden
  */
 @Internal
@@ -54,7 +56,48 @@ public record NodeConfig(
         Api api,
         Log log,
         List<Setting> settings,
-        NodeSettings.Hidden hidden) {
+        NodeSettings.Hidden hidden,
+        @Nullable HttpProxy httpProxy) {
+
+    /** Creates the configuration of a node without an HTTP proxy. */
+    public NodeConfig(
+            String name,
+            String overlay,
+            Endpoint listen,
+            @Nullable Endpoint advertise,
+            List<Endpoint> further,
+            List<Endpoint> bootstraps,
+            Path dataDirectory,
+            @Nullable Path journal,
+            PeerRecipe recipe,
+            LinkRules links,
+            StreamRules streams,
+            NodeLimits limits,
+            Security security,
+            Api api,
+            Log log,
+            List<Setting> settings,
+            NodeSettings.Hidden hidden) {
+        this(
+                name,
+                overlay,
+                listen,
+                advertise,
+                further,
+                bootstraps,
+                dataDirectory,
+                journal,
+                recipe,
+                links,
+                streams,
+                limits,
+                security,
+                api,
+                log,
+                settings,
+                hidden,
+                null);
+    }
 
     /** Creates the configuration of a node that detects whether it is hidden. */
     public NodeConfig(
@@ -204,6 +247,7 @@ public record NodeConfig(
                 .withBootstraps(bootstraps)
                 .withLimits(limits)
                 .withJournal(journal)
-                .withHidden(hidden);
+                .withHidden(hidden)
+                .withHttpProxy(httpProxy);
     }
 }

@@ -8,7 +8,9 @@ import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.config.Selection;
 import egoist.config.Setting;
+import egoist.config.internal.HostPatterns;
 import egoist.node.Endpoint;
+import egoist.node.HttpProxy;
 import egoist.node.LinkRules;
 import egoist.node.NodeLimits;
 import egoist.node.NodeSettings;
@@ -115,7 +117,18 @@ public final class NodeConfigReader {
                         log.micros("repeat"),
                         log.flag("access")),
                 root.settings(),
-                NodeSettings.Hidden.valueOf(top.choice("hidden").toUpperCase(Locale.ROOT))));
+                NodeSettings.Hidden.valueOf(top.choice("hidden").toUpperCase(Locale.ROOT)),
+                httpProxy(root.section("http-proxy").parameters())));
+    }
+
+    private static @Nullable HttpProxy httpProxy(Parameters given) {
+        String url = given.text("url");
+        return url.isEmpty()
+                ? null
+                : new HttpProxy(
+                        HttpProxy.parseAddress(url),
+                        path(given, "credentials-file"),
+                        HostPatterns.split(given.text("except")));
     }
 
     private static PeerRecipe recipe(Section root) {

@@ -79,6 +79,7 @@ public final class NodeFormat {
     static final Map<String, String> LISTS = Map.of(
             "advertise", "",
             "overlay.bootstrap", "",
+            "http-proxy.except", "",
             "links.exclude", "",
             "links.bias", "",
             "expose", "",
@@ -127,6 +128,7 @@ public final class NodeFormat {
                         "",
                         "file that records every protocol input, for 'egoist sim replay'; empty for none")),
                 Key.block("overlay", overlay(), "the overlay to join"),
+                Key.block("http-proxy", httpProxy(), "an HTTP proxy for the connections to other nodes"),
                 Key.of(
                         Parameter.integer(
                                 "k",
@@ -198,6 +200,20 @@ public final class NodeFormat {
                                 "bootstrap",
                                 "",
                                 "addresses of bootstrap nodes or other members to join through, as host:port, comma separated")));
+    }
+
+    private static Shape.Block httpProxy() {
+        return Shape.Block.of(
+                List.of(
+                        Parameter.text(
+                                "url",
+                                "",
+                                "proxy through which this node dials other nodes, as http://host:port; empty for none"),
+                        Parameter.file("credentials-file", null, "file that holds USER:PASSWORD for the proxy"),
+                        Parameter.text(
+                                "except",
+                                "",
+                                "hosts that are dialled directly: domains, addresses and ranges such as 10.0.0.0/8, comma separated")));
     }
 
     private static Shape.Block links() {

@@ -6,6 +6,7 @@ import egoist.node.identity.Credentials;
 import egoist.node.identity.DenyList;
 import egoist.node.identity.Identity;
 import egoist.node.identity.OverlayKeys;
+import egoist.node.transport.internal.ProxyConnector;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,14 @@ public final class Secrets {
 
     private Secrets() {}
 
+    private static void checkProxy(NodeConfig config) throws IOException {
+        if (config.httpProxy() != null) {
+            ProxyConnector.credentials(config.httpProxy());
+        }
+    }
+
     static Credentials credentials(NodeConfig config) throws IOException {
+        checkProxy(config);
         NodeConfig.Security security = config.security();
         DenyList denied = security.denyList() == null ? DenyList.empty() : DenyList.from(security.denyList());
         if (security.keyStore() != null && security.authority() != null) {
@@ -65,6 +73,7 @@ public final class Secrets {
      * @throws IOException if a file would prevent startup; the message names the file
      */
     public static void check(NodeConfig config) throws IOException {
+        checkProxy(config);
         NodeConfig.Security security = config.security();
         if (security.keyStore() != null) {
             credentials(config);

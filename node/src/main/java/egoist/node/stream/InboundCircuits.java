@@ -92,6 +92,7 @@ final class InboundCircuits {
                 registry.refused("not-a-member", leg.about(), ground.label(leg.about()) + " is not a member");
                 return;
             }
+            ground.legs().sighted(leg.about());
             boolean resumable = CircuitHandshake.isResumable(tls);
             SocketCircuit circuit = overlay.circuit(leg, tls);
             circuit.run(() -> exits.add(leg.about(), route, resumable, circuit));

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class OutboundStreams {
     /** How long a stream waits for a silent member when another live member has the same name. */
     private static final long REPLACED_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long CATCH_UP_POLL_MILLIS = 100;
 
     private final StreamGround ground;
     private final StreamRegistry registry;
@@ -38,6 +41,8 @@ final class OutboundStreams {
     private final EntryStreams entries;
     private final SecureRandom numbers = new SecureRandom();
     private final Set<Client> clients = ConcurrentHashMap.newKeySet();
+    /** The number of clients whose member is being resolved. */
+    private final AtomicInteger waiting = new AtomicInteger();
 
     /**
      * Tells a client whether its stream reached the service. SOCKS clients wait for this answer before they send data.
@@ -218,7 +223,7 @@ final class OutboundStreams {
         try {
             SocketApplication.configure(client.socket());
             client.socket().setSoTimeout(0);
-            exit = names.find(to.member());
+            exit = find(to.member());
             boolean direct = client.attempt.directOnly || exit.equals(ground.self());
             return carry(client, from, new EntryStream.Request(exit, to.service(), numbers.nextLong(), direct));
         } catch (StreamFailure e) {
@@ -229,6 +234,21 @@ final class OutboundStreams {
             registry.failed(exit, from, to.toString(), "local", String.valueOf(e.getMessage()));
             return false;
         }
+    }
+
+    /** Resolves a name. A node that has just started waits for its list of members before it calls a name unknown. */
+    private GlobalId find(String member) throws StreamFailure, InterruptedException {
+        try {
+            boolean mayWait = waiting.incrementAndGet() <= registry.maxStreams();
+            while (mayWait
+                    && ground.legs().isCatchingUp()
+                    && names.problem(member).isPresent()) {
+                Thread.sleep(CATCH_UP_POLL_MILLIS);
+            }
+        } finally {
+            waiting.decrementAndGet();
+        }
+        return names.find(member);
     }
 
     private static void answerFailure(Socket socket, @Nullable Answer answer, StreamFailure why) {

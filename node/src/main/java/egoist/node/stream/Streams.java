@@ -167,12 +167,20 @@ public final class Streams implements AutoCloseable {
      */
     private void advertise() {
         StreamRules rules = registry.rules();
-        boolean relays = !rules.relay().equals(Audience.NOBODY);
+        boolean accepts = !rules.expose().isEmpty() || !rules.relay().equals(Audience.NOBODY);
+        ground.legs().take(roles(rules), accepts ? this::accept : null);
+    }
+
+    private int roles(StreamRules rules) {
+        boolean relays = !rules.relay().equals(Audience.NOBODY) && !registry.isLeaving();
         int exits = rules.expose().isEmpty() ? 0 : Legs.EXITS;
-        int offer =
-                relays && !registry.isLeaving() ? Legs.relaying(rules.limits().relayKbits()) : 0;
-        int datagrams = rules.isEmpty() ? 0 : Legs.DATAGRAMS;
-        ground.legs().take(exits | offer | datagrams, exits == 0 && !relays ? null : this::accept);
+        int offer = relays ? Legs.relaying(rules.limits().relayKbits()) : 0;
+        return exits | offer | (rules.isEmpty() ? 0 : Legs.DATAGRAMS);
+    }
+
+    /** Advertises the roles that these rules will give this node, before they are applied. */
+    public void announce(StreamRules rules) {
+        ground.legs().take(roles(rules), null);
     }
 
     private void accept(Leg leg) {

@@ -3,10 +3,12 @@ package egoist.node.transport;
 import egoist.node.Endpoint;
 import egoist.node.address.Names;
 import egoist.node.identity.GlobalId;
+import egoist.node.transport.internal.ProxyConnector;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,7 @@ final class AddressBook implements AutoCloseable {
     private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(3);
 
     private final Names names;
+    private final @Nullable ProxyConnector proxy;
     private final Map<GlobalId, Good> good = new ConcurrentHashMap<>();
 
     /** The address from which each node's latest authentic datagram came, which may be a mapping of its NAT. */
@@ -40,8 +43,15 @@ final class AddressBook implements AutoCloseable {
      */
     private record Good(InetSocketAddress address, List<Endpoint> of, boolean advertised) {}
 
-    AddressBook(Names names) {
+    AddressBook(Names names, @Nullable ProxyConnector proxy) {
         this.names = names;
+        this.proxy = proxy;
+    }
+
+    /** Returns the connector of the node's HTTP proxy, or null if it has none. */
+    @Nullable
+    ProxyConnector proxy() {
+        return proxy;
     }
 
     Names names() {
@@ -72,9 +82,33 @@ final class AddressBook implements AutoCloseable {
 
     /** Returns the addresses in a node's record. Does not wait for DNS. */
     Set<InetSocketAddress> advertised(KnownNode node) {
+        return inTurn(node.endpoints().stream().map(this::cached).toList());
+    }
+
+    private List<InetSocketAddress> cached(Endpoint endpoint) {
+        return withPort(names.known(endpoint.host()), endpoint);
+    }
+
+    /** Alternates between IPv4 and IPv6, so that a limit on the number of addresses leaves some of each. */
+    private static List<InetSocketAddress> withPort(List<InetAddress> addresses, Endpoint endpoint) {
+        Map<Integer, List<InetSocketAddress>> families = new LinkedHashMap<>();
+        for (InetAddress address : addresses) {
+            families.computeIfAbsent(address.getAddress().length, length -> new ArrayList<>())
+                    .add(new InetSocketAddress(address, endpoint.port()));
+        }
+        return List.copyOf(inTurn(List.copyOf(families.values())));
+    }
+
+    /** Takes one address from each list in turn, so that a name with many addresses does not crowd out the others. */
+    private static Set<InetSocketAddress> inTurn(List<List<InetSocketAddress>> lists) {
         Set<InetSocketAddress> all = new LinkedHashSet<>();
-        for (Endpoint endpoint : node.endpoints()) {
-            names.known(endpoint.host()).forEach(address -> all.add(new InetSocketAddress(address, endpoint.port())));
+        int longest = lists.stream().mapToInt(List::size).max().orElse(0);
+        for (int i = 0; i < longest; i++) {
+            for (List<InetSocketAddress> list : lists) {
+                if (i < list.size()) {
+                    all.add(list.get(i));
+                }
+            }
         }
         return all;
     }
@@ -102,27 +136,39 @@ final class AddressBook implements AutoCloseable {
 
     /** Returns the addresses to dial, the working one first. Waits briefly for DNS lookups. */
     List<InetSocketAddress> toCall(KnownNode node) throws InterruptedException {
-        Set<InetSocketAddress> all = new LinkedHashSet<>();
-        Good known = good.get(node.id());
-        if (known != null && known.advertised && known.of.equals(node.endpoints())) {
-            all.add(known.address);
-        }
+        // Start all lookups together, so that their timeouts do not add up.
+        node.endpoints().stream().filter(one -> !isProxied(one)).forEach(one -> names.known(one.host()));
+        List<List<InetSocketAddress>> lists = new ArrayList<>();
         for (Endpoint endpoint : node.endpoints()) {
-            all.addAll(toCall(endpoint));
+            lists.add(toCall(endpoint));
         }
-        return all.stream().limit(MAX_ADDRESSES).toList();
+        Set<InetSocketAddress> all = inTurn(lists);
+        Good known = good.get(node.id());
+        boolean works = known != null && known.advertised && known.of.equals(node.endpoints());
+        // Datagrams may pass to an address that must be dialled through the proxy.
+        Stream<InetSocketAddress> first = known != null && works && (proxy == null || all.contains(known.address))
+                ? Stream.of(known.address)
+                : Stream.empty();
+        return Stream.concat(first, all.stream())
+                .distinct()
+                .limit(MAX_ADDRESSES)
+                .toList();
     }
 
     /**
      * Returns all addresses of an endpoint, or none if its host is unknown. Waits for DNS only if no address is
-     * cached.
+     * cached. An endpoint behind the HTTP proxy stays unresolved, because the proxy resolves it.
      */
     List<InetSocketAddress> toCall(Endpoint endpoint) throws InterruptedException {
-        List<InetAddress> known = names.known(endpoint.host());
-        return (known.isEmpty() ? names.await(endpoint.host(), LOOKUP_TIMEOUT) : known)
-                .stream()
-                        .map(address -> new InetSocketAddress(address, endpoint.port()))
-                        .toList();
+        if (isProxied(endpoint)) {
+            return List.of(InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port()));
+        }
+        List<InetSocketAddress> known = cached(endpoint);
+        return known.isEmpty() ? withPort(names.await(endpoint.host(), LOOKUP_TIMEOUT), endpoint) : known;
+    }
+
+    private boolean isProxied(Endpoint endpoint) {
+        return proxy != null && proxy.carries(endpoint);
     }
 
     /** Records that the node answered a datagram at that address, which makes it the working address. */

@@ -1,6 +1,7 @@
 package egoist.node.transport;
 
 import egoist.node.identity.GlobalId;
+import egoist.node.transport.internal.ProxyException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -78,7 +79,10 @@ final class CallAnswers implements CallReceiver.Handler {
         } catch (IOException e) {
             FrameLink link = links.link(context.directory().local(caller.id()));
             // A later failure means that one of the two processes was stalled, and is no evidence about the network.
-            if (link != null && context.clock().nanos() - beganNanos < TIMEOUT.toNanos()) {
+            // Neither is a failure of the proxy, whose rules apply only to this node.
+            if (link != null
+                    && !(e instanceof ProxyException)
+                    && context.clock().nanos() - beganNanos < TIMEOUT.toNanos()) {
                 requests.frames(caller, ProbeRecord.CHECK_FAILED, request.t1()).forEach(link::send);
             }
         } catch (InterruptedException e) {

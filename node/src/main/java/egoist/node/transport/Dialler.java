@@ -3,6 +3,7 @@ package egoist.node.transport;
 import egoist.node.Endpoint;
 import egoist.node.Underlay;
 import egoist.node.identity.GlobalId;
+import egoist.node.transport.internal.ProxyTunnel;
 import egoist.node.view.Refusal;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Dialler {
     private final LinkContext context;
     private final ConnectionQuota quota;
-    private final InetAddress from;
+    private final Connector connector;
     private final Handshaker handshaker;
     private final Semaphore handshakePermits;
     private final Refusals refusals;
@@ -43,7 +44,7 @@ final class Dialler {
     Dialler(LinkContext context, ConnectionQuota quota, InetAddress from, Handshaker handshaker) {
         this.context = context;
         this.quota = quota;
-        this.from = from;
+        this.connector = new Connector(context, from);
         this.refusals = new Refusals(context.clock()::nanos);
         this.handshaker = handshaker;
         this.handshakePermits = context.settings().underlay().handshakeTurns();
@@ -108,8 +109,8 @@ final class Dialler {
     private Connection callNext(Callee callee, List<InetSocketAddress> addresses) throws IOException {
         handshakePermits.acquireUninterruptibly();
         try {
-            Socket socket = new FirstToAnswer(from, context.settings().limits().handshakeTime(), context.clock()::nanos)
-                    .call(addresses);
+            Socket socket =
+                    connector.call(addresses, context.settings().limits().handshakeTime());
             InetSocketAddress at = (InetSocketAddress) socket.getRemoteSocketAddress();
             if (!quota.takeAt(at.getAddress())) {
                 Sockets.close(socket);
@@ -122,7 +123,9 @@ final class Dialler {
                 boolean any = addresses.isEmpty()
                         && !callee.isSpeculative(context.directory().self());
                 Connection connection = handshaker.shake(socket, callee, node == null || any ? null : node.id());
-                context.addresses().called(connection.node(), at);
+                if (!(socket instanceof ProxyTunnel)) {
+                    context.addresses().called(connection.node(), at);
+                }
                 return connection;
             } catch (IOException | RuntimeException e) {
                 quota.releaseAt(at.getAddress());

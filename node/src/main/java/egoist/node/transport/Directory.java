@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,8 @@ final class Directory implements IdMap {
     @GuardedBy("this")
     private Consumer<KnownNode> renewed = node -> {};
 
+    private volatile BiConsumer<KnownNode, KnownNode> replaced = (before, now) -> {};
+
     @GuardedBy("this")
     private int nextReuse = 1;
 
@@ -94,6 +97,11 @@ final class Directory implements IdMap {
     /** Sets the listener for records that replace older ones. */
     synchronized void onRenewal(Consumer<KnownNode> listener) {
         renewed = listener;
+    }
+
+    /** Sets the listener that receives each replaced record together with its replacement. */
+    void onReplacement(BiConsumer<KnownNode, KnownNode> listener) {
+        replaced = listener;
     }
 
     synchronized KnownNode self() {
@@ -202,6 +210,7 @@ final class Directory implements IdMap {
             listener = renewed;
         }
         if (known != null) {
+            replaced.accept(known, node);
             listener.accept(node);
         }
         return true;

@@ -46,8 +46,19 @@ final class Handshake {
     private final LinkContext context;
     private final SSLSocket socket;
     private final boolean dialled;
+    private final boolean tunnelled;
 
     Handshake(LinkContext context, SSLSocket socket, boolean dialled) {
+        this(context, socket, dialled, false);
+    }
+
+    /**
+     * Creates one end of a handshake.
+     *
+     * @param tunnelled whether the connection passes an HTTP proxy, whose address both ends then see
+     */
+    Handshake(LinkContext context, SSLSocket socket, boolean dialled, boolean tunnelled) {
+        this.tunnelled = tunnelled;
         this.context = context;
         this.socket = socket;
         this.dialled = dialled;
@@ -158,7 +169,9 @@ final class Handshake {
             }
             throw e;
         }
-        seen(id, hello);
+        if (!tunnelled) {
+            seen(id, hello);
+        }
         return new Other(node, hello.getBootNonce(), aheadMillis, crossesNat(hello));
     }
 
@@ -181,7 +194,7 @@ final class Handshake {
     private boolean crossesNat(Hello hello) {
         InetAddress own = socket.getLocalAddress();
         return own.isSiteLocalAddress()
-                && hello.hasSeenAddress()
+                && !hello.getSeenAddress().isEmpty()
                 && !Arrays.equals(own.getAddress(), hello.getSeenAddress().toByteArray());
     }
 
@@ -215,7 +228,10 @@ final class Handshake {
                 .setWallMillis(context.clock().comparedMillis())
                 .setClockMillis(context.clock().wallMillis())
                 .setSteadyMillis(context.clock().steadyMillis())
-                .setSeenAddress(ByteString.copyFrom(socket.getInetAddress().getAddress()))
+                .setSeenAddress(
+                        tunnelled
+                                ? ByteString.EMPTY
+                                : ByteString.copyFrom(socket.getInetAddress().getAddress()))
                 .setSeenPort(socket.getPort())
                 .setChallenge(ByteString.copyFrom(challenge))
                 .setRecord(context.directory().self().signed())

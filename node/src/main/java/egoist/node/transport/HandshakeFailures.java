@@ -1,5 +1,6 @@
 package egoist.node.transport;
 
+import egoist.node.transport.internal.ProxyException;
 import java.net.ConnectException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -19,6 +20,7 @@ final class HandshakeFailures {
     static boolean willRepeat(Exception e) {
         String reason = reason(e);
         return e instanceof Handshake.Refused
+                || (e instanceof ProxyException proxy && proxy.kind() == ProxyException.Kind.FORBIDDEN)
                 || List.of("certificate", "tls-alert", "duplicate-id").contains(reason);
     }
 
@@ -30,6 +32,7 @@ final class HandshakeFailures {
         return switch (reason(e)) {
             case "tls-alert" ->
                 called + " refused this node's certificate: it is from another authority, has expired, or is denied";
+            case "proxy" -> String.valueOf(e.getMessage());
             case "duplicate-id" -> "this node refused " + called + ": another node runs with the same key";
             default -> "this node refused the certificate of " + called + ": " + cause(e);
         };
@@ -46,6 +49,9 @@ final class HandshakeFailures {
     static String reason(Exception e) {
         if (e instanceof Handshake.Refused refused) {
             return (refused.byOther() ? "refused-" : "") + refused.reason();
+        }
+        if (e instanceof ProxyException) {
+            return "proxy";
         }
         if (e instanceof Frames.BadFrame) {
             return "malformed-hello";

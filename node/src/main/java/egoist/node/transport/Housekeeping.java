@@ -21,6 +21,8 @@ final class Housekeeping {
     private final Surroundings surroundings;
     private final Outbound outbound;
     private final OwnReach reach;
+    private final Reconnector reconnector;
+    private final StoredReach storedReach;
     private int rounds;
 
     private interface FileWork {
@@ -28,7 +30,14 @@ final class Housekeeping {
     }
 
     Housekeeping(
-            LinkContext context, SecretFiles secrets, Surroundings surroundings, Outbound outbound, OwnReach reach) {
+            LinkContext context,
+            SecretFiles secrets,
+            Surroundings surroundings,
+            Outbound outbound,
+            OwnReach reach,
+            Reconnector reconnector) {
+        this.reconnector = reconnector;
+        this.storedReach = new StoredReach(context.settings().dataDirectory());
         this.reach = reach;
         this.outbound = outbound;
         this.context = context;
@@ -41,10 +50,12 @@ final class Housekeeping {
         if (rounds++ % ROUNDS_BETWEEN_SAVES == 0) {
             Path cache = context.settings().dataDirectory().resolve(LinkContext.CACHE);
             attempt(() -> context.directory().save(cache));
+            attempt(() -> storedReach.save(context.directory().self().reach()));
         }
         secrets.poll(false).problems().forEach(problem -> context.refuse("", LinkContext.FILE, problem));
         surroundings.poll();
         reach.poll();
+        reconnector.poll();
         outbound.retry();
     }
 

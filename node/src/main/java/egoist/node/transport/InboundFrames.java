@@ -17,6 +17,7 @@ import egoist.protocol.message.Announcement;
 import egoist.protocol.message.ChirpReport;
 import egoist.protocol.message.DatabaseSync;
 import egoist.protocol.message.IdMap;
+import egoist.protocol.message.JoinReply;
 import egoist.protocol.message.JoinRequest;
 import egoist.protocol.message.Limits;
 import egoist.protocol.message.MalformedMessageException;
@@ -59,6 +60,9 @@ final class InboundFrames implements Connection.FrameReceiver {
     interface Hooks {
         /** Called when a new or newer record of another node has been stored. */
         default void learned(KnownNode node) {}
+
+        /** Called with the local ids of the live members that a reply to a join request lists. */
+        default void listed(int[] members) {}
 
         /** Called when a node reports the available bandwidth from this node to it. */
         default void bandwidthReported(int local, int kbps) {}
@@ -181,6 +185,8 @@ final class InboundFrames implements Connection.FrameReceiver {
         } else {
             if (message instanceof ChirpReport report) {
                 hooks.bandwidthReported(from.local(), report.estimateKbps());
+            } else if (message instanceof JoinReply reply) {
+                hooks.listed(reply.members());
             }
             delivery.message(sender, message);
         }

@@ -20,6 +20,7 @@ public final class Leg implements AutoCloseable {
     private final GlobalId about;
     private final Deadlines.Guard guard;
     private final Answers answers;
+    private volatile Runnable ifUnsettled = () -> {};
 
     /**
      * The purpose of a connection, which determines the type of its first record.
@@ -113,7 +114,14 @@ public final class Leg implements AutoCloseable {
 
     /** Removes the handshake's deadline, because the circuit is established. */
     public void settled() {
+        ifUnsettled = () -> {};
         guard.end();
+    }
+
+    /** Sets what happens if the connection is closed before it has settled. */
+    Leg ifUnsettled(Runnable action) {
+        ifUnsettled = action;
+        return this;
     }
 
     /** Sends the reason to the caller and closes the connection. */
@@ -130,5 +138,6 @@ public final class Leg implements AutoCloseable {
     public void close() {
         guard.end();
         Sockets.close(socket);
+        ifUnsettled.run();
     }
 }

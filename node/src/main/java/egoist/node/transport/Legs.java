@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,8 @@ public final class Legs {
     /** The maximum number of connections that may use a large read-ahead buffer. */
     private static final int LARGE_BUFFERS = 16;
 
+    private static final double EXCHANGES_PER_SECOND = 10;
+
     private final LinkContext context;
     private final ProbeKeys keys;
     private final OwnRecord own;
@@ -65,7 +69,10 @@ public final class Legs {
     private final Reach reach;
     private final CallRequests calls;
     private final DatagramPort datagrams;
-    private final InetAddress from;
+    private final Sightings sightings;
+    private final Consumer<KnownNode> exchangeRecords;
+    private final TokenBucket exchanges;
+    private final Connector connector;
     /**
      * The address that this node dials to reach its own services. The advertised address may work only from other
      * machines.
@@ -96,7 +103,8 @@ public final class Legs {
     /**
      * Creates the service that opens and accepts stream connections.
      *
-     * @param from the local address to dial from; the system chooses one if this is the wildcard address
+     * @param server the node's listening socket, from whose address it also dials
+     * @param exchangeRecords makes this node and another learn each other's current record; must not block
      */
     Legs(
             LinkContext context,
@@ -105,8 +113,14 @@ public final class Legs {
             Membership membership,
             Reach reach,
             CallRequests calls,
-            InetAddress from,
-            int port) {
+            ServerSocket server,
+            Sightings sightings,
+            Consumer<KnownNode> exchangeRecords) {
+        InetAddress from = server.getInetAddress();
+        int port = server.getLocalPort();
+        this.sightings = sightings;
+        this.exchangeRecords = exchangeRecords;
+        this.exchanges = new TokenBucket(EXCHANGES_PER_SECOND, EXCHANGES_PER_SECOND, context.clock()::nanos);
         this.reach = reach;
         this.calls = calls;
         this.context = context;
@@ -115,7 +129,7 @@ public final class Legs {
         this.seen = new SeenNumbers(Duration.ofHours(1), context.clock()::nanos);
         this.own = own;
         this.membership = membership;
-        this.from = from;
+        this.connector = new Connector(context, from);
         this.ownPort = new InetSocketAddress(from.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : from, port);
         this.tag = ProbeRecord.tag(context.settings().overlay());
     }
@@ -136,6 +150,16 @@ public final class Legs {
     /** Returns the service that knows how each member is reached. */
     public Reach reach() {
         return reach;
+    }
+
+    /** Records that a member has just proved its key, so that rules can resolve its name before the peer lists it. */
+    public void sighted(GlobalId member) {
+        sightings.seen(member);
+    }
+
+    /** Returns whether this node has just started, and has not learned yet which members are running. */
+    public boolean isCatchingUp() {
+        return sightings.isCatchingUp();
     }
 
     boolean isTaking() {
@@ -298,6 +322,7 @@ public final class Legs {
         if (!seen.isNew(record.from(), record.nonce())) {
             throw new IOException("a leg that begins with a repeated record");
         }
+        sightings.seen(caller.id());
         plain.setTcpNoDelay(true);
         plain.setKeepAlive(true);
         LegSocket socket = new LegSocket(plain, output(plain, caller), null, largeBuffers);
@@ -352,7 +377,12 @@ public final class Legs {
             if (node.isHidden()) {
                 socket.reportPort(node.endpoint().port());
             }
-            return new Leg(socket, member, errand, about, guard, reason -> {});
+            // A node that has restarted, or does not know this node's record, closes the connection without a reason.
+            return new Leg(socket, member, errand, about, guard, reason -> {}).ifUnsettled(() -> {
+                if (exchanges.tryTake(1)) {
+                    exchangeRecords.accept(node);
+                }
+            });
         } catch (IOException | InterruptedException | RuntimeException e) {
             guard.end();
             Sockets.close(plain);
@@ -414,7 +444,7 @@ public final class Legs {
 
     /** Connects to the first of the addresses that responds, and removes it and the failed ones from the list. */
     Socket dial(List<InetSocketAddress> addresses, Duration timeout) throws IOException {
-        return new FirstToAnswer(from, timeout, context.clock()::nanos).call(addresses);
+        return connector.call(addresses, timeout);
     }
 
     /**

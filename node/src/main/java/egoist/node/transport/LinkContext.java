@@ -2,12 +2,14 @@ package egoist.node.transport;
 
 import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
+import egoist.node.HttpProxy;
 import egoist.node.NodeCounters;
 import egoist.node.NodeSettings;
 import egoist.node.NodeThreads;
 import egoist.node.address.LocalNetwork;
 import egoist.node.address.Names;
 import egoist.node.address.OwnEndpoints;
+import egoist.node.transport.internal.ProxyConnector;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -86,11 +88,12 @@ record LinkContext(
                 reporter.rejected(
                         "", FILE, FileTrouble.text(e) + "; members will be rediscovered and the file rewritten");
             }
+            HttpProxy proxy = settings.httpProxy();
             return new LinkContext(
                     settings,
                     directory,
                     verifier,
-                    new AddressBook(names),
+                    new AddressBook(names, proxy == null ? null : new ProxyConnector(proxy, names, clock::nanos)),
                     own,
                     counters,
                     new Penalties(clock::nanos),

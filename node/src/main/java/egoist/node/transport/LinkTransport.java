@@ -5,6 +5,7 @@ import egoist.node.NodeLimits;
 import egoist.node.NodeThreads;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
+import egoist.node.transport.internal.ProxyTunnel;
 import egoist.node.view.LinkHealth;
 import egoist.node.view.NodeEvent;
 import egoist.node.view.Refusal;
@@ -205,7 +206,7 @@ public final class LinkTransport implements AutoCloseable {
         guard.within(context.settings().limits().handshakeTime());
         try {
             Sockets.Secured secured = Sockets.secure(socket, context.tls(), client);
-            Handshake handshake = new Handshake(context, secured.tls(), client);
+            Handshake handshake = new Handshake(context, secured.tls(), client, socket instanceof ProxyTunnel);
             Handshake.Other other = handshake.perform(only);
             int local = context.directory().local(other.node().id());
             if (local < 0) {

@@ -30,6 +30,11 @@ final class MessageSender {
         this.codec = new MessageCodec(context.directory(), gate.signer());
     }
 
+    /** Called when the first connection to a node has opened. Any thread may call it. */
+    void connected(FrameLink link) {
+        roster.connected(link);
+    }
+
     void sendToRoster(Message message) {
         roster.send(Outgoing.ofLink(codec.encode(message), message.kind().name().toLowerCase(Locale.ROOT)));
     }

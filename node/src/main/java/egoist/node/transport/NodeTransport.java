@@ -8,6 +8,7 @@ import egoist.node.address.LocalNetwork;
 import egoist.node.identity.GlobalId;
 import egoist.node.view.Access;
 import egoist.node.view.LinkHealth;
+import egoist.node.view.Member;
 import egoist.node.view.NodeEvent;
 import egoist.node.view.Refusal;
 import egoist.node.wire.CallMe;
@@ -53,6 +54,7 @@ public class NodeTransport implements AutoCloseable {
     private final OwnRecord own;
     private final Legs legs;
     private final Reach reach;
+    private final Sightings sightings;
     private final CallRequests calls;
     private final CallReceiver callReceiver;
     private final SecretFiles secrets;
@@ -109,8 +111,9 @@ public class NodeTransport implements AutoCloseable {
         RenewedRecords renewed = new RenewedRecords(links, clock);
         this.own = new OwnRecord(context, keys.publicKey(), renewed);
         Membership membership = new Membership(context.directory(), context.verifier(), outbound::sendFrame);
-        this.legs =
-                new Legs(context, keys, own, membership, reach, calls, server.getInetAddress(), server.getLocalPort());
+        this.sightings =
+                new Sightings(context.directory(), !settings.bootstraps().isEmpty(), clock::nanos);
+        this.legs = new Legs(context, keys, own, membership, reach, calls, server, sightings, this::exchangeRecords);
         links.leaveLegsTo(legs);
         this.callReceiver = new CallReceiver(
                 context.directory(), keys, tag, direct, new CallAnswers(context, direct, legs, calls), clock::nanos);
@@ -138,6 +141,7 @@ public class NodeTransport implements AutoCloseable {
         this.chirper = new Chirper(context, probes, delivery);
         receiver.hooks(new Learned());
         context.directory().onRenewal(renewed::passOn);
+        context.directory().onReplacement(sightings::renewed);
         context.directory().onReuse((local, before) -> {
             gate.forget(before);
             context.addresses().forget(before);
@@ -149,12 +153,37 @@ public class NodeTransport implements AutoCloseable {
             revocations.forget(before);
         });
         OwnReach ownReach = new OwnReach(context, reach, links, outbound, surroundings, own, pinger, calls);
+        Reconnector reconnector = new Reconnector(context.directory(), direct, clock::nanos);
         this.housekeeper = threads.standing(
-                "housekeeping", new Housekeeping(context, secrets, surroundings, outbound, ownReach)::round);
+                "housekeeping",
+                new Housekeeping(context, secrets, surroundings, outbound, ownReach, reconnector)::round);
     }
 
     private void sendFrame(int to, Outgoing frame) {
         outbound.sendFrame(to, frame);
+    }
+
+    /**
+     * Makes this node and another learn each other's current record. If the other node has restarted, the frames make
+     * the stale connection fail, and the handshake of the next one carries the records.
+     */
+    private void exchangeRecords(KnownNode other) {
+        int local = context.directory().local(other.id());
+        if (local > Directory.SELF && !closed) {
+            outbound.alive(local);
+            outbound.sendFrame(local, LinkFrames.request(List.of(other.id())));
+            LinkFrames.records(List.of(context.directory().self())).forEach(frame -> outbound.sendFrame(local, frame));
+        }
+    }
+
+    /** Returns the members that the peer lists, and those that are known to be running but are not listed yet. */
+    public List<Member> withSighted(List<Member> listed) {
+        return sightings.addTo(listed);
+    }
+
+    /** Forgets the sightings of the members that the peer lists now. */
+    public void forgetSighted(List<Member> listed) {
+        sightings.forgetListed(listed);
     }
 
     /** Starts accepting connections and receiving datagrams. */
@@ -245,6 +274,11 @@ public class NodeTransport implements AutoCloseable {
         @Override
         public void learned(KnownNode node) {
             NodeTransport.this.learned(node);
+        }
+
+        @Override
+        public void listed(int[] members) {
+            sightings.listed(members);
         }
 
         @Override
@@ -339,6 +373,8 @@ public class NodeTransport implements AutoCloseable {
             reach.tried(node, connection.dialled() ? HiddenPairs.Approach.DIAL : HiddenPairs.Approach.CALL_BACK, true);
             calls.connected(node.id());
             revocations.connected(connection);
+            sightings.seen(node.id());
+            messages.connected(connection);
             learned(node);
         }
 

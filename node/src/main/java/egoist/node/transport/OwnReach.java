@@ -46,12 +46,27 @@ final class OwnReach implements ReachCheck.NodeState, Vias.Members {
         this.own = own;
         this.pinger = pinger;
         this.check = new ReachCheck(requests, this);
+        KnownNode self = context.directory().self();
+        check.assume(self.isHidden());
+        vias.restore(self.reach().vias(), context.clock().nanos());
     }
 
-    /** Returns what a node's first record states. A node that detects its state counts as open until it is checked. */
+    /**
+     * Returns what a node's first record states. Until it is checked, a node that detects its state has the state of
+     * its previous run, or counts as open.
+     */
     static Reachability initial(NodeSettings settings) {
-        boolean hidden = settings.role() == NodeSettings.Role.MEMBER && settings.hidden() == NodeSettings.Hidden.TRUE;
-        return hidden ? Reachability.hidden(List.of()) : Reachability.OPEN;
+        if (settings.role() != NodeSettings.Role.MEMBER || declared(settings) == NodeSettings.Hidden.FALSE) {
+            return Reachability.OPEN;
+        }
+        Reachability stored = new StoredReach(settings.dataDirectory()).get();
+        return declared(settings) == NodeSettings.Hidden.TRUE ? Reachability.hidden(stored.vias()) : stored;
+    }
+
+    /** Returns the setting {@code hidden}. A network that needs a proxy on the way out lets nobody in. */
+    private static NodeSettings.Hidden declared(NodeSettings settings) {
+        boolean proxied = settings.hidden() == NodeSettings.Hidden.AUTO && settings.httpProxy() != null;
+        return proxied ? NodeSettings.Hidden.TRUE : settings.hidden();
     }
 
     /** Called once a second. */
@@ -61,7 +76,7 @@ final class OwnReach implements ReachCheck.NodeState, Vias.Members {
         }
         pinger.sweep();
         long now = context.clock().nanos();
-        boolean hidden = switch (context.settings().hidden()) {
+        boolean hidden = switch (declared(context.settings())) {
             case AUTO -> check.poll(now);
             case TRUE -> true;
             case FALSE -> false;

@@ -70,6 +70,11 @@ final class ReachCheck {
         this.node = node;
     }
 
+    /** Sets the state that holds until the first check has a result. */
+    void assume(boolean isHidden) {
+        hidden = isHidden;
+    }
+
     /** Starts or ends a check if that is due, and returns whether the node is hidden. Called once a second. */
     boolean poll(long nowNanos) {
         closeEnded(nowNanos);

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +32,16 @@ final class RosterSender {
     @GuardedBy("this")
     private @Nullable FrameLink roster;
 
+    /** Whether this node knew members at its start, and has not reached any node since. */
+    @GuardedBy("this")
+    private boolean rejoining;
+
+    /** The first join request of a rejoining node. */
+    @GuardedBy("this")
+    private @Nullable Outgoing unanswered;
+
     RosterSender(List<Endpoint> bootstraps, Directory directory, FrameLinks links) {
+        this.rejoining = !directory.others().isEmpty();
         this.bootstraps = bootstraps;
         this.directory = directory;
         this.links = links;
@@ -44,6 +52,9 @@ final class RosterSender {
             if (roster != null && roster.isOpen()) {
                 roster.send(frame);
                 return;
+            }
+            if (rejoining && unanswered == null) {
+                unanswered = frame;
             }
             if (waiting.size() < Outbound.MAX_WAITING) {
                 waiting.add(frame);
@@ -56,29 +67,42 @@ final class RosterSender {
         seek(new ArrayDeque<>(candidates()));
     }
 
-    /** Returns the endpoints to try: the bootstrap nodes in random order, then a few known nodes. */
-    private Set<Endpoint> candidates() {
-        List<Endpoint> shuffled = new ArrayList<>(bootstraps);
+    /**
+     * Sends a restarted node's join request to the first member that connects. Its bootstrap nodes may be gone, and
+     * hidden members cannot be dialled.
+     */
+    synchronized void connected(FrameLink link) {
+        if (rejoining && unanswered != null) {
+            link.send(unanswered);
+            rejoining = false;
+        }
+    }
+
+    /** Returns the nodes to try: the bootstrap nodes in random order, then a few known nodes at all their addresses. */
+    private List<Callee> candidates() {
+        List<Endpoint> shuffled = new ArrayList<>(new LinkedHashSet<>(bootstraps));
+        shuffled.removeAll(directory.self().endpoints());
         Collections.shuffle(shuffled, random);
-        Set<Endpoint> candidates = new LinkedHashSet<>(shuffled);
+        List<Callee> candidates =
+                new ArrayList<>(shuffled.stream().map(Callee::at).toList());
         List<KnownNode> others = new ArrayList<>(directory.others());
         Collections.shuffle(others, random);
         others.stream()
-                .filter(node -> !node.isHidden())
+                .filter(node -> !node.isHidden() && !shuffled.containsAll(node.endpoints()))
+                .filter(node -> !directory.self().endpoints().containsAll(node.endpoints()))
                 .limit(KNOWN_TRIED)
-                .forEach(node -> candidates.add(node.endpoint()));
-        directory.self().endpoints().forEach(candidates::remove);
+                .forEach(node -> candidates.add(Callee.of(node)));
         return candidates;
     }
 
-    private void seek(ArrayDeque<Endpoint> candidates) {
-        Endpoint next = candidates.poll();
-        FrameLink open = next == null ? null : linkTo(next);
+    private void seek(ArrayDeque<Callee> candidates) {
+        Callee next = candidates.poll();
+        FrameLink open = next == null ? null : linkTo(next.endpoint());
         if (next == null || open != null) {
             finish(open);
             return;
         }
-        boolean dialling = links.dial(Callee.at(next), true, link -> {
+        boolean dialling = links.dial(next, true, link -> {
             if (link == null) {
                 seek(candidates);
             } else {
@@ -109,6 +133,7 @@ final class RosterSender {
         roster = found;
         if (found != null) {
             waiting.forEach(found::send);
+            rejoining = false;
         }
         waiting.clear();
     }

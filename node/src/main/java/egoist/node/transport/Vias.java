@@ -58,6 +58,11 @@ final class Vias {
         this.members = members;
     }
 
+    /** Chooses the vias of the previous run again. Those that do not connect are lost as usual. */
+    void restore(List<GlobalId> former, long nowNanos) {
+        former.forEach(id -> chosen.put(id, new Via(nowNanos)));
+    }
+
     /** Keeps the connections to the vias alive, replaces lost vias, and returns the current ones. Called once a second. */
     List<GlobalId> poll(long nowNanos) {
         lostNanos.values().removeIf(lost -> nowNanos - lost >= AVOID_NANOS);

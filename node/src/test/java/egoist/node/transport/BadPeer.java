@@ -56,7 +56,7 @@ final class BadPeer implements AutoCloseable {
                 settings,
                 new Directory(self, 4096),
                 verifier,
-                new AddressBook(new Names(InetAddress::getAllByName)),
+                new AddressBook(new Names(InetAddress::getAllByName), null),
                 new OwnEndpoints(own, List.of(), LocalNetwork.KERNEL),
                 counters,
                 new Penalties(clock::nanos),

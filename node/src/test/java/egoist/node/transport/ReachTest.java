@@ -93,7 +93,7 @@ class ReachTest {
     void theSourceOfAPingIsPingedButNeverDialled() throws InterruptedException {
         InetSocketAddress advertised = nas.self().endpoint().resolve();
         InetSocketAddress mapped = new InetSocketAddress("198.51.100.1", 40_000);
-        try (AddressBook book = new AddressBook(new Names(InetAddress::getAllByName))) {
+        try (AddressBook book = new AddressBook(new Names(InetAddress::getAllByName), null)) {
             book.heardFrom(nas.self(), mapped);
             assertEquals(List.of(mapped, advertised), book.forDatagrams(nas.self()));
             assertNull(book.confirmed(nas.self()));

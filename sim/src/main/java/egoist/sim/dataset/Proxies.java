@@ -1,5 +1,6 @@
 package egoist.sim.dataset;
 
+import egoist.config.internal.HostPatterns;
 import egoist.sim.dataset.Downloader.PermanentException;
 import java.io.IOException;
 import java.net.Authenticator;
@@ -11,7 +12,6 @@ import java.net.URI;
 import java.net.URL;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -90,14 +90,8 @@ final class Proxies {
     }
 
     private boolean isExempt(URI address) {
-        String host = address.getHost().toLowerCase(Locale.ROOT);
-        String exempt = firstSet("no_proxy").map(this::value).orElse("").toLowerCase(Locale.ROOT);
-        return Arrays.stream(exempt.split("[,\\s]+"))
-                .map(entry -> entry.replaceFirst("^\\*?\\.", ""))
-                .anyMatch(entry -> entry.equals("*")
-                        || entry.equals(host)
-                        || entry.equals(host + ":" + address.getPort())
-                        || (!entry.isEmpty() && host.endsWith("." + entry)));
+        return HostPatterns.split(firstSet("no_proxy").map(this::value).orElse("")).stream()
+                .anyMatch(entry -> HostPatterns.matches(entry, address.getHost(), address.getPort()));
     }
 
     private Optional<String> firstSet(String name) {

@@ -1,0 +1,54 @@
+package egoist.node.transport;
+
+import com.google.protobuf.ByteString;
+import egoist.node.files.DurableFiles;
+import egoist.node.wire.NodeRecord;
+import egoist.node.wire.SignedRecord;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Stores whether this node is hidden, and its vias. Without that, a restarted hidden node would count as open until its
+ * first check has timed out, and other members would dial it in vain.
+ */
+final class StoredReach {
+    /** The file in the data directory. It holds a {@code NodeRecord} with only the fields of {@link Reachability}. */
+    private static final String FILE = "reach";
+
+    private static final int MAX_BYTES = 1024;
+
+    private final Path file;
+    private Reachability stored;
+
+    StoredReach(Path dataDirectory) {
+        this.file = dataDirectory.resolve(FILE);
+        this.stored = read(file);
+    }
+
+    private static Reachability read(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            Reachability read = Reachability.of(SignedRecord.newBuilder()
+                    .setPayload(ByteString.copyFrom(in.readNBytes(MAX_BYTES)))
+                    .build());
+            return read.kind() == Reachability.Kind.HIDDEN ? read : Reachability.OPEN;
+        } catch (IOException e) {
+            return Reachability.OPEN; // the node detects its state as at its first start
+        }
+    }
+
+    /** Returns the stored state; open if there is none. */
+    Reachability get() {
+        return stored;
+    }
+
+    /** Stores a changed state. The last vias are kept while there are none, because they are the ones to dial first. */
+    void save(Reachability now) throws IOException {
+        if (!now.equals(stored) && (now.kind() != stored.kind() || !now.vias().isEmpty())) {
+            DurableFiles.write(
+                    file, now.writeTo(NodeRecord.newBuilder()).build().toByteArray(), DurableFiles.Readers.OWNER);
+            stored = now;
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package egoist.node.transport;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.Await;
+import egoist.node.Endpoint;
+import egoist.node.address.Names;
+import egoist.node.identity.GlobalId;
+import egoist.node.view.Member;
+import egoist.node.wire.SignedRecord;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How nodes find each other after a restart, without sockets and in virtual time. */
+class RestartTest {
+    private static final Reachability HIDDEN = Reachability.hidden(List.of());
+
+    private final Directory directory = new Directory(node(0, Reachability.OPEN, 1), 64);
+    private final FakeLinks links = new FakeLinks();
+    private long nanos;
+
+    private static KnownNode node(int number, Reachability reach, int incarnation) {
+        return new KnownNode(
+                new GlobalId(number, number),
+                new byte[32],
+                new byte[] {(byte) incarnation},
+                "n" + number,
+                List.of(new Endpoint("192.0.2." + number, 1), new Endpoint("2001:db8::" + number, 1)),
+                incarnation,
+                false,
+                SignedRecord.getDefaultInstance(),
+                reach);
+    }
+
+    private KnownNode store(int number, Reachability reach) {
+        KnownNode node = node(number, reach, 1);
+        directory.accept(node);
+        return node;
+    }
+
+    /** Lets seconds pass in which every dial fails, and returns the names of the dialled nodes. */
+    private List<String> dialled(Reconnector reconnector, int seconds) {
+        List<String> names = new ArrayList<>();
+        for (int second = 0; second < seconds; second++) {
+            nanos += TimeUnit.SECONDS.toNanos(1);
+            reconnector.poll();
+            while (!links.dials.isEmpty()) {
+                FakeLinks.Dial dial = links.dials.remove();
+                names.add(dial.callee().node().name());
+                dial.result().done(null);
+            }
+        }
+        return names;
+    }
+
+    @Test
+    void aKnownMemberIsDialledAtAllItsAddresses() throws InterruptedException {
+        KnownNode member = store(1, Reachability.OPEN);
+        new RosterSender(List.of(member.endpoint()), directory, links).send(Outgoing.of(new byte[1], "join"));
+        links.dials.remove().result().done(null);
+        try (AddressBook book = new AddressBook(new Names(InetAddress::getAllByName), null)) {
+            assertEquals(
+                    member.endpoints().stream().map(Endpoint::resolve).toList(),
+                    links.dials.remove().callee().addresses(book, directory.self()));
+        }
+    }
+
+    @Test
+    void aNameWithManyAddressesCrowdsOutNeitherAnotherFamilyNorAnotherEndpoint() throws Exception {
+        Names.Resolver resolver = host -> {
+            InetAddress[] all = new InetAddress[20];
+            Arrays.setAll(all, i -> literal(i < 19 ? "198.51.100." + i : "2001:db8::7"));
+            return all;
+        };
+        List<Endpoint> endpoints = List.of(new Endpoint("many.invalid", 1), new Endpoint("192.0.2.1", 1));
+        KnownNode node = new KnownNode(
+                new GlobalId(1, 1),
+                new byte[32],
+                new byte[32],
+                "n1",
+                endpoints,
+                1,
+                false,
+                SignedRecord.getDefaultInstance());
+        try (AddressBook book = new AddressBook(new Names(resolver), null)) {
+            book.names().await("many.invalid", Await.DEADLINE);
+            List<InetSocketAddress> wanted =
+                    List.of(new InetSocketAddress("192.0.2.1", 1), new InetSocketAddress("2001:db8::7", 1));
+            assertTrue(book.toCall(node).containsAll(wanted));
+            assertTrue(book.forDatagrams(node).containsAll(wanted));
+        }
+    }
+
+    private static InetAddress literal(String text) {
+        try {
+            return InetAddress.getByName(text);
+        } catch (UnknownHostException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void aRestartedFounderAsksTheFirstMemberThatConnectsForTheOthers() {
+        KnownNode laptop = store(1, HIDDEN);
+        RosterSender roster = new RosterSender(List.of(), directory, links);
+        roster.send(Outgoing.of(new byte[1], "join"));
+        FakeLinks.Link link = links.connect(1, laptop);
+        roster.connected(link);
+        roster.connected(link);
+        assertEquals(List.of("join"), link.sent());
+    }
+
+    @Test
+    void aHiddenNodeDialsItsLastMemberEveryTwoSecondsHoweverLongItIsAway() {
+        directory.renew(node(0, HIDDEN, 1));
+        links.connect(1, store(1, Reachability.OPEN));
+        store(2, Reachability.OPEN);
+        Reconnector reconnector = new Reconnector(directory, links, () -> nanos);
+        assertEquals(List.of(), dialled(reconnector, 10));
+        links.open.clear();
+        assertEquals(Set.of("n1", "n2"), new HashSet<>(dialled(reconnector, 3600)));
+        assertEquals(List.of("n1", "n1", "n1"), dialled(reconnector, 6));
+    }
+
+    @Test
+    void aRestartedOpenNodeTriesAllStoredOpenMembersAndThenStops() {
+        for (int number = 1; number <= 20; number++) {
+            store(number, number <= 16 ? Reachability.OPEN : HIDDEN);
+        }
+        Reconnector reconnector = new Reconnector(directory, links, () -> nanos);
+        assertEquals(16, new HashSet<>(dialled(reconnector, 4)).size());
+        assertEquals(16, new HashSet<>(dialled(reconnector, 30)).size());
+        assertEquals(List.of(), dialled(reconnector, 60));
+    }
+
+    private static List<Member> listing(KnownNode node, Member.State state) {
+        return List.of(new Member(node.id().toString(), node.name(), "", state, false, -1, -1, "none"));
+    }
+
+    private static List<String> states(List<Member> members) {
+        return members.stream()
+                .map(one -> one.name() + " " + one.state().label())
+                .toList();
+    }
+
+    @Test
+    void aMemberThatConnectsHasItsNameBeforeThePeerListsIt() {
+        KnownNode laptop = store(1, HIDDEN);
+        store(2, HIDDEN);
+        store(3, HIDDEN);
+        Sightings sightings = new Sightings(directory, false, () -> nanos);
+        assertEquals(List.of(), sightings.addTo(List.of()), "a stored record alone may be years old");
+        sightings.seen(laptop.id());
+        assertEquals(List.of("n1 alive"), states(sightings.addTo(List.of())));
+        assertTrue(sightings.isCatchingUp());
+        sightings.listed(new int[] {2});
+        assertFalse(sightings.isCatchingUp());
+        assertEquals(Set.of("n1 alive", "n2 alive"), Set.copyOf(states(sightings.addTo(List.of()))));
+        nanos += TimeUnit.MINUTES.toNanos(1);
+        assertEquals(List.of(), sightings.addTo(List.of()));
+    }
+
+    @Test
+    void onlyANewIncarnationOutdatesADeparture() {
+        KnownNode server = store(1, Reachability.OPEN);
+        Sightings sightings = new Sightings(directory, false, () -> nanos);
+        List<Member> left = listing(server, Member.State.LEFT);
+        sightings.seen(server.id());
+        sightings.renewed(server, server);
+        assertEquals(left, sightings.addTo(left));
+        sightings.renewed(server, node(1, Reachability.OPEN, 2));
+        assertEquals(List.of("n1 alive"), states(sightings.addTo(left)));
+        sightings.forgetListed(listing(server, Member.State.ALIVE));
+        assertEquals(left, sightings.addTo(left), "it has left a second time");
+    }
+
+    @Test
+    void aHiddenNodeRemembersItsLastVias(@TempDir Path data) throws IOException {
+        Reachability hidden = Reachability.hidden(List.of(new GlobalId(1, 1)));
+        StoredReach stored = new StoredReach(data);
+        stored.save(hidden);
+        stored.save(HIDDEN);
+        assertEquals(hidden, new StoredReach(data).get());
+        stored.save(Reachability.OPEN);
+        assertEquals(Reachability.OPEN, new StoredReach(data).get());
+        Files.writeString(data.resolve("reach"), "damaged");
+        assertEquals(Reachability.OPEN, new StoredReach(data).get());
+    }
+}
