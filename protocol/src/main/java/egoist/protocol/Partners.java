@@ -9,7 +9,6 @@ import egoist.protocol.message.LinkClose;
 import egoist.protocol.message.LinkOpen;
 import egoist.protocol.message.Nack;
 import egoist.protocol.overlay.LinkStateDatabase;
-import egoist.protocol.policy.bounded.internal.BoundedBestResponse;
 import java.util.random.RandomGenerator;
 
 /**
@@ -63,9 +62,10 @@ final class Partners {
         this.linkState = linkState;
         this.own = own;
         this.news = news;
-        this.policyInLinks = context.config().policy().forPeer(self) instanceof BoundedBestResponse bounded
-                ? bounded.mostInLinks(context.config().degree())
-                : Integer.MAX_VALUE;
+        this.policyInLinks = context.config()
+                .policy()
+                .forPeer(self)
+                .mostInLinks(context.config().degree());
     }
 
     void start() {

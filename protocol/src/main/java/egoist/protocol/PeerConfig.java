@@ -297,6 +297,11 @@ public record PeerConfig(
 
     /** Returns a copy with a different policy and degree. */
     public PeerConfig withPolicy(WiringPolicy other, int k) {
+        return withPolicy(other, k, partnership);
+    }
+
+    /** Returns a copy with a different policy, degree and settings for partners. */
+    public PeerConfig withPolicy(WiringPolicy other, int k, Partnership partners) {
         return new PeerConfig(
                 k,
                 other,
@@ -304,7 +309,7 @@ public record PeerConfig(
                 preference,
                 joining,
                 probing,
-                partnership,
+                partners,
                 announcing,
                 rewiring,
                 auditing,

@@ -3,12 +3,12 @@ package egoist.program;
 import egoist.config.InvalidProgramException;
 import egoist.config.Program;
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * @hidden
  */
 @Internal
-public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
+public final class CheckedPolicy implements ForwardingPolicy, AutoCloseable {
     private static final int ASKED_TWICE = 100;
 
     private final Program program;
@@ -45,6 +45,22 @@ public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
     /** Returns the wrapped policy. */
     public WiringPolicy inner() {
         return policy;
+    }
+
+    @Override
+    public WiringPolicy policy() {
+        return policy;
+    }
+
+    @Override
+    public WiringPolicy around(WiringPolicy other) {
+        return new CheckedPolicy(program, other);
+    }
+
+    /** Every decision must be checked, so a newcomer decides like any other peer. */
+    @Override
+    public Wiring chooseFirst(WiringProblem problem, PathSums others) {
+        return choose(problem);
     }
 
     @Override
@@ -94,20 +110,23 @@ public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
      * duplicates.
      */
     public static String fault(WiringProblem problem, int[] links) {
-        boolean[] may = problem.mayLink();
+        // An array over all ids would make a decision on a shortlist take linear time.
+        int[] may = problem.linkable();
+        Arrays.sort(may);
         boolean[] taken = new boolean[may.length];
         String chose = "chose " + Arrays.toString(links).replace(" ", "") + ": ";
         for (int link : links) {
-            if (link < 0 || link >= may.length || !may[link]) {
+            int at = Arrays.binarySearch(may, link);
+            if (at < 0) {
                 return chose + link + (link == problem.self() ? ", the peer itself," : "")
                         + " is not a peer that it may link to";
             }
-            if (taken[link]) {
+            if (taken[at]) {
                 return chose + link + " appears twice";
             }
-            taken[link] = true;
+            taken[at] = true;
         }
-        int linkable = problem.linkable().length;
+        int linkable = may.length;
         if (links.length > problem.degree()) {
             return chose + "at most " + problem.degree() + " links are allowed";
         }
@@ -132,61 +151,6 @@ public final class CheckedPolicy implements WiringPolicy, AutoCloseable {
             }
         }
         return "";
-    }
-
-    @Override
-    public Memory remember(WiringProblem problem, Wiring chosen) {
-        return policy.remember(problem, chosen);
-    }
-
-    @Override
-    public Connectivity connectivity() {
-        return policy.connectivity();
-    }
-
-    @Override
-    public LinkUse linkUse() {
-        return policy.linkUse();
-    }
-
-    @Override
-    public boolean followsMembershipAlone() {
-        return policy.followsMembershipAlone();
-    }
-
-    @Override
-    public int mostRelays() {
-        return policy.mostRelays();
-    }
-
-    @Override
-    public int degree(int configured, int members) {
-        return policy.degree(configured, members);
-    }
-
-    @Override
-    public boolean explores() {
-        return policy.explores();
-    }
-
-    @Override
-    public boolean observesDeliveries() {
-        return policy.observesDeliveries();
-    }
-
-    @Override
-    public Optional<String> degreeWarning(int degree) {
-        return policy.degreeWarning(degree);
-    }
-
-    @Override
-    public int mostLinks(int degree) {
-        return policy.mostLinks(degree);
-    }
-
-    @Override
-    public void admit(int peers, int degree) {
-        policy.admit(peers, degree);
     }
 
     @Override

@@ -3,11 +3,12 @@ package egoist.protocol.policy;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.util.Arrays;
-import java.util.Optional;
 
 /**
  * Wraps a policy so that it accounts for the time each peer takes to validate a message before forwarding it. That
@@ -17,7 +18,7 @@ import java.util.Optional;
  * @hidden
  */
 @Internal
-public final class CountedHops implements WiringPolicy {
+public final class CountedHops implements ForwardingPolicy {
     /** The parameter that sets the validation time. */
     public static final Parameter VALIDATION = Parameter.duration(
             "validation",
@@ -44,12 +45,13 @@ public final class CountedHops implements WiringPolicy {
         this.reusable = ThreadLocal.withInitial(() -> new Overlay(0, 1));
     }
 
-    /** Returns the wrapped policy. */
+    @Override
     public WiringPolicy policy() {
         return policy;
     }
 
     /** Wraps another policy with the same validation time. */
+    @Override
     public CountedHops around(WiringPolicy other) {
         return new CountedHops(other, hopMicros);
     }
@@ -63,6 +65,18 @@ public final class CountedHops implements WiringPolicy {
     @Override
     public Wiring choose(WiringProblem problem) {
         return policy.choose(longer(problem));
+    }
+
+    /** The path sums of the other members lack the validation time, so a newcomer decides like any other peer. */
+    @Override
+    public Wiring chooseFirst(WiringProblem problem, PathSums others) {
+        return choose(problem);
+    }
+
+    /** Each decision copies the whole overlay, so a shortlist would not make it take constant time. */
+    @Override
+    public int nearestNeeded(int degree) {
+        return ALL_PEERS;
     }
 
     @Override
@@ -81,50 +95,5 @@ public final class CountedHops implements WiringPolicy {
 
     private int longer(int cost) {
         return (int) Math.min((long) cost + hopMicros, PathAlgebra.MAX_LINK_COST);
-    }
-
-    @Override
-    public WiringPolicy withWeightedSources() {
-        return new CountedHops(policy.withWeightedSources(), hopMicros);
-    }
-
-    @Override
-    public boolean drawsLots() {
-        return policy.drawsLots();
-    }
-
-    @Override
-    public boolean remembers() {
-        return policy.remembers();
-    }
-
-    @Override
-    public Connectivity connectivity() {
-        return policy.connectivity();
-    }
-
-    @Override
-    public LinkUse linkUse() {
-        return policy.linkUse();
-    }
-
-    @Override
-    public boolean explores() {
-        return policy.explores();
-    }
-
-    @Override
-    public boolean observesDeliveries() {
-        return policy.observesDeliveries();
-    }
-
-    @Override
-    public Optional<String> degreeWarning(int degree) {
-        return policy.degreeWarning(degree);
-    }
-
-    @Override
-    public int mostLinks(int degree) {
-        return policy.mostLinks(degree);
     }
 }

@@ -1,11 +1,12 @@
 package egoist.protocol.policy;
 
 import egoist.protocol.annotation.Internal;
+import egoist.protocol.overlay.PathSums;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * @hidden
  */
 @Internal
-public record LimitedLinks(WiringPolicy policy, int mostLinks, double inLinks) implements WiringPolicy {
+public record LimitedLinks(WiringPolicy policy, int mostLinks, double inLinks) implements ForwardingPolicy {
     private static final List<Parameter> PARAMETERS = List.of(
             Parameter.integer(
                     "most-links",
@@ -62,54 +63,31 @@ public record LimitedLinks(WiringPolicy policy, int mostLinks, double inLinks) i
         return policy.choose(limited(problem));
     }
 
+    /** The path sums of the other members do not account for full peers, so a newcomer decides like any other peer. */
+    @Override
+    public Wiring chooseFirst(WiringProblem problem, PathSums others) {
+        return choose(problem);
+    }
+
+    @Override
+    public WiringPolicy around(WiringPolicy other) {
+        return new LimitedLinks(other, mostLinks, inLinks);
+    }
+
+    @Override
+    public WiringPolicy withoutLimit() {
+        return ForwardingPolicy.unlimited(policy);
+    }
+
+    /** The choice also depends on which peers are full. */
+    @Override
+    public boolean followsMembershipAlone() {
+        return false;
+    }
+
     @Override
     public Memory remember(WiringProblem problem, Wiring chosen) {
         return remembers() ? policy.remember(limited(problem), chosen) : Memory.NONE;
-    }
-
-    @Override
-    public WiringPolicy withWeightedSources() {
-        return new LimitedLinks(policy.withWeightedSources(), mostLinks, inLinks);
-    }
-
-    @Override
-    public boolean drawsLots() {
-        return policy.drawsLots();
-    }
-
-    @Override
-    public boolean remembers() {
-        return policy.remembers();
-    }
-
-    @Override
-    public Connectivity connectivity() {
-        return policy.connectivity();
-    }
-
-    @Override
-    public LinkUse linkUse() {
-        return policy.linkUse();
-    }
-
-    @Override
-    public int nearestNeeded(int degree) {
-        return policy.nearestNeeded(degree);
-    }
-
-    @Override
-    public boolean explores() {
-        return policy.explores();
-    }
-
-    @Override
-    public boolean observesDeliveries() {
-        return policy.observesDeliveries();
-    }
-
-    @Override
-    public Optional<String> degreeWarning(int degree) {
-        return policy.degreeWarning(degree);
     }
 
     @Override

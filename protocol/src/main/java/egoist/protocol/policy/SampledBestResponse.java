@@ -4,6 +4,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.RandomSample;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.internal.CompactReader;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * lost because the sample omits it. So are up to m peers that the neighbours do not reach, because otherwise no peer
  * might link to them. The cost counts all targets, not only the sample. Each epoch draws a new sample.
  */
-public final class SampledBestResponse implements WiringPolicy {
+public final class SampledBestResponse implements WiringPolicy, CompactReader {
     private final int sample;
     private final int drawn;
     private final int radius;

@@ -196,6 +196,14 @@ public interface WiringPolicy {
     }
 
     /**
+     * Returns the number of in-links beyond which a peer that opens {@code degree} links refuses requests, in the
+     * protocol and on real nodes. Links donated to the ring are still accepted.
+     */
+    default int mostInLinks(int degree) {
+        return Integer.MAX_VALUE;
+    }
+
+    /**
      * Returns a warning if part of the policy has no effect with only {@code degree} links per peer; otherwise empty.
      */
     default Optional<String> degreeWarning(int degree) {

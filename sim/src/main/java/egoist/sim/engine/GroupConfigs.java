@@ -1,7 +1,10 @@
 package egoist.sim.engine;
 
 import egoist.protocol.PeerConfig;
+import egoist.protocol.policy.TwoWayLinks;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.group.internal.MixedPolicy;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +17,7 @@ final class GroupConfigs {
     private record Kind(int group, int degree) {}
 
     private final Map<Kind, PeerConfig> distinct = new LinkedHashMap<>();
+    private final List<PeerConfig.Partnership> ownPartnerships = new ArrayList<>();
     /** The configuration of each peer; empty if all peers run the same policy. */
     private final PeerConfig[] byPeer;
 
@@ -25,10 +29,29 @@ final class GroupConfigs {
         }
         byPeer = new PeerConfig[setting.peers()];
         for (int id = 0; id < byPeer.length; id++) {
+            int peer = id;
             byPeer[id] = distinct.computeIfAbsent(
                     new Kind(mixed.group(id), mixed.degree(common.degree(), byPeer.length, id)),
-                    kind -> common.withPolicy(mixed.inGroup(kind.group()), kind.degree()));
+                    kind -> configure(common, mixed.inGroup(kind.group()), kind.degree(), mixed.forPeer(peer)));
         }
+    }
+
+    /** A peer with a link limit refuses the links beyond it, because peers of other groups do not know that limit. */
+    private PeerConfig configure(PeerConfig common, WiringPolicy inGroup, int degree, WiringPolicy own) {
+        PeerConfig.Partnership usual = common.partnership();
+        int limit = own.mostLinks(degree);
+        if (limit == TwoWayLinks.ANY_LINKS || limit - degree >= usual.maxInLinks()) {
+            return common.withPolicy(inGroup, degree);
+        }
+        PeerConfig.Partnership limited = new PeerConfig.Partnership(
+                usual.keepAliveMicros(), usual.donatedMicros(), usual.misses(), Math.max(0, limit - degree));
+        ownPartnerships.add(limited);
+        return common.withPolicy(inGroup, degree, limited);
+    }
+
+    /** Returns the settings for partners that differ from the common ones, in the same order for equal settings. */
+    List<PeerConfig.Partnership> ownPartnerships() {
+        return List.copyOf(ownPartnerships);
     }
 
     /** Returns a peer's configuration, which is {@code common} if all peers run the same policy. */

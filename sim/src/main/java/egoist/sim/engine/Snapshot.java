@@ -1,6 +1,5 @@
 package egoist.sim.engine;
 
-import egoist.program.CheckedPolicy;
 import egoist.protocol.Environment;
 import egoist.protocol.Peer;
 import egoist.protocol.PeerConfig;
@@ -8,10 +7,9 @@ import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.overlay.AnnouncementArray;
 import egoist.protocol.overlay.AnnouncementStore;
-import egoist.protocol.policy.CountedHops;
-import egoist.protocol.policy.LimitedLinks;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.checkpoint.GraphCodec;
 import egoist.sim.checkpoint.GraphTypes;
@@ -113,6 +111,7 @@ public final class Snapshot<T> {
                 config.metric(),
                 Memory.NONE));
         external.addAll(simulator.groupConfigs().all());
+        external.addAll(simulator.groupConfigs().ownPartnerships());
         return new GraphCodec(types(), external);
     }
 
@@ -123,8 +122,8 @@ public final class Snapshot<T> {
     private GraphTypes types() {
         List<Class<?>> memories = new ArrayList<>();
         WiringPolicy policy = setting.config().policy();
-        for (WiringPolicy part : policy instanceof MixedPolicy mixed ? mixed.parts() : List.of(policy)) {
-            for (Class<?> inner : unwrapped(part).getClass().getDeclaredClasses()) {
+        for (WiringPolicy part : MixedPolicy.parts(policy)) {
+            for (Class<?> inner : ForwardingPolicy.unwrap(part).getClass().getDeclaredClasses()) {
                 if (Memory.class.isAssignableFrom(inner) && !memories.contains(inner)) {
                     memories.add(inner);
                 }
@@ -142,16 +141,6 @@ public final class Snapshot<T> {
                 .stand(AnnouncementStore.class, List.of(AnnouncementArray.class, LinkStateTable.Row.class))
                 .stand(Object.class, List.of(seenType))
                 .from(Moment.class, Peer.class);
-    }
-
-    private static WiringPolicy unwrapped(WiringPolicy policy) {
-        if (policy instanceof CountedHops counted) {
-            return unwrapped(counted.policy());
-        }
-        if (policy instanceof LimitedLinks limited) {
-            return unwrapped(limited.policy());
-        }
-        return policy instanceof CheckedPolicy own ? unwrapped(own.inner()) : policy;
     }
 
     /**

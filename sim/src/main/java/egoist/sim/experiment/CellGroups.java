@@ -2,7 +2,7 @@ package egoist.sim.experiment;
 
 import egoist.config.Selection;
 import egoist.protocol.policy.WiringPolicy;
-import egoist.sim.group.internal.EclipseAttacker;
+import egoist.sim.group.internal.Attacker;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.Membership;
 import egoist.sim.group.internal.MixedPolicy;
@@ -40,7 +40,7 @@ final class CellGroups {
                 .allMatch(group -> same(own.get(group).selection(), first.selection())
                         && membership.groups().get(group).acceptsLinks()
                         && membership.groups().get(group).degree(cell.degree()) == cell.degree());
-        List<WiringPolicy> made = EclipseAttacker.allied(
+        List<WiringPolicy> made = Attacker.allied(
                 membership, own.stream().map(Scenario.Chosen::made).toList());
         List<Scenario.Chosen<WiringPolicy>> policies = new ArrayList<>(scenario.policies());
         policies.set(

@@ -104,6 +104,10 @@ final class GameRun {
                 .with(misbehaviourEffect(claims, result, honest))
                 .with(Experiment.measured(shape))
                 .with(routes)
+                .with(
+                        game.linksWithoutRoom() == 0
+                                ? List.of()
+                                : List.of(new Measured(Measured.WITHOUT_ROOM, game.linksWithoutRoom())))
                 .with(coordinateError(metric))
                 .with(newcomers(result, endMicros))
                 .with(predictedTraffic())

@@ -33,8 +33,7 @@ final class RingLinks {
      */
     static List<Measured> measured(Scenario scenario, Cell cell, double count) {
         Scenario.Chosen<WiringPolicy> policy = scenario.policies().get(cell.policy());
-        List<WiringPolicy> parts = policy.made() instanceof MixedPolicy mixed ? mixed.parts() : List.of(policy.made());
-        return parts.stream()
+        return MixedPolicy.parts(policy.made()).stream()
                         .anyMatch(part ->
                                 part instanceof CheckedPolicy && part.connectivity() == WiringPolicy.Connectivity.RING)
                 ? List.of(new Measured(Measured.RING_LINKS, "all", count))

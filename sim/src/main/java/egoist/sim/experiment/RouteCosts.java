@@ -1,7 +1,8 @@
 package egoist.sim.experiment;
 
 import egoist.protocol.metric.PathAlgebra;
-import egoist.protocol.policy.bounded.internal.BoundedBestResponse;
+import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.LandmarkRule;
 import egoist.sim.measure.Measured;
 import egoist.sim.measure.internal.LandmarkRoutes;
 import egoist.sim.measure.internal.PoolWorkers;
@@ -23,7 +24,9 @@ final class RouteCosts {
             int threads,
             BooleanSupplier stopped) {
         double shortest = Experiment.last(run.samples()).costs().pathMean();
-        if (!(scenario.policies().get(run.cell().policy()).made() instanceof BoundedBestResponse policy)
+        if (!(ForwardingPolicy.unwrap(
+                                scenario.policies().get(run.cell().policy()).made())
+                        instanceof LandmarkRule policy)
                 || scenario.metric(run.cell().metric()).made().algebra() != PathAlgebra.ADDITIVE
                 || scenario.misbehaviour().happens()
                 || present.length < 2

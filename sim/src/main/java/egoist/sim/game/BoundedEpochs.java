@@ -1,11 +1,12 @@
 package egoist.sim.game;
 
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.TwoWayLinks;
-import egoist.protocol.policy.bounded.internal.BoundedBestResponse;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.bounded.internal.BoundedSearch;
 import egoist.protocol.policy.bounded.internal.LandmarkVectors;
 import egoist.protocol.policy.bounded.internal.Workers;
+import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.LandmarkRule;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.measure.internal.PoolWorkers;
 import egoist.sim.random.SeedStreams;
@@ -19,7 +20,7 @@ import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays the epochs of a game in which all peers use bounded best response. An epoch spreads the landmark vectors, which
+ * Takes the turns of the peers that use bounded best response with equal parameters. An epoch spreads the landmark vectors, which
  * then stay fixed while each peer takes its turn.
  *
  * <p>The turns are taken in blocks. The peers of a block decide in parallel on the links at the start of the block.
@@ -36,10 +37,12 @@ final class BoundedEpochs {
 
     private record Rewired(int peer, Wiring wiring) {}
 
-    private final BoundedBestResponse policy;
+    private final LandmarkRule rule;
+    private final WiringPolicy policy;
     private final int[] degrees;
     private final int[] inLinkLimits;
     private final int mostOpened;
+    private final int usualOpened;
     private final SeedStreams seeds;
     private final IntSupplier threads;
     private final LandmarkVectors vectors;
@@ -52,33 +55,36 @@ final class BoundedEpochs {
     private long blocks;
     private long turnSeed;
     private @Nullable GameSurroundings kept;
+    /** The wirings that {@link #kept} describes. */
+    private Wiring[] keptWirings = {};
 
     /**
      * Prepares the epochs of one game.
      *
+     * @param policy the policy of all peers, whose links and limits matter whatever their rule
      * @param degrees the number of links that each peer opens
      * @param threads supplies the number of threads that the game may use now
      */
-    BoundedEpochs(BoundedBestResponse policy, int[] degrees, SeedStreams seeds, IntSupplier threads) {
+    BoundedEpochs(LandmarkRule rule, WiringPolicy policy, int[] degrees, SeedStreams seeds, IntSupplier threads) {
         int peers = degrees.length;
+        this.rule = rule;
         this.policy = policy;
         this.degrees = degrees;
-        this.inLinkLimits = Arrays.stream(degrees)
-                .map(opened ->
-                        policy.mostLinks(opened) == TwoWayLinks.ANY_LINKS ? peers : policy.mostLinks(opened) - opened)
-                .toArray();
+        this.inLinkLimits = FirstWirings.inLinkLimits(policy, degrees);
         this.mostOpened = Arrays.stream(degrees).max().orElse(1);
+        this.usualOpened = GameLinks.usual(degrees);
         this.seeds = seeds;
         this.threads = threads;
-        this.vectors = new LandmarkVectors(peers, Math.min(peers, policy.landmarks()));
+        this.vectors = new LandmarkVectors(peers, Math.min(peers, rule.landmarks()));
         this.changes = new BoundedSearch.Change[Math.max(1, Math.min(LARGEST_BLOCK, peers / BLOCKS_PER_EPOCH))];
         this.touched = new long[peers];
     }
 
     /**
-     * Plays one epoch; returns false if it was stopped. Between two calls, nothing else may change the wirings.
+     * Plays one epoch; returns false if it was stopped.
      *
      * @param turns the peers in the order of their turns
+     * @param wirings the live wirings of all peers, which {@code adopt} updates
      * @param adopt receives each new wiring, in order; calls never overlap, but may come from another thread
      * @param proceeds receives the number of turns taken so far, and returns false to stop the epoch
      */
@@ -103,12 +109,26 @@ final class BoundedEpochs {
             }
         }
         report(adopt);
+        keptWirings = wirings.clone();
         return proceeds.test(turns.length);
     }
 
+    /** Returns whether a peer follows this rule. */
+    boolean includes(int peer) {
+        return rule.equals(ForwardingPolicy.unwrap(policy.forPeer(peer)));
+    }
+
+    /** Returns the number of further links that a peer with the given wiring may open. */
+    int emptySlots(int peer, Wiring wiring) {
+        return degrees[peer] - wiring.size();
+    }
+
     private GameSurroundings spread(int epoch, Wiring[] wirings, GameSurroundings.Costs costs) {
-        if (kept == null || costs.world().changes() || costs.believed() != null) {
-            kept = GameSurroundings.of(wirings, inLinkLimits, 7 * mostOpened / 2, vectors, costs);
+        if (kept == null
+                || costs.world().changes()
+                || costs.believed() != null
+                || !Arrays.equals(wirings, keptWirings)) {
+            kept = GameSurroundings.of(wirings, policy, inLinkLimits, 7 * usualOpened / 2, vectors, costs);
         }
         long period = seeds.seed("landmarks", epoch / LandmarkVectors.PERIOD);
         int[] elected = LandmarkVectors.elect(vectors.landmarks(), degrees.length, peer -> peer, period);
@@ -125,7 +145,7 @@ final class BoundedEpochs {
     private void decide(GameSurroundings world, int[] turns, int first, int count, ObjIntConsumer<Wiring> adopt) {
         Workers workers = workers();
         while (searches.size() < workers.count()) {
-            searches.add(new BoundedSearch(policy, vectors.words(), mostOpened));
+            searches.add(new BoundedSearch(rule, vectors.words(), mostOpened));
         }
         AtomicInteger next = new AtomicInteger();
         workers.run(part -> {

@@ -6,7 +6,7 @@ import egoist.protocol.policy.KRandom;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.random.SplitMix64;
-import egoist.sim.group.internal.EclipseAttacker;
+import egoist.sim.group.internal.Attacker;
 import egoist.sim.random.SeedStreams;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -59,7 +59,7 @@ final class FirstWirings {
     static int[] withoutAttackers(Wiring[] first, int[] degrees, WiringPolicy policy) {
         int[] opened = degrees.clone();
         for (int peer = 0; peer < first.length; peer++) {
-            if (policy.forPeer(peer) instanceof EclipseAttacker) {
+            if (Attacker.is(policy.forPeer(peer))) {
                 first[peer] = Wiring.EMPTY;
                 opened[peer] = 0;
             }

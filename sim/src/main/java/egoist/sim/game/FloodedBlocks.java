@@ -4,10 +4,10 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.ShortestPaths;
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.LimitedLinks;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
-import egoist.protocol.policy.rival.CardanoChurn;
+import egoist.protocol.policy.internal.BlockScoring;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the scores of the policy cardano in a large game. A small game searches the overlay anew for each decision,
+ * Counts the scores of a {@link BlockScoring} policy in a large game. A small game searches the overlay anew for each decision,
  * which takes quadratic time per epoch. Here each block is flooded once, at the start of the epoch, for all peers.
  *
  * @param weights for each peer its row of preference weights, or null for uniform preferences
@@ -36,15 +36,14 @@ record FloodedBlocks(WiringPolicy policy, PathAlgebra algebra, int @Nullable [] 
         if (!policy.observesDeliveries()) {
             return true;
         }
-        Map<CardanoChurn, List<Integer>> users = new LinkedHashMap<>();
+        Map<BlockScoring, List<Integer>> users = new LinkedHashMap<>();
         for (int peer = 0; peer < chosen.length; peer++) {
-            WiringPolicy own = policy.forPeer(peer);
-            if ((own instanceof LimitedLinks limited ? limited.policy() : own) instanceof CardanoChurn rule) {
+            if (ForwardingPolicy.unwrap(policy.forPeer(peer)) instanceof BlockScoring rule) {
                 users.computeIfAbsent(rule, key -> new ArrayList<>()).add(peer);
             }
         }
-        for (Map.Entry<CardanoChurn, List<Integer>> entry : users.entrySet()) {
-            CardanoChurn rule = entry.getKey();
+        for (Map.Entry<BlockScoring, List<Integer>> entry : users.entrySet()) {
+            BlockScoring rule = entry.getKey();
             Overlay hops = overlay.copy(rule::hopCost, new Overlay(0, 1));
             List<Tally> tallies = entry.getValue().stream()
                     .map(peer -> tally(hops, peer, chosen[peer].toArray()))
@@ -58,7 +57,7 @@ record FloodedBlocks(WiringPolicy policy, PathAlgebra algebra, int @Nullable [] 
                 search.from(hops, algebra, source, ShortestPaths.NOBODY, arrivals);
                 tallies.stream().filter(tally -> tally.peer != source).forEach(tally -> count(tally, arrivals));
             }
-            tallies.forEach(tally -> memories[tally.peer] = new CardanoChurn.Scores(tally.hot, tally.firsts));
+            tallies.forEach(tally -> memories[tally.peer] = rule.scored(tally.hot, tally.firsts));
         }
         return true;
     }

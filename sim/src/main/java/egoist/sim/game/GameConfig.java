@@ -170,7 +170,8 @@ public record GameConfig(
                 .toList();
     }
 
-    boolean growByJoins() {
+    /** Returns whether {@code start} asks that peers join one by one. */
+    public boolean growByJoins() {
         return start.equals(JOINS);
     }
 

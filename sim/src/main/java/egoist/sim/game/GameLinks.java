@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The current wirings of a game and the resulting overlay, with true link costs. A link that is used both ways appears
@@ -40,6 +41,7 @@ final class GameLinks {
     private final Overlay overlay;
     private final Claims claims;
     private final Overlay announced;
+    private @Nullable LinkLimits limits;
     /** For each peer, the peers whose two-way links lead to it. Kept only in a small game with such links. */
     private final List<TreeSet<Integer>> incoming = new ArrayList<>();
 
@@ -47,6 +49,7 @@ final class GameLinks {
      * Creates an overlay without links.
      *
      * @param predicted the link costs that network coordinates predict, against which announced costs may be checked
+     * @param degree the number of links per peer for which to reserve memory
      */
     GameLinks(CostTable world, CostTable predicted, int degree, WiringPolicy policy, Claims claims, Layout layout) {
         this.layout = layout;
@@ -67,6 +70,22 @@ final class GameLinks {
         for (int peer = 0; bothWays && layout == Layout.SMALL && peer < wirings.length; peer++) {
             incoming.add(new TreeSet<>());
         }
+    }
+
+    /** Returns the mean number of links that peers open, rounded up. A few hubs hardly change it. */
+    static int usual(int[] degrees) {
+        return (int) Math.ceil(Arrays.stream(degrees).average().orElse(1));
+    }
+
+    /** Makes the links keep track of the peers' limits. Must be called before any link is installed. */
+    void enforceLimits(int[] degrees) {
+        limits = LinkLimits.of(policy, degrees, wirings);
+    }
+
+    /** Returns the limits that the game enforces; null if it leaves them to the policy. */
+    @Nullable
+    LinkLimits limits() {
+        return limits;
     }
 
     /** Returns the overlay that really carries traffic. */
@@ -103,6 +122,9 @@ final class GameLinks {
     void install(int peer, Wiring wiring, long nowMicros) {
         Wiring before = wirings[peer];
         wirings[peer] = wiring;
+        if (limits != null) {
+            limits.rewired(peer, before);
+        }
         if (layout != Layout.SMALL) {
             close(peer, before);
             open(peer, before, nowMicros);

@@ -99,12 +99,31 @@ final class GameProblems {
             int peer, Wiring current, int epoch, long nowMicros, int[] present, @Nullable PathSums paths) {
         long seed = seeds.seed("turn", (long) epoch * members.length + peer);
         WiringProblem problem = posed(peer, current, present, seed, nowMicros);
-        if (shortlists != null && Baselines.includes(policy.forPeer(peer))) {
-            WiringProblem whole = problem(peer, NO_COSTS, present, current, seed, nowMicros);
-            return new TurnsAhead.Decision(problem, shortlists.choiceOfBaseline(whole, nowMicros));
+        WiringProblem asked =
+                findsCandidates(peer) ? problem(peer, NO_COSTS, present, current, seed, nowMicros) : problem;
+        Wiring choice = choose(asked, peer, nowMicros, paths);
+        LinkLimits limits = links.limits();
+        if (limits == null || limits.admitted(problem, choice).size() == choice.size()) {
+            return new TurnsAhead.Decision(problem, choice, 0);
         }
-        return new TurnsAhead.Decision(
-                problem, paths == null ? policy.choose(problem) : policy.chooseFirst(problem, paths));
+        Wiring second = shortlists != null && findsCandidates(peer)
+                ? shortlists.choiceOfBaseline(asked, other -> limits.admits(other, problem), nowMicros)
+                : policy.choose(limits.withRoom(problem));
+        // A policy with a fixed pattern may ignore the candidates.
+        Wiring admitted = limits.admitted(problem, second);
+        return new TurnsAhead.Decision(problem, admitted, Math.max(0, choice.size() - admitted.size()));
+    }
+
+    /** Returns whether a peer's policy finds its few candidates itself, among all members. */
+    private boolean findsCandidates(int peer) {
+        return shortlists != null && Baselines.includes(policy.forPeer(peer));
+    }
+
+    private Wiring choose(WiringProblem problem, int peer, long nowMicros, @Nullable PathSums paths) {
+        if (shortlists != null && findsCandidates(peer)) {
+            return shortlists.choiceOfBaseline(problem, other -> true, nowMicros);
+        }
+        return paths == null ? policy.choose(problem) : policy.chooseFirst(problem, paths);
     }
 
     /** Returns the problem that a peer with its chosen links faces now. */

@@ -3,12 +3,15 @@ package egoist.sim.game;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.bounded.internal.BoundedSearch;
 import egoist.protocol.policy.bounded.internal.LandmarkVectors;
 import egoist.protocol.policy.bounded.internal.LinkTable;
 import egoist.protocol.policy.bounded.internal.TableSurroundings;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.measure.CostTable;
+import java.util.BitSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +32,10 @@ final class GameSurroundings extends TableSurroundings {
     private final boolean honest;
     /** For each peer, the number of further in-links that it accepts. */
     private final int[] room;
+    /** The peers that accept links; null if all do. */
+    private final int @Nullable [] accepting;
+
+    private final BitSet refusing = new BitSet();
 
     /**
      * The link costs of an epoch.
@@ -39,7 +46,7 @@ final class GameSurroundings extends TableSurroundings {
      */
     record Costs(CostTable world, CostTable seen, @Nullable Overlay believed, long nowMicros) {}
 
-    private GameSurroundings(LinkTable table, LandmarkVectors vectors, Costs costs, int[] room) {
+    private GameSurroundings(LinkTable table, LandmarkVectors vectors, Costs costs, int[] room, WiringPolicy policy) {
         super(table, vectors);
         this.table = table;
         this.world = costs.world();
@@ -47,6 +54,12 @@ final class GameSurroundings extends TableSurroundings {
         this.nowMicros = costs.nowMicros();
         this.honest = costs.believed() == null;
         this.room = room;
+        IntStream.range(0, room.length)
+                .filter(peer -> !policy.acceptsLinks(peer))
+                .forEach(refusing::set);
+        this.accepting = refusing.isEmpty()
+                ? null
+                : IntStream.range(0, room.length).filter(policy::acceptsLinks).toArray();
     }
 
     /**
@@ -55,22 +68,32 @@ final class GameSurroundings extends TableSurroundings {
      * @param inLinkLimits for each peer, the number of in-links that it accepts in all
      */
     static GameSurroundings of(
-            Wiring[] wirings, int[] inLinkLimits, int usualLinks, LandmarkVectors vectors, Costs costs) {
+            Wiring[] wirings,
+            WiringPolicy policy,
+            int[] inLinkLimits,
+            int usualLinks,
+            LandmarkVectors vectors,
+            Costs costs) {
         LinkTable table = new LinkTable(wirings.length, Math.min(usualLinks, MOST_USUAL_LINKS));
         int[] room = inLinkLimits.clone();
         for (int peer = 0; peer < wirings.length; peer++) {
             for (int i = 0; i < wirings[peer].size(); i++) {
                 int partner = wirings[peer].neighbour(i);
                 boolean mutual = wirings[partner].contains(peer);
-                int flags = mutual ? LinkTable.OPENED | LinkTable.ACCEPTED : LinkTable.OPENED;
+                int flags =
+                        mutual && bothWays(policy, partner) ? LinkTable.OPENED | LinkTable.ACCEPTED : LinkTable.OPENED;
                 table.append(peer, partner, announced(costs, peer, partner), flags);
-                if (!mutual) {
+                if (!mutual && bothWays(policy, peer)) {
                     table.append(partner, peer, announced(costs, partner, peer), LinkTable.ACCEPTED);
                 }
                 room[partner]--;
             }
         }
-        return new GameSurroundings(table, vectors, costs, room);
+        return new GameSurroundings(table, vectors, costs, room, policy);
+    }
+
+    private static boolean bothWays(WiringPolicy policy, int opener) {
+        return policy.forPeer(opener).linkUse() == WiringPolicy.LinkUse.BOTH_WAYS;
     }
 
     /** Returns the length that a peer adds to its partner's vector. A lie distorts it by the same factor as the cost. */
@@ -110,7 +133,8 @@ final class GameSurroundings extends TableSurroundings {
         long sum = 0;
         int count = 0;
         for (int i = 0; i < SAMPLED_PAIRS; i++) {
-            int length = ping(world, randomPeer(random.nextInt()), randomPeer(random.nextInt()), nowMicros);
+            int length =
+                    ping(world, below(room.length, random.nextInt()), below(room.length, random.nextInt()), nowMicros);
             if (length != PathAlgebra.NO_LINK) {
                 sum += length;
                 count++;
@@ -131,7 +155,7 @@ final class GameSurroundings extends TableSurroundings {
 
     @Override
     public int randomPeer(int bits) {
-        return below(room.length, bits);
+        return accepting == null ? below(room.length, bits) : accepting[below(accepting.length, bits)];
     }
 
     @Override
@@ -141,7 +165,7 @@ final class GameSurroundings extends TableSurroundings {
 
     @Override
     public int ping(int self, int other) {
-        return ping(seen, self, other, nowMicros);
+        return refusing.get(other) ? PathAlgebra.NO_LINK : ping(seen, self, other, nowMicros);
     }
 
     @Override

@@ -9,8 +9,10 @@ import egoist.protocol.policy.RingDonation;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.sim.engine.TraceHash;
+import egoist.sim.measure.CostTable;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
@@ -34,6 +36,9 @@ final class GameTurns {
      * The peers that have made a decision since the overlay last changed, and that would make the same decision again.
      */
     private final BitSet settled = new BitSet();
+
+    /** For each peer, the number of links that it lacks because other peers were full. */
+    private final int[] withoutRoom;
 
     private boolean ring;
     private long choices;
@@ -63,6 +68,7 @@ final class GameTurns {
         this.members = problems.members();
         this.chosen = new Wiring[members.length];
         Arrays.fill(chosen, Wiring.EMPTY);
+        this.withoutRoom = new int[members.length];
     }
 
     /** Returns the links that each peer chose, without the ring. */
@@ -73,6 +79,11 @@ final class GameTurns {
     /** Returns the number of times that a peer has chosen other links than it had. */
     long choices() {
         return choices;
+    }
+
+    /** Returns the number of links that peers would open if no peer were full. */
+    int linksWithoutRoom() {
+        return Arrays.stream(withoutRoom).sum();
     }
 
     /** Returns the hash of all changes so far. */
@@ -129,14 +140,29 @@ final class GameTurns {
         return true;
     }
 
-    /** Takes the turns of an epoch in which all peers use bounded best response; returns false if stopped. */
+    /**
+     * Takes the turns of peers that decide on shared landmark vectors; returns false if stopped.
+     *
+     * @param earlier the number of turns that other peers have taken in this epoch
+     */
     boolean takeBounded(
-            BoundedEpochs epochs, GameSurroundings.Costs costs, int epoch, int[] order, BooleanSupplier stopped) {
+            BoundedEpochs epochs,
+            GameSurroundings.Costs costs,
+            int epoch,
+            int[] order,
+            int earlier,
+            BooleanSupplier stopped) {
         ObjIntConsumer<Wiring> adopt = (wiring, peer) -> rewire(peer, wiring, wiring, members, costs.nowMicros());
-        return epochs.play(epoch, order, chosen, costs, adopt, taken -> {
-            reporter.turned(epoch, taken);
+        boolean complete = epochs.play(epoch, order, links.wirings(), costs, adopt, taken -> {
+            reporter.turned(epoch, earlier + taken);
             return !stopped.getAsBoolean();
         });
+        if (links.limits() != null) {
+            for (int peer : order) {
+                withoutRoom[peer] = epochs.emptySlots(peer, chosen[peer]);
+            }
+        }
+        return complete;
     }
 
     private TurnsAhead.Decision decide(int peer, int epoch, long nowMicros, int[] present) {
@@ -149,6 +175,7 @@ final class GameTurns {
         Wiring choice = decision.choice();
         int peer = problem.self();
         problems.remember(decision);
+        withoutRoom[peer] = decision.withoutRoom();
         if (!decision.rewires()) {
             settled.set(peer, unchanging && !policy.forPeer(peer).drawsLots() && problem.members() == members);
             return;
@@ -187,6 +214,28 @@ final class GameTurns {
             log.add(peer, cause, before, log.standing(peer, wiring, overlay, present));
         }
         trace.add(peer, wiring.hashCode());
+    }
+
+    /**
+     * Lets the peers that are over their link limit close in-links; returns whether any did.
+     *
+     * @param donated whether they close the links that were donated to a ring, instead of the others
+     */
+    boolean enforceLimits(boolean donated, CostTable costs, long nowMicros) {
+        LinkLimits limits = links.limits();
+        if (limits == null) {
+            return false;
+        }
+        List<LinkLimits.Closed> closable = limits.closable(donated, costs, nowMicros);
+        for (LinkLimits.Closed link : closable) {
+            if (limits.isExceeded(link.farEnd())) {
+                int peer = link.opener();
+                chosen[peer] = chosen[peer].without(link.farEnd());
+                withoutRoom[peer]++;
+                install(peer, links.wirings()[peer].without(link.farEnd()), Rewiring.Cause.LIMIT, members, nowMicros);
+            }
+        }
+        return !closable.isEmpty();
     }
 
     /**

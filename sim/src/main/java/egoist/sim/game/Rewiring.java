@@ -46,6 +46,8 @@ public record Rewiring(
          * The wiring differs between two observations of a simulation, possibly after several decisions, joins and
          * losses.
          */
-        OBSERVED
+        OBSERVED,
+        /** The far end closed one of the peer's links, because it had more links than its limit. */
+        LIMIT
     }
 }

@@ -7,6 +7,7 @@ import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.protocol.random.SplitMix64;
+import egoist.sim.group.internal.MixedPolicy;
 import egoist.sim.measure.CostTable;
 import egoist.sim.network.Proximity;
 import egoist.sim.wiring.internal.Baselines;
@@ -48,7 +49,8 @@ final class Shortlists {
         this.overlay = overlay;
         this.accepts = accepts;
         int most = Arrays.stream(degrees).max().orElse(0);
-        this.proximity = policy.nearestNeeded(most) > 0 ? costs.proximity() : null;
+        boolean near = MixedPolicy.parts(policy).stream().anyMatch(part -> part.nearestNeeded(most) > 0);
+        this.proximity = near ? costs.proximity() : null;
         this.limit = IntStream.range(0, degrees.length)
                 .map(peer -> limit(policy.forPeer(peer), degrees[peer]))
                 .max()
@@ -63,12 +65,6 @@ final class Shortlists {
     private static int limit(WiringPolicy policy, int degree) {
         int most = policy.mostLinks(degree);
         return most == TwoWayLinks.ANY_LINKS ? Integer.MAX_VALUE : most;
-    }
-
-    /** Returns whether shortlists suffice for a policy whose peers open at most {@code degree} links. */
-    static boolean suffice(WiringPolicy policy, int degree, CostTable costs) {
-        int nearest = policy.nearestNeeded(degree);
-        return nearest == 0 || (nearest > 0 && costs.proximity() != null);
     }
 
     /** Takes note that a peer's wiring has changed in the overlay. */
@@ -135,12 +131,14 @@ final class Shortlists {
     }
 
     /** Returns the choice of a peer whose policy finds its few candidates itself, among all members. */
-    Wiring choiceOfBaseline(WiringProblem whole, long nowMicros) {
+    Wiring choiceOfBaseline(WiringProblem whole, IntPredicate hasRoom, long nowMicros) {
         int self = whole.self();
         return Baselines.choose(
                 policy.forPeer(self),
                 whole,
-                peer -> accepts.test(peer) ? costs.cost(self, peer, nowMicros) : PathAlgebra.NO_LINK);
+                peer -> accepts.test(peer) && hasRoom.test(peer)
+                        ? costs.cost(self, peer, nowMicros)
+                        : PathAlgebra.NO_LINK);
     }
 
     private static int[] distinct(int[] peers) {

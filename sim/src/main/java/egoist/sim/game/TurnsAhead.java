@@ -16,8 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class TurnsAhead {
     private static final int MAX_TURNS_AHEAD = 64;
 
-    /** The problem of one turn and the wiring chosen for it. */
-    record Decision(WiringProblem problem, Wiring choice) {
+    /**
+     * The problem of one turn and the wiring chosen for it.
+     *
+     * @param withoutRoom the number of further links that the peer would have opened if no peer were full
+     */
+    record Decision(WiringProblem problem, Wiring choice, int withoutRoom) {
         boolean rewires() {
             return !choice.equals(problem.current());
         }

@@ -1,15 +1,15 @@
 package egoist.sim.game;
 
-import egoist.protocol.PeerConfig;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
-import egoist.protocol.policy.BestResponse;
-import egoist.protocol.policy.SampledBestResponse;
 import egoist.protocol.policy.WiringPolicy;
-import egoist.protocol.policy.bounded.internal.BoundedBestResponse;
+import egoist.protocol.policy.internal.CompactReader;
+import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.LandmarkRule;
 import egoist.protocol.random.SplitMix64;
+import egoist.sim.game.internal.GamePlan;
 import egoist.sim.group.internal.MixedPolicy;
 import egoist.sim.measure.CostTable;
 import egoist.sim.measure.OverlayCosts;
@@ -58,12 +58,12 @@ public final class WiringGame {
     private final int[] members;
     private Claims claims = Claims.HONEST;
     private GameLinks links;
-    private final boolean grows;
     private final boolean large;
     private final GameMeasure measure;
     private int[] extraSources = {};
-    /** Plays the epochs if all peers use bounded best response and draw their own candidates; otherwise null. */
-    private final @Nullable BoundedEpochs bounded;
+    private final GamePlan.Players players;
+    private GamePlan plan;
+    private int linksWithoutRoom;
 
     private CostTable seen;
     /**
@@ -102,9 +102,6 @@ public final class WiringGame {
         this.penalty = penalty;
         this.seeds = seeds;
         int n = world.peers();
-        this.grows = config.growByJoins()
-                && policy.connectivity() == WiringPolicy.Connectivity.SELFISH
-                && policy.nearestNeeded(degree) == WiringPolicy.ALL_PEERS;
         this.configured = degree;
         this.degrees = IntStream.range(0, n)
                 .map(peer -> policy.degree(degree, n, peer))
@@ -112,31 +109,47 @@ public final class WiringGame {
         this.members = IntStream.range(0, n).toArray();
         this.large = config.large(n);
         this.measure = new GameMeasure(config, world, weights, penalty, policy.mostRelays());
-        this.bounded = policy instanceof BoundedBestResponse rule && config.filter() == 0
-                ? new BoundedEpochs(rule, degrees, seeds, () -> threads.getAsInt())
-                : null;
+        int mostOpened = Arrays.stream(degrees).max().orElse(0);
+        this.players = new GamePlan.Players(n, MixedPolicy.parts(policy), policy instanceof MixedPolicy, mostOpened);
+        this.plan = newPlan();
         this.links = newLinks(world);
+    }
+
+    private GamePlan newPlan() {
+        return GamePlan.of(config, players, claims.honest(), () -> world.proximity() != null);
     }
 
     private GameLinks newLinks(CostTable predicted) {
         GameLinks.Layout layout = !large || !claims.honest()
                 ? GameLinks.Layout.SMALL
                 : readsCompactOverlays() ? GameLinks.Layout.COMPACT : GameLinks.Layout.SORTED;
-        return new GameLinks(world, predicted, policy.degree(configured, members.length), policy, claims, layout);
+        int reserved = layout == GameLinks.Layout.COMPACT && players.grouped()
+                ? GameLinks.usual(degrees)
+                : policy.degree(configured, members.length);
+        GameLinks made = new GameLinks(world, predicted, reserved, policy, claims, layout);
+        if (players.grouped()) {
+            made.enforceLimits(degrees);
+        }
+        return made;
     }
 
     /** Other policies, a user's among them, may rely on {@link Overlay#stride}. */
     private boolean readsCompactOverlays() {
-        boolean searches = policy instanceof BestResponse || policy instanceof SampledBestResponse;
-        return usesShortlists() || (bounded != null && !grows) || (searches && claims.audit() == PeerConfig.Audit.NONE);
+        return policy instanceof CompactReader || (!plan.grows() && takesConstantTime());
     }
 
-    private boolean usesShortlists() {
-        return large
-                && claims.honest()
-                && claims.audit() == PeerConfig.Audit.NONE
-                && !config.foretells()
-                && Shortlists.suffice(policy, Arrays.stream(degrees).max().orElse(0), world);
+    private boolean takesConstantTime() {
+        return players.policies().stream().allMatch(plan::constantTime);
+    }
+
+    /** Returns the epochs of each rule whose peers decide on shared landmark vectors. */
+    private List<BoundedEpochs> boundedEpochs() {
+        return players.policies().stream()
+                .filter(plan::onSharedVectors)
+                .map(own -> (LandmarkRule) ForwardingPolicy.unwrap(own))
+                .distinct()
+                .map(rule -> new BoundedEpochs(rule, policy, degrees, seeds, threads))
+                .toList();
     }
 
     private int seenAtStart(int from, int to) {
@@ -162,6 +175,7 @@ public final class WiringGame {
      */
     public WiringGame among(Claims others, CostTable predicted) {
         claims = others;
+        plan = newPlan();
         links = newLinks(predicted);
         return this;
     }
@@ -224,11 +238,12 @@ public final class WiringGame {
      * @return the result, or null if the game was stopped
      */
     public @Nullable GameResult play(BooleanSupplier stopped) {
-        boolean even = usesShortlists() || (large && bounded != null);
+        boolean even = large && takesConstantTime();
         GameReporter reporter = new GameReporter(watch, config.epochs(), members.length, canEndEarly(), even);
         measure.start(extraSources, threads, stopped, reporter);
-        Shortlists shortlists =
-                usesShortlists() ? new Shortlists(policy, degrees, world, links.overlay(), policy::acceptsLinks) : null;
+        Shortlists shortlists = plan.shortlists()
+                ? new Shortlists(policy, degrees, world, links.overlay(), policy::acceptsLinks)
+                : null;
         GameProblems problems =
                 new GameProblems(policy, degrees, weights, links, seen, filter, config.filter(), shortlists, seeds);
         // A decision on a shortlist takes less time than handing it to another thread.
@@ -238,12 +253,13 @@ public final class WiringGame {
         if (!start(problems, turns, stopped)) {
             return null;
         }
+        List<BoundedEpochs> bounded = boundedEpochs();
         GameHistory history = new GameHistory();
         boolean converged = false;
         for (int epoch = 0; epoch < config.epochs() && !converged; epoch++) {
             Wiring[] before = links.wirings().clone();
             long choicesBefore = turns.choices();
-            if (!playEpoch(turns, epoch, stopped)) {
+            if (!playEpoch(turns, bounded, epoch, stopped)) {
                 return null;
             }
             converged = turns.choices() == choicesBefore
@@ -257,11 +273,17 @@ public final class WiringGame {
             }
             history.add(sample, turns.chosen(), links.wirings());
         }
+        linksWithoutRoom = turns.linksWithoutRoom();
         boolean atRest = converged || (!canEndEarly() && history.staysQuiet());
         // A repeated set of links proves that the game cycles only if each epoch is determined by the links alone,
         // without random choices or changing costs.
         int cycle = !atRest && canEndEarly() && !config.randomOrder() ? history.period() : 0;
         return new GameResult(history.samples(), atRest, links.wirings(), links.overlay(), turns.traceHash(), cycle);
+    }
+
+    /** Returns the number of links that stayed unopened at the end of a game with groups, because peers were full. */
+    public int linksWithoutRoom() {
+        return linksWithoutRoom;
     }
 
     /**
@@ -296,7 +318,7 @@ public final class WiringGame {
                 return false;
             }
             unlimited = FirstWirings.of(before, degrees);
-        } else if (!grows) {
+        } else if (!plan.grows()) {
             unlimited = large ? turns.chosen() : FirstWirings.random(problems, seeds);
         } else {
             if (algebra == PathAlgebra.ADDITIVE && weights == null && claims.honest() && !bothWays()) {
@@ -311,33 +333,53 @@ public final class WiringGame {
                 large
                         ? FirstLinks.completed(unlimited, opened, room, seen, links::opensBothWays, random)
                         : FirstWirings.limited(unlimited, room, problems::linkableAtStart, random));
+        turns.enforceLimits(false, world, 0);
         return true;
     }
 
     private boolean joining(int epoch) {
-        return epoch == 0 && grows;
+        return epoch == 0 && plan.grows();
     }
 
     /** Lets all peers take their turns, and then adds or removes the ring; returns false if stopped. */
-    private boolean playEpoch(GameTurns turns, int epoch, BooleanSupplier stopped) {
+    private boolean playEpoch(GameTurns turns, List<BoundedEpochs> bounded, int epoch, BooleanSupplier stopped) {
         long nowMicros = epoch * config.epochMicros();
         if (epoch > 0 && world.changes()) {
             links.refresh(nowMicros);
         }
         int[] order = TurnOrder.of(members, config.randomOrder(), seeds, epoch);
         long choicesBefore = turns.choices();
-        boolean complete;
-        if (bounded != null && !joining(epoch)) {
+        boolean complete = (bounded.isEmpty() || joining(epoch))
+                ? turns.take(epoch, nowMicros, order, joining(epoch), stopped)
+                : takeByRule(turns, bounded, epoch, order, stopped);
+        if (!complete) {
+            return false;
+        }
+        boolean changed = turns.enforceLimits(false, world, nowMicros) || epoch == 0 || turns.choices() > choicesBefore;
+        // The ring can push peers over their limits, and the links that they close can make the ring necessary.
+        while (changed && policy.connectivity() == WiringPolicy.Connectivity.RING) {
+            turns.enforceRing(nowMicros);
+            changed = turns.enforceLimits(false, world, nowMicros);
+        }
+        turns.enforceLimits(true, world, nowMicros);
+        return true;
+    }
+
+    /** Takes the turns of the peers that share no vectors, and then those of each rule; returns false if stopped. */
+    private boolean takeByRule(
+            GameTurns turns, List<BoundedEpochs> bounded, int epoch, int[] order, BooleanSupplier stopped) {
+        long nowMicros = epoch * config.epochMicros();
+        int[] others = Arrays.stream(order)
+                .filter(peer -> !plan.onSharedVectors(policy.forPeer(peer)))
+                .toArray();
+        boolean complete = others.length == 0 || turns.take(epoch, nowMicros, others, false, stopped);
+        int taken = others.length;
+        for (BoundedEpochs rule : bounded) {
+            int[] own = Arrays.stream(order).filter(rule::includes).toArray();
             Overlay believed = claims.honest() ? null : links.believed(nowMicros);
             GameSurroundings.Costs costs = new GameSurroundings.Costs(world, seen, believed, nowMicros);
-            complete = turns.takeBounded(bounded, costs, epoch, order, stopped);
-        } else {
-            complete = turns.take(epoch, nowMicros, order, joining(epoch), stopped);
-        }
-        if (complete
-                && (epoch == 0 || turns.choices() > choicesBefore)
-                && policy.connectivity() == WiringPolicy.Connectivity.RING) {
-            turns.enforceRing(nowMicros);
+            complete = complete && turns.takeBounded(rule, costs, epoch, own, taken, stopped);
+            taken += own.length;
         }
         return complete;
     }

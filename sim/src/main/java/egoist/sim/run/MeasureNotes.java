@@ -15,6 +15,7 @@ final class MeasureNotes {
 
     static List<String> of(List<MeasureSummary.Row> rows) {
         List<String> notes = new ArrayList<>(ring(rows));
+        notes.addAll(withoutRoom(rows));
         notes.addAll(graphSamples(rows));
         List<String> incomplete = rows.stream()
                 .filter(row -> row.at().isEmpty()
@@ -28,6 +29,22 @@ final class MeasureNotes {
                     + " and are left out of the mean; the column 'seeds' of measures-summary.csv counts the others");
         }
         return notes;
+    }
+
+    /** Returns a note on the policies under which links stayed unopened because of link limits. */
+    private static List<String> withoutRoom(List<MeasureSummary.Row> rows) {
+        Map<String, Double> most = new LinkedHashMap<>();
+        rows.stream()
+                .filter(row -> row.measure().equals(Measured.WITHOUT_ROOM))
+                .forEach(row -> most.merge(row.policy(), row.value().mean(), Math::max));
+        List<String> counts = new ArrayList<>();
+        most.forEach((policy, links) -> counts.add(Math.round(links) + " with " + policy));
+        return counts.isEmpty()
+                ? List.of()
+                : List.of(
+                        "some links found no room, because the peers that they could lead to were at their link limit: "
+                                + String.join(", ", counts) + " (mean of the affected seeds in the worst setting; "
+                                + Measured.WITHOUT_ROOM + " in measures.csv)");
     }
 
     /** Returns a note for each kind of graph measure that is an estimate, with the size of its smallest sample. */

@@ -12,6 +12,7 @@ import egoist.sim.group.internal.Membership;
 import egoist.sim.network.Place;
 import egoist.sim.network.Placement;
 import egoist.sim.random.SeedStreams;
+import egoist.sim.sweep.Point;
 import egoist.sim.wiring.FixedWirings;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,19 +35,22 @@ final class GroupWorldChecks {
     private final Section section;
     private final Map<String, Section> blocks;
     private final List<Problem> problems = new ArrayList<>();
+    private final RoomChecks room;
     /** The places of the peers in all networks of the run; collected only if a group lists its peers. */
     private final Set<Place> places = new HashSet<>();
 
-    private GroupWorldChecks(Scenario scenario, Section section) {
+    private GroupWorldChecks(Scenario scenario, Section section, Point point) {
+        this.room = new RoomChecks(scenario, section, point);
         this.scenario = scenario;
         this.section = section;
         this.blocks = section.sections(GroupFormat.KEY);
     }
 
-    static List<Problem> problems(Scenario scenario, Section section) {
-        GroupWorldChecks checks = new GroupWorldChecks(scenario, section);
+    static List<Problem> problems(Scenario scenario, Section section, Point point) {
+        GroupWorldChecks checks = new GroupWorldChecks(scenario, section, point);
         if (!scenario.groups().isEmpty()) {
             checks.check();
+            checks.problems.addAll(checks.room.problems());
         }
         return checks.problems;
     }
@@ -115,6 +119,7 @@ final class GroupWorldChecks {
                 .noneMatch(peer -> groups.get(membership.of(peer)).acceptsLinks())) {
             throw new IllegalArgumentException("none of the " + peers + " peers accepts links, so there is no overlay");
         }
+        room.check(membership, peers, replication);
         for (Group group : groups) {
             try {
                 models(group, where, replication, seeds);

@@ -143,6 +143,14 @@ public final class ScenarioCodes {
         one peer must accept links, and a group's policy and churn model must support the number of peers.\
         """);
 
+    static final Code NO_ROOM = new Code("E145", "link limits that leave no room for the links", """
+        A peer with a link limit ('most-links', 'in-links', or the default of its policy) accepts as many in-links as
+        the limit exceeds the links that it opens. A peer with 'accepts-links: false' accepts none. If all peers
+        together open more links than that, all are full from the start and no link can move, so every policy would
+        give the result of random links. For example, 8 of 40 peers with 'most-links: 6' and k = 4 accept 32 of 80
+        links; they need a limit above 12.\
+        """);
+
     static final Code NO_SUCH_AXIS = new Code("E110", "a key that cannot be swept", """
         peers, k and metric accept several values directly: 'k: 2..8'. Set the number of seeds with 'seeds', and list
         policies under 'policies'. name, description, assert, sweep and where do not affect the simulation. The name
@@ -220,6 +228,7 @@ public final class ScenarioCodes {
                 FIXED_WORKLOAD,
                 BAD_GROUP,
                 GROUPS_DO_NOT_FIT,
+                NO_ROOM,
                 NO_SUCH_AXIS,
                 TOO_MANY_POINTS,
                 NO_CONDITION,

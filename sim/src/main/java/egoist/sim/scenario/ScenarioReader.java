@@ -79,7 +79,7 @@ public final class ScenarioReader {
         Checked<Source> source = Source.read(file);
         return source.value() == null
                 ? Checked.failed(source.problems())
-                : read(file, source.value(), GivenSetting.sets(overrides));
+                : read(file, source.value(), GivenSetting.sets(overrides), Point.NONE);
     }
 
     /**
@@ -127,7 +127,7 @@ public final class ScenarioReader {
         Map<String, Problem> problems = new LinkedHashMap<>();
         for (Point point : Sweep.points(scenario.axes())) {
             Checked<Scenario> there =
-                    scenario.axes().isEmpty() ? base : read(file, source, at(point, scenario.axes(), over));
+                    scenario.axes().isEmpty() ? base : read(file, source, at(point, scenario.axes(), over), point);
             if (there.value() == null) {
                 there.problems().forEach(problem -> problems.putIfAbsent(problem.text(), problem));
             } else {
@@ -144,12 +144,12 @@ public final class ScenarioReader {
      * given only by an axis, the first value of each axis is used.
      */
     private Checked<Scenario> base(Path file, Source source, List<GivenSetting> over) {
-        Checked<Scenario> base = read(file, source, over);
+        Checked<Scenario> base = read(file, source, over, Point.NONE);
         List<Axis> axes = base.value() == null ? reader.axes(source, over, "sweep") : List.of();
         if (axes.isEmpty()) {
             return base;
         }
-        Checked<Scenario> first = read(file, source, at(Sweep.first(axes), axes, over));
+        Checked<Scenario> first = read(file, source, at(Sweep.first(axes), axes, over), Point.NONE);
         return first.value() == null ? base : first;
     }
 
@@ -159,7 +159,7 @@ public final class ScenarioReader {
         return given;
     }
 
-    private Checked<Scenario> read(Path file, Source source, List<GivenSetting> given) {
+    private Checked<Scenario> read(Path file, Source source, List<GivenSetting> given, Point point) {
         Checked<Section> section = reader.readGiven(source, given);
         if (section.value() != null && section.value().word("peers") != null) {
             List<GivenSetting> all = new ArrayList<>(given);
@@ -171,7 +171,7 @@ public final class ScenarioReader {
         }
         Scenario scenario = scenario(section.value(), stem(file), source.text());
         List<Problem> problems = new WorldChecks(scenario).problems(section.value(), registries);
-        problems.addAll(GroupWorldChecks.problems(scenario, section.value()));
+        problems.addAll(GroupWorldChecks.problems(scenario, section.value(), point));
         checkAssertedPolicies(scenario, section.value(), problems);
         return problems.isEmpty() ? Checked.of(scenario) : Checked.failed(problems);
     }

@@ -7,6 +7,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.BlockScoring;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Internal
-public record CardanoChurn(double churn, int blocks, int validationMicros, boolean weighted) implements WiringPolicy {
+public record CardanoChurn(double churn, int blocks, int validationMicros, boolean weighted)
+        implements WiringPolicy, BlockScoring {
     /** Keeps a product such as 0.29 * 100 from being rounded down to 28. */
     private static final double ROUNDING = 1e-9;
 
@@ -44,16 +46,17 @@ public record CardanoChurn(double churn, int blocks, int validationMicros, boole
         }
     }
 
-    /**
-     * Draws the sources of one epoch's blocks.
-     *
-     * @param weights the weight of each peer id as a target; null if all are equal
-     */
+    @Override
+    public Memory scored(int[] neighbours, int[] firsts) {
+        return new Scores(neighbours, firsts);
+    }
+
+    @Override
     public int[] sources(int[] members, int @Nullable [] weights, long seed) {
         return Deliveries.draw(members, weighted ? weights : null, blocks, seed);
     }
 
-    /** Returns the time from a block's arrival at one end of a link to its arrival at the other. */
+    @Override
     public int hopCost(int linkCost) {
         return linkCost == PathAlgebra.NO_LINK
                 ? linkCost

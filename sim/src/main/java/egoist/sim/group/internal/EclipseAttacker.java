@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * A member of a coalition that tries to become the only neighbours of honest peers (an eclipse attack; Singh et al.,
@@ -21,10 +20,7 @@ import java.util.stream.IntStream;
  * costs needs several attackers. With many links used both ways, the attackers occupy the victims' limited slots, so
  * that a peer that replaces a link finds room only at an attacker.
  */
-public final class EclipseAttacker implements WiringPolicy {
-    /** The name under which scenarios select this policy. */
-    public static final String NAME = "eclipse-attacker";
-
+public final class EclipseAttacker implements WiringPolicy, Attacker {
     private final double victimShare;
     private final boolean unlimited;
     private final BitSet accomplices;
@@ -40,7 +36,7 @@ public final class EclipseAttacker implements WiringPolicy {
     /** Adds this policy to the registry, and returns the registry. */
     public static Registry<WiringPolicy> addTo(Registry<WiringPolicy> registry) {
         return registry.add(
-                NAME,
+                "eclipse-attacker",
                 "for a group of attackers: each links to the honest peers that the others cover least, and uses links"
                         + " in the same directions as they do",
                 List.of(
@@ -54,27 +50,9 @@ public final class EclipseAttacker implements WiringPolicy {
                         p.number("victims"), p.choice("opens").equals("all"), new BitSet(), LinkUse.ONE_WAY));
     }
 
-    /**
-     * Returns the policies of the groups, with all attackers joined in one coalition. Attackers must speak their victims'
-     * protocol, so their links carry traffic both ways only if those of some honest peers do.
-     */
-    public static List<WiringPolicy> allied(Membership membership, List<WiringPolicy> policies) {
-        BitSet accomplices = new BitSet();
-        boolean bothWays = false;
-        for (int group = 0; group < policies.size(); group++) {
-            int[] peers = membership.ids(group);
-            if (policies.get(group) instanceof EclipseAttacker) {
-                IntStream.of(peers).forEach(accomplices::set);
-            } else {
-                bothWays |= peers.length > 0 && policies.get(group).linkUse() == LinkUse.BOTH_WAYS;
-            }
-        }
-        LinkUse linkUse = bothWays ? LinkUse.BOTH_WAYS : LinkUse.ONE_WAY;
-        return policies.stream()
-                .map(policy -> policy instanceof EclipseAttacker attacker
-                        ? new EclipseAttacker(attacker.victimShare, attacker.unlimited, accomplices, linkUse)
-                        : policy)
-                .toList();
+    @Override
+    public WiringPolicy alliedWith(BitSet coalition, LinkUse use) {
+        return new EclipseAttacker(victimShare, unlimited, coalition, use);
     }
 
     @Override

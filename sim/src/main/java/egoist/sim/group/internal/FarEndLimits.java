@@ -1,7 +1,5 @@
 package egoist.sim.group.internal;
 
-import egoist.protocol.policy.CountedHops;
-import egoist.protocol.policy.LimitedLinks;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
@@ -19,18 +17,10 @@ final class FarEndLimits {
         Arrays.setAll(limits, peer -> all.forPeer(peer).mostLinks(all.degree(0, peers, peer)));
     }
 
-    /** Returns the policy without its own test of other peers' limits. */
-    static WiringPolicy unlimited(WiringPolicy policy) {
-        if (policy instanceof CountedHops counted && counted.policy() instanceof LimitedLinks limited) {
-            return counted.around(limited.policy());
-        }
-        return policy instanceof LimitedLinks limited ? limited.policy() : policy;
-    }
-
     /** Returns the problem without the candidates that are full, as {@link TwoWayLinks#withRoom} does for equal limits. */
     WiringProblem withRoom(WiringProblem problem, WiringPolicy own) {
         int[] linkable = problem.linkable();
-        if (own instanceof EclipseAttacker) {
+        if (Attacker.is(own)) {
             // The random first links of a peer that joins ignore all limits, so an attacker may not keep every link it
             // has.
             return problem.withCandidates(Arrays.stream(linkable)

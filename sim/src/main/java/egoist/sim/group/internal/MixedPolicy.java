@@ -6,6 +6,7 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -55,8 +56,8 @@ public final class MixedPolicy implements WiringPolicy {
         IntStream most = described.stream()
                 .mapToInt(group ->
                         policies.get(group).mostLinks(policies.get(group).degree(configured(group), peers)));
-        boolean limitsDiffer = most.distinct().count() > 1
-                || described.stream().anyMatch(group -> policies.get(group) instanceof EclipseAttacker);
+        boolean limitsDiffer =
+                most.distinct().count() > 1 || described.stream().anyMatch(group -> Attacker.is(policies.get(group)));
         this.limits = limitsDiffer ? new FarEndLimits(this, peers) : null;
         this.anyOneWay =
                 described.stream().anyMatch(group -> policies.get(group).linkUse() == LinkUse.ONE_WAY);
@@ -106,6 +107,11 @@ public final class MixedPolicy implements WiringPolicy {
         return described.stream().map(policies::get).toList();
     }
 
+    /** Returns the policies that the peers of any policy follow: its {@link #parts()} if it is mixed, or else itself. */
+    public static List<WiringPolicy> parts(WiringPolicy policy) {
+        return policy instanceof MixedPolicy mixed ? mixed.parts() : List.of(policy);
+    }
+
     @Override
     public WiringPolicy forPeer(int peer) {
         return policies.get(membership.of(peer));
@@ -128,7 +134,7 @@ public final class MixedPolicy implements WiringPolicy {
     }
 
     private WiringPolicy deciding(int peer) {
-        return limits != null ? FarEndLimits.unlimited(forPeer(peer)) : forPeer(peer);
+        return limits != null ? ForwardingPolicy.unlimited(forPeer(peer)) : forPeer(peer);
     }
 
     private WiringProblem limited(WiringProblem problem) {

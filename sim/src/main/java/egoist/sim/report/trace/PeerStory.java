@@ -149,6 +149,7 @@ public final class PeerStory {
             case "ring" ->
                 "The chosen links were checked for connectivity, and the donated ring"
                         + " changed; this was not the peer's choice.";
+            case "limit" -> "A neighbour had more links than its limit and closed one; this was not the peer's choice.";
             default -> "Between two observations its links changed, by decisions, joins or losses.";
         };
     }

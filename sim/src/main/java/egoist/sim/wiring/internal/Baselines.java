@@ -10,6 +10,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringPolicy.Connectivity;
 import egoist.protocol.policy.WiringPolicy.LinkUse;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ForwardingPolicy;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.network.LinkCosts;
 import egoist.sim.network.VivaldiCosts;
@@ -124,12 +125,15 @@ public final class Baselines {
 
     /** Returns a baseline for one run, and any other policy unchanged. */
     public static WiringPolicy in(WiringPolicy policy, Context run) {
-        return policy instanceof StructuredPolicy baseline ? baseline.in(run) : policy;
+        if (policy instanceof ForwardingPolicy wrapper && includes(policy)) {
+            return wrapper.around(in(wrapper.policy(), run));
+        }
+        return policy instanceof SharedStructure baseline ? baseline.in(run) : policy;
     }
 
     /** Returns whether a policy is one of these baselines. */
     public static boolean includes(WiringPolicy policy) {
-        return policy instanceof StructuredPolicy;
+        return ForwardingPolicy.unwrap(policy) instanceof SharedStructure;
     }
 
     /**
@@ -139,12 +143,12 @@ public final class Baselines {
      * @param costs the cost of a link from the deciding peer to a member
      */
     public static Wiring choose(WiringPolicy baseline, WiringProblem whole, IntUnaryOperator costs) {
-        return ((StructuredPolicy) baseline).choose(whole, costs);
+        return ((SharedStructure) ForwardingPolicy.unwrap(baseline)).choose(whole, costs);
     }
 
     /** Returns the number of peers to which a source with this policy sends a message; 0 for only its neighbours. */
     public static int outburst(WiringPolicy policy) {
-        return policy instanceof StructuredPolicy baseline ? baseline.outburst() : 0;
+        return ForwardingPolicy.unwrap(policy) instanceof SharedStructure baseline ? baseline.outburst() : 0;
     }
 
     /**

@@ -8,7 +8,7 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A policy that follows a {@link Structure}. The instance from the registry has none; {@link #in} gives it one. */
-final class StructuredPolicy implements WiringPolicy {
+final class StructuredPolicy implements WiringPolicy, SharedStructure {
     private final Function<Baselines.Context, Structure> plan;
     private final Traits traits;
     private final Baselines.@Nullable Context context;
@@ -34,11 +34,13 @@ final class StructuredPolicy implements WiringPolicy {
         this.context = context;
     }
 
-    StructuredPolicy in(Baselines.Context network) {
+    @Override
+    public StructuredPolicy in(Baselines.Context network) {
         return new StructuredPolicy(traits, plan, network);
     }
 
-    int outburst() {
+    @Override
+    public int outburst() {
         return traits.outburst;
     }
 
@@ -47,8 +49,8 @@ final class StructuredPolicy implements WiringPolicy {
         return choose(problem, peer -> problem.linkCosts()[peer]);
     }
 
-    /** Chooses with link costs that are computed only when needed. The problem's own link costs are not read. */
-    Wiring choose(WiringProblem problem, IntUnaryOperator costs) {
+    @Override
+    public Wiring choose(WiringProblem problem, IntUnaryOperator costs) {
         Structure built = structure;
         Picks picks = new Picks(problem, costs);
         (built == null ? build() : built).pick(picks);

@@ -7,14 +7,15 @@ import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.LandmarkRule;
 import java.util.List;
 
 /**
  * The policy {@code bounded-best-response}; {@link BoundedSearch} describes its rule. Links carry traffic in both
  * directions.
  *
- * <p>{@link #choose} computes the landmark vectors from the links in the problem, for each decision. A game in which
- * all peers use this policy computes them once in each epoch instead, and runs the same search on them.
+ * <p>{@link #choose} computes the landmark vectors from the links in the problem, for each decision. A game
+ * computes them once in each epoch instead, and runs the same search on them.
  *
  * @param landmarks the number of peers whose distances stand for the distances to all peers
  * @param probes the number of candidates drawn for a decision; repeated draws and partners are not probed
@@ -24,7 +25,7 @@ import java.util.List;
  *     half of all peers without in-links, and those are the ones that crashes cut off
  */
 public record BoundedBestResponse(int landmarks, int probes, int limit, double epsilon, double redundancy)
-        implements WiringPolicy {
+        implements WiringPolicy, LandmarkRule {
     /** The limit that lets a peer accept 2.5 links for each link that it opens. */
     public static final int BY_DEGREE = -1;
 
@@ -102,6 +103,7 @@ public record BoundedBestResponse(int landmarks, int probes, int limit, double e
      * Returns the number of in-links beyond which a peer of the protocol refuses requests. It is always more than the
      * links that the peer opens, because a newcomer could not join an overlay in which all peers are full.
      */
+    @Override
     public int mostInLinks(int degree) {
         int most = mostLinks(degree);
         return most == TwoWayLinks.ANY_LINKS ? Integer.MAX_VALUE : Math.max(degree + 1, most - degree);

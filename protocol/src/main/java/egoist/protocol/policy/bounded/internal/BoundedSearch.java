@@ -1,6 +1,7 @@
 package egoist.protocol.policy.bounded.internal;
 
 import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.policy.internal.LandmarkRule;
 import egoist.protocol.random.SplitMix64;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +78,7 @@ public final class BoundedSearch {
      * @param words see {@link LandmarkVectors#words}
      * @param mostOpened the greatest number of links that a deciding peer opens
      */
-    public BoundedSearch(BoundedBestResponse rule, int words, int mostOpened) {
+    public BoundedSearch(LandmarkRule rule, int words, int mostOpened) {
         this.probes = rule.probes();
         this.epsilon = rule.epsilon();
         this.redundancy = rule.redundancy();

@@ -1,0 +1,151 @@
+package egoist.protocol.policy.internal;
+
+import egoist.protocol.overlay.PathSums;
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.Memory;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.WiringProblem;
+import java.util.Optional;
+import java.util.function.IntBinaryOperator;
+
+/**
+ * The base of all wrappers. It forwards every method to the wrapped policy, so a wrapper overrides only what it
+ * changes. It is an interface because a wrapper may be a record.
+ */
+public interface ForwardingPolicy extends WiringPolicy {
+    /** Returns the wrapped policy. */
+    WiringPolicy policy();
+
+    /** Returns a wrapper with the same settings around another policy. */
+    WiringPolicy around(WiringPolicy other);
+
+    /** Returns the policy inside all wrappers. */
+    static WiringPolicy unwrap(WiringPolicy policy) {
+        return policy instanceof ForwardingPolicy wrapper ? unwrap(wrapper.policy()) : policy;
+    }
+
+    /** Returns the policy without the wrappers that test the link limits of other peers. */
+    static WiringPolicy unlimited(WiringPolicy policy) {
+        return policy instanceof ForwardingPolicy wrapper ? wrapper.withoutLimit() : policy;
+    }
+
+    /** Returns this policy as {@link #unlimited} defines it. */
+    default WiringPolicy withoutLimit() {
+        return rewrapped(unlimited(policy()));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A wrapper may hold buffers or processes, so it is copied only if needed.
+    private WiringPolicy rewrapped(WiringPolicy other) {
+        return other == policy() ? this : around(other);
+    }
+
+    @Override
+    default Wiring choose(WiringProblem problem) {
+        return policy().choose(problem);
+    }
+
+    @Override
+    default Wiring chooseFirst(WiringProblem problem, PathSums others) {
+        return policy().chooseFirst(problem, others);
+    }
+
+    @Override
+    default Memory remember(WiringProblem problem, Wiring chosen) {
+        return policy().remember(problem, chosen);
+    }
+
+    @Override
+    default boolean drawsLots() {
+        return policy().drawsLots();
+    }
+
+    @Override
+    default boolean explores() {
+        return policy().explores();
+    }
+
+    @Override
+    default boolean observesDeliveries() {
+        return policy().observesDeliveries();
+    }
+
+    @Override
+    default boolean remembers() {
+        return policy().remembers();
+    }
+
+    @Override
+    default boolean acceptsLinks(int peer) {
+        return policy().acceptsLinks(peer);
+    }
+
+    @Override
+    default Connectivity connectivity() {
+        return policy().connectivity();
+    }
+
+    @Override
+    default LinkUse linkUse() {
+        return policy().linkUse();
+    }
+
+    @Override
+    default boolean followsMembershipAlone() {
+        return policy().followsMembershipAlone();
+    }
+
+    @Override
+    default int nearestNeeded(int degree) {
+        return policy().nearestNeeded(degree);
+    }
+
+    @Override
+    default int mostRelays() {
+        return policy().mostRelays();
+    }
+
+    @Override
+    default int degree(int configured, int members) {
+        return policy().degree(configured, members);
+    }
+
+    @Override
+    default int degree(int configured, int members, int peer) {
+        return policy().degree(configured, members, peer);
+    }
+
+    @Override
+    default int mostLinks(int degree) {
+        return policy().mostLinks(degree);
+    }
+
+    @Override
+    default int mostInLinks(int degree) {
+        return policy().mostInLinks(degree);
+    }
+
+    @Override
+    default Optional<String> degreeWarning(int degree) {
+        return policy().degreeWarning(degree);
+    }
+
+    @Override
+    default void admit(int peers, int degree) {
+        policy().admit(peers, degree);
+    }
+
+    @Override
+    default WiringPolicy withAllCosts(IntBinaryOperator costs) {
+        return rewrapped(policy().withAllCosts(costs));
+    }
+
+    @Override
+    default WiringPolicy withWeightedSources() {
+        return rewrapped(policy().withWeightedSources());
+    }
+
+    @Override
+    default WiringPolicy forPeer(int peer) {
+        return rewrapped(policy().forPeer(peer));
+    }
+}

@@ -1,0 +1,113 @@
+package egoist.sim.game;
+
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.TwoWayLinks;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.WiringProblem;
+import egoist.sim.measure.CostTable;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Enforces the link limits of a game with groups. A policy knows only its own limit, and ignores even that if too few
+ * peers have room. Here a full peer refuses links of every kind except those of the ring, and a peer that is over its
+ * limit at the end of an epoch closes in-links, those of the ring last.
+ */
+final class LinkLimits {
+    /** A link that its far end closes. */
+    record Closed(int opener, int farEnd) {}
+
+    /** The live wirings of the game. */
+    private final Wiring[] wirings;
+    /** For each peer, its limit minus the number of peers that it has a link to or from. */
+    private final int[] room;
+
+    private LinkLimits(Wiring[] wirings, int[] limits) {
+        this.wirings = wirings;
+        this.room = limits;
+    }
+
+    /** Returns the limits of a game that has no links yet, or null if no peer has one. */
+    static @Nullable LinkLimits of(WiringPolicy policy, int[] degrees, Wiring[] wirings) {
+        int[] limits = IntStream.range(0, degrees.length)
+                .map(peer -> policy.forPeer(peer).mostLinks(degrees[peer]))
+                .map(limit -> limit == TwoWayLinks.ANY_LINKS ? Integer.MAX_VALUE : limit)
+                .toArray();
+        return Arrays.stream(limits).allMatch(limit -> limit == Integer.MAX_VALUE)
+                ? null
+                : new LinkLimits(wirings, limits);
+    }
+
+    /** Must be called after a peer's wiring has changed. */
+    void rewired(int peer, Wiring before) {
+        addRoom(peer, before, 1);
+        addRoom(peer, wirings[peer], -1);
+    }
+
+    private void addRoom(int peer, Wiring wiring, int change) {
+        for (int link = 0; link < wiring.size(); link++) {
+            int partner = wiring.neighbour(link);
+            if (!wirings[partner].contains(peer)) {
+                room[peer] += change;
+                room[partner] += change;
+            }
+        }
+    }
+
+    /** Returns whether a peer accepts a link from the deciding peer. */
+    boolean admits(int farEnd, WiringProblem problem) {
+        int opener = problem.self();
+        return room[farEnd] > 0
+                || problem.current().contains(farEnd)
+                || wirings[opener].contains(farEnd)
+                || wirings[farEnd].contains(opener);
+    }
+
+    /** Returns a choice without the links that their far ends refuse. */
+    Wiring admitted(WiringProblem problem, Wiring choice) {
+        Wiring admitted = choice;
+        for (int link = 0; link < choice.size(); link++) {
+            if (!choice.donated(link) && !admits(choice.neighbour(link), problem)) {
+                admitted = admitted.without(choice.neighbour(link));
+            }
+        }
+        return admitted;
+    }
+
+    /** Returns a problem without the candidates that would refuse a link. */
+    WiringProblem withRoom(WiringProblem problem) {
+        return problem.withCandidates(Arrays.stream(problem.linkable())
+                .filter(peer -> admits(peer, problem))
+                .toArray());
+    }
+
+    /** Returns whether a peer has more links than its limit. */
+    boolean isExceeded(int peer) {
+        return room[peer] < 0;
+    }
+
+    /**
+     * Returns the in-links that peers over their limit can close, the most expensive first.
+     *
+     * @param donated whether to return the links that were donated to a ring, instead of the others
+     */
+    List<Closed> closable(boolean donated, CostTable costs, long nowMicros) {
+        List<Closed> links = new ArrayList<>();
+        for (int peer = 0; peer < wirings.length; peer++) {
+            Wiring wiring = wirings[peer];
+            for (int link = 0; link < wiring.size(); link++) {
+                int farEnd = wiring.neighbour(link);
+                if (isExceeded(farEnd) && wiring.donated(link) == donated && !wirings[farEnd].contains(peer)) {
+                    links.add(new Closed(peer, farEnd));
+                }
+            }
+        }
+        long sign = costs.algebra().better(0, 1) ? -1 : 1;
+        links.sort(Comparator.comparingLong(link -> sign * costs.cost(link.opener, link.farEnd, nowMicros)));
+        return links;
+    }
+}

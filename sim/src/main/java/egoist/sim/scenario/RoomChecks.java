@@ -1,0 +1,83 @@
+package egoist.sim.scenario;
+
+import egoist.config.Problem;
+import egoist.config.Section;
+import egoist.protocol.policy.TwoWayLinks;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.group.internal.Group;
+import egoist.sim.group.internal.LinkRoom;
+import egoist.sim.group.internal.Membership;
+import egoist.sim.group.internal.MixedPolicy;
+import egoist.sim.sweep.Point;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Checks that the link limits of a scenario with groups leave room for the links that its peers open. */
+final class RoomChecks {
+    private final Scenario scenario;
+    private final Section section;
+    private final Point point;
+    /** The first error of each policy, by label. */
+    private final Map<String, Problem> problems = new LinkedHashMap<>();
+
+    /** @param point the values of the swept settings, by which {@code where} may leave runs out */
+    RoomChecks(Scenario scenario, Section section, Point point) {
+        this.scenario = scenario;
+        this.section = section;
+        this.point = point;
+    }
+
+    List<Problem> problems() {
+        return List.copyOf(problems.values());
+    }
+
+    /** Checks the runs on one network. */
+    void check(Membership membership, int peers, int seed) {
+        List<Group> groups = membership.groups();
+        boolean swept = scenario.axes().stream().allMatch(axis -> point.values().containsKey(axis.name()));
+        if (!swept
+                || IntStream.range(0, groups.size())
+                        .noneMatch(group -> groups.get(group).changesLinks() && membership.ids(group).length > 0)) {
+            return;
+        }
+        for (Scenario.Chosen<WiringPolicy> policy : scenario.policies()) {
+            List<WiringPolicy> own = groups.stream()
+                    .map(group -> group.policy() == null
+                            ? policy.made()
+                            : group.policy().made())
+                    .toList();
+            boolean limited = own.stream().anyMatch(each -> each.mostLinks(1) != TwoWayLinks.ANY_LINKS);
+            for (int degree : scenario.degrees()) {
+                if (limited && !problems.containsKey(policy.label()) && runs(policy.label(), degree, peers, seed)) {
+                    LinkRoom room = LinkRoom.of(new MixedPolicy(membership, own, degree), peers);
+                    if (room.withoutRoom() > 0) {
+                        problems.put(policy.label(), problem(policy.label(), degree, peers, room));
+                    }
+                }
+            }
+        }
+    }
+
+    private boolean runs(String policy, int degree, int peers, int seed) {
+        Map<String, String> names = new HashMap<>(point.values());
+        names.putAll(Map.of("policy", policy, "k", "" + degree, "n", "" + peers, "seed", "" + seed));
+        return scenario.metrics().stream().anyMatch(metric -> {
+            names.put("metric", metric.name());
+            return scenario.where().holds(names);
+        });
+    }
+
+    private Problem problem(String policy, int degree, int peers, LinkRoom room) {
+        return section.problem(
+                ScenarioCodes.NO_ROOM,
+                GroupFormat.KEY,
+                room.withoutRoom() + " of the " + room.opened() + " links have no room within the peers' link limits ("
+                        + policy + ", n = " + peers + ", k = " + degree
+                        + (point.values().isEmpty() ? "" : ", " + point) + ")",
+                "raise 'most-links' or 'in-links', lower k, or let more peers accept links",
+                "to leave out only these runs, use 'where'");
+    }
+}
