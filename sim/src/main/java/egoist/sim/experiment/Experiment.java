@@ -28,6 +28,7 @@ import egoist.sim.measure.OverlayShape;
 import egoist.sim.measure.PaperOverhead;
 import egoist.sim.measure.PathQuantiles;
 import egoist.sim.measure.SampledCosts;
+import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.network.World;
 import egoist.sim.network.internal.PeerWeights;
@@ -210,7 +211,7 @@ public final class Experiment implements CellRun {
             return run.with(tried(scenario, end));
         }
         GroupMeasures groups = new GroupMeasures(scenario, run, worlds.of(run.cell()), end, paths.get());
-        return run.with(tried(scenario, end)).withGroups(groups.results());
+        return groups.addTo(run.with(tried(scenario, end)));
     }
 
     private Surroundings surroundings(
@@ -237,12 +238,22 @@ public final class Experiment implements CellRun {
     private static List<Measured> tried(Scenario scenario, Surroundings surroundings) {
         List<Measured> measured = new ArrayList<>();
         // The measures of an eclipse read the peers' views, so they come before any application that lets time pass.
-        List<Application> applications = new ArrayList<>(scenario.applications());
-        applications.sort(Comparator.comparing(application -> !(application instanceof Eclipse)));
-        for (Application application : applications) {
-            measured.addAll(application.measure(surroundings));
+        List<Application> applications = scenario.applications();
+        List<Integer> order = IntStream.range(0, applications.size())
+                .boxed()
+                .sorted(Comparator.comparing(index -> !(applications.get(index) instanceof Eclipse)))
+                .toList();
+        for (int index : order) {
+            measured.addAll(labelled(
+                    scenario.applicationLabel(index), applications.get(index).measure(surroundings)));
         }
         return measured;
+    }
+
+    static List<Measured> labelled(String label, List<Measured> measures) {
+        return measures.stream()
+                .map(each -> new Measured(MeasureLabels.labelled(label, each.name()), each.at(), each.value()))
+                .toList();
     }
 
     static List<Measured> measured(OverlayShape shape) {

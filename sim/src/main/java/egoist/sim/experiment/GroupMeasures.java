@@ -9,6 +9,7 @@ import egoist.sim.application.propagation.GroupTimes;
 import egoist.sim.application.propagation.Propagation;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.Membership;
+import egoist.sim.measure.Measured;
 import egoist.sim.measure.SampledCosts;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
@@ -55,7 +56,7 @@ final class GroupMeasures {
     }
 
     /**
-     * Measures the links and the paths. Messages are sent only by {@link #results}, because they advance a simulation.
+     * Measures the links and the paths. Messages are sent only by {@link #addTo}, because they advance a simulation.
      *
      * @param paths finds the paths that peers take, which are not the best ones if some peers lie
      */
@@ -148,9 +149,25 @@ final class GroupMeasures {
         }
     }
 
-    /** Floods messages and returns the result of each group, except {@code others} if it has no peers at all. */
-    List<GroupResult> results() {
-        GroupTimes times = new GroupTimes(propagation(), end);
+    /**
+     * Floods messages, and adds the result of each group. The table of groups has the times of the first application
+     * propagation. Its further quantiles, and the times of further such applications, become measures.
+     */
+    Replication addTo(Replication run) {
+        List<Measured> measured = new ArrayList<>();
+        GroupTimes first = null;
+        for (int index = 0; index < scenario.applications().size(); index++) {
+            if (scenario.applications().get(index) instanceof Propagation propagation) {
+                GroupTimes times = new GroupTimes(propagation, end);
+                measured.addAll(Experiment.labelled(scenario.applicationLabel(index), times.measures(first != null)));
+                first = first == null ? times : first;
+            }
+        }
+        return run.with(measured).withGroups(results(first == null ? new GroupTimes(byDefault(), end) : first));
+    }
+
+    /** Returns the result of each group, except {@code others} if it has no peers at all. */
+    private List<GroupResult> results(GroupTimes times) {
         List<GroupResult> results = new ArrayList<>();
         for (int group = 0; group < sums.length; group++) {
             String name = groups.names().get(group);
@@ -166,14 +183,9 @@ final class GroupMeasures {
         return results;
     }
 
-    /** Returns the scenario's first application propagation, or else one with the default parameters. */
-    private Propagation propagation() {
-        return scenario.applications().stream()
-                .filter(Propagation.class::isInstance)
-                .map(Propagation.class::cast)
-                .findFirst()
-                .orElseGet(() -> Propagation.of(
-                        new Parameters(Propagation.PARAMETERS, large ? Map.of("sources", FEW_MESSAGES) : Map.of())));
+    private Propagation byDefault() {
+        return Propagation.of(
+                new Parameters(Propagation.PARAMETERS, large ? Map.of("sources", FEW_MESSAGES) : Map.of()));
     }
 
     private Map<ResultColumn, Double> figures(Sums group) {

@@ -2,6 +2,7 @@ package egoist.sim.run;
 
 import egoist.sim.application.graph.GraphMeasures;
 import egoist.sim.measure.Measured;
+import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.report.MeasureSummary;
 import egoist.sim.report.Numbers;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ final class MeasureNotes {
     private static List<String> graphSamples(List<MeasureSummary.Row> rows) {
         Map<String, Long> smallest = new LinkedHashMap<>();
         rows.stream()
-                .filter(row -> row.measure().equals(GraphMeasures.SAMPLE))
+                .filter(row -> MeasureLabels.plain(row.measure()).equals(GraphMeasures.SAMPLE))
                 .forEach(row -> smallest.merge(row.at(), Math.round(row.value().mean()), Math::min));
         return smallest.entrySet().stream()
                 .map(sample -> GraphMeasures.describeSample(sample.getKey(), sample.getValue()))

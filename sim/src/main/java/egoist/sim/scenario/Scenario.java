@@ -260,6 +260,15 @@ public record Scenario(
                 .toList();
     }
 
+    /** Returns the label that {@code as} gives to the application with an index; empty if it has none. */
+    public String applicationLabel(int index) {
+        return settings.stream()
+                .filter(setting -> setting.path().equals("applications[" + index + "].as"))
+                .map(Setting::value)
+                .findFirst()
+                .orElse("");
+    }
+
     public Chosen<Metric> metric(String name) {
         return metrics.stream()
                 .filter(metric -> metric.name().equals(name))

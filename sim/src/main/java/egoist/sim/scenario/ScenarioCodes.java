@@ -21,19 +21,20 @@ public final class ScenarioCodes {
         policy may have any k.\
         """);
 
-    static final Code SAME_LABEL = new Code("E102", "two policies or metrics with the same name", """
+    static final Code SAME_LABEL = new Code("E102", "two policies, metrics or applications with the same name", """
         Tables and files identify policies by their label, which is the policy's name unless 'as' gives another. Two variants
         of one policy need labels:
             policies:
               - best-response
               - {policy: epsilon-best-response, epsilon: 0.1, as: "BR(0.1)"}
               - {policy: epsilon-best-response, epsilon: 0.2, as: "BR(0.2)"}
-        A metric can be listed once.\
+        An application that is listed twice needs 'as' too. A metric can be listed once.\
         """);
 
     static final Code BAD_LABEL = new Code("E103", "invalid label", """
         A label given with 'as' appears in tables and CSV files. It must be 1 to 60 characters on one line, without
-        leading or trailing spaces.\
+        leading or trailing spaces. The label of an application becomes part of the names of its measures, so it has at
+        most 40 letters, digits, spaces, '.', '_', '%' or '-'.\
         """);
 
     static final Code NOTHING_MEASURED = new Code("E104", "no time left for measurements", """

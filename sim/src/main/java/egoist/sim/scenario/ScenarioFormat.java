@@ -148,7 +148,14 @@ public final class ScenarioFormat {
                 new Key(
                         "applications",
                         new Shape.Several(
-                                new Shape.Selected(registries.applications(), "application", List.of()),
+                                new Shape.Selected(
+                                        registries.applications(),
+                                        "application",
+                                        List.of(
+                                                Parameter.text(
+                                                        "as",
+                                                        null,
+                                                        "label that precedes the names of its measures, as in large/propagation-p90-ms; needed to list an application twice"))),
                                 "applications"),
                         registries.applications().names().iterator().next(),
                         false,

@@ -172,6 +172,7 @@ public final class ScenarioReader {
         Scenario scenario = scenario(section.value(), stem(file), source.text());
         List<Problem> problems = new WorldChecks(scenario).problems(section.value(), registries);
         problems.addAll(GroupWorldChecks.problems(scenario, section.value(), point));
+        problems.addAll(ApplicationChecks.problems(scenario, section.value()));
         checkAssertedPolicies(scenario, section.value(), problems);
         return problems.isEmpty() ? Checked.of(scenario) : Checked.failed(problems);
     }

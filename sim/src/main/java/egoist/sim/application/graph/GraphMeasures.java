@@ -87,6 +87,11 @@ public final class GraphMeasures implements Application {
         return kinds.contains(kind);
     }
 
+    /** Returns whether both applications ask for some kind of measures. */
+    public boolean overlaps(GraphMeasures other) {
+        return kinds.stream().anyMatch(other::measures);
+    }
+
     @Override
     public List<Measured> measure(Surroundings surroundings) {
         return surroundings.present().length < 2 ? List.of() : new Measurement(surroundings).all();

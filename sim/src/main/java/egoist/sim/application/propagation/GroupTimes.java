@@ -3,7 +3,10 @@ package egoist.sim.application.propagation;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.application.Surroundings;
 import egoist.sim.group.internal.Membership;
+import egoist.sim.measure.Measured;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -14,6 +17,11 @@ import java.util.stream.IntStream;
  */
 @Internal
 public final class GroupTimes {
+    private static final double[] USUAL_SHARES = {50, 90};
+
+    /** The shares of the peers whose times are measured, in per cent and ascending. */
+    private final double[] shares;
+
     private final Membership groups;
     private final int[] present;
     private final double[] weights;
@@ -22,20 +30,24 @@ public final class GroupTimes {
     /** By group, the arrivals of all messages at its peers. */
     private final Mean[] received;
 
-    /** The weighted means over messages of the times until 50 % and 90 % of some peers have a message. */
-    private static final class Mean {
-        private double half;
-        private double most;
+    /** The weighted means over messages of the times until each of the {@link #shares} of some peers has a message. */
+    private final class Mean {
+        private final double[] sums = new double[shares.length];
         private double messages;
 
         void add(WeightedTimes arrivals, double weight) {
-            half += weight * Propagation.millis(arrivals.of(50));
-            most += weight * Propagation.millis(arrivals.of(90));
+            for (int i = 0; i < shares.length; i++) {
+                sums[i] += weight * Propagation.millis(arrivals.of(shares[i]));
+            }
             messages += weight;
         }
 
+        double millis(double share) {
+            return sums[Arrays.binarySearch(shares, share)] / messages;
+        }
+
         Times times() {
-            return new Times(half / messages, most / messages);
+            return new Times(millis(50), millis(90));
         }
     }
 
@@ -50,6 +62,7 @@ public final class GroupTimes {
 
     /** Floods messages from the peers of each group. */
     public GroupTimes(Propagation propagation, Surroundings surroundings) {
+        this.shares = Quantiles.union(USUAL_SHARES, propagation.quantiles());
         this.groups = surroundings.groups();
         this.present = surroundings.present();
         this.weights = propagation.weights(surroundings);
@@ -88,6 +101,26 @@ public final class GroupTimes {
         for (int group = 0; group < received.length; group++) {
             received[group].add(byGroup[group], weight);
         }
+    }
+
+    /**
+     * Returns the times of each group that has peers as measures, whose {@code at} field is {@code group-NAME}.
+     *
+     * @param withUsual whether to include the times that {@link #sent} and {@link #received} return
+     */
+    public List<Measured> measures(boolean withUsual) {
+        List<Measured> measured = new ArrayList<>();
+        for (int group = 0; group < sent.length; group++) {
+            String at = "group-" + groups.names().get(group);
+            for (double share : groups.ids(group).length == 0 ? new double[0] : shares) {
+                if (withUsual || Arrays.binarySearch(USUAL_SHARES, share) < 0) {
+                    String quantile = "-p" + Quantiles.text(share) + "-ms";
+                    measured.add(new Measured("propagation" + quantile, at, sent[group].millis(share)));
+                    measured.add(new Measured("reception" + quantile, at, received[group].millis(share)));
+                }
+            }
+        }
+        return measured;
     }
 
     /** Returns how fast the messages of a group's peers reach all peers. */

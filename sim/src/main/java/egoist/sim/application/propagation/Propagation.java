@@ -29,10 +29,12 @@ import java.util.stream.Stream;
  * @param exponential whether weights are exponentially distributed, like Perigee's hash power, instead of equal
  * @param sources number of messages, whose sources are drawn by weight; if at most this many peers have a
  *     weight, each sends one
+ * @param quantiles the shares of the peers, in per cent, whose times are reported besides the usual ones
  * @hidden
  */
 @Internal
-public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boolean exponential, int sources)
+public record Propagation(
+        Relaying relaying, double kbytes, Uplinks uplinks, boolean exponential, int sources, List<Double> quantiles)
         implements Application {
     /** Name of the parameter that sets upload bandwidths by region or place. */
     public static final String UPLINKS = "uplinks";
@@ -70,7 +72,11 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
                     100,
                     1,
                     1_000,
-                    "number of messages; one from each peer if there are no more peers than this"));
+                    "number of messages; one from each peer if there are no more peers than this"),
+            Parameter.text(
+                    "quantiles",
+                    "",
+                    "shares of the peers whose times are reported besides 50, 90, 95 and 99 %, like \"33.3%, 67%\""));
 
     /**
      * Name of the measure that holds the mean time for a message to reach a given share of the peers. The measure's
@@ -78,14 +84,23 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
      */
     public static final String CURVE = "propagation-time-ms";
 
-    private static final int[] SHARES = {50, 90, 95, 99};
-    private static final int[] CURVE_SHARES = {5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 100};
+    private static final double[] SHARES = {50, 90, 95, 99};
+    private static final double[] CURVE_SHARES = {5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 100};
     /** Mean of the exponentially distributed power. */
     private static final int MEAN_POWER = 1 << 16;
 
     private static final int MAX_POWER = 16 * MEAN_POWER - 1;
     /** The sum to which stakes are scaled so that sources can be drawn in whole numbers. */
     private static final double STAKE_TICKETS = 0x1p50;
+
+    public Propagation {
+        quantiles = List.copyOf(quantiles);
+    }
+
+    /** Creates the application with only the usual quantiles. */
+    public Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boolean exponential, int sources) {
+        this(relaying, kbytes, uplinks, exponential, sources, List.of());
+    }
 
     /** Creates the application from a scenario's parameters. */
     public static Propagation of(Parameters parameters) {
@@ -101,7 +116,8 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
                 kbytes,
                 uplinks,
                 parameters.choice("power").equals("exponential"),
-                parameters.integer("sources"));
+                parameters.integer("sources"),
+                Quantiles.parse(parameters.text("quantiles")));
     }
 
     @Override
@@ -117,9 +133,9 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
         double[] sourceWeights = all ? weights : new double[0];
         Relaying own = relayingIn(surroundings);
         List<Measured> measured =
-                new ArrayList<>(figures(spreads(surroundings, own, from), present, weights, sourceWeights));
+                new ArrayList<>(figures(spreads(surroundings, own, from), present, weights, sourceWeights, quantiles));
         if (relaying.copyMicros() > 0) {
-            figures(spreads(surroundings, own.withoutSize(), from), present, weights, sourceWeights).stream()
+            figures(spreads(surroundings, own.withoutSize(), from), present, weights, sourceWeights, quantiles).stream()
                     .filter(each ->
                             each.name().startsWith("propagation-p") && each.at().isEmpty())
                     .map(each -> new Measured(each.name(), "without-size", each.value()))
@@ -206,19 +222,23 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
      * Computes the reported measures from the arrival times of all messages.
      *
      * @param sourceWeights weight of each source's message, indexed by peer id; empty if all count equally
+     * @param further the percentages to report besides the usual ones
      */
-    static List<Measured> figures(Spread[] spreads, int[] present, double[] weights, double[] sourceWeights) {
+    static List<Measured> figures(
+            Spread[] spreads, int[] present, double[] weights, double[] sourceWeights, List<Double> further) {
+        double[] shares = Quantiles.union(SHARES, further);
+        double[] curveShares = Quantiles.union(CURVE_SHARES, further);
         double[] messageWeights = sourceWeights;
         if (sourceWeights.length == 0) {
             messageWeights = new double[weights.length];
             Arrays.fill(messageWeights, 1);
         }
-        WeightedTimes[] bySource = new WeightedTimes[SHARES.length];
+        WeightedTimes[] bySource = new WeightedTimes[shares.length];
         for (int i = 0; i < bySource.length; i++) {
             bySource[i] = new WeightedTimes(messageWeights);
         }
-        double[] means = new double[SHARES.length];
-        double[] curve = new double[CURVE_SHARES.length];
+        double[] means = new double[shares.length];
+        double[] curve = new double[curveShares.length];
         WeightedTimes deliveries = new WeightedTimes(messageWeights);
         double copies = 0;
         double reached = 0;
@@ -233,32 +253,33 @@ public record Propagation(Relaying relaying, double kbytes, Uplinks uplinks, boo
                     deliveries.add(micros, spread.source());
                 }
             }
-            for (int i = 0; i < SHARES.length; i++) {
-                long micros = arrivals.of(SHARES[i]);
+            for (int i = 0; i < shares.length; i++) {
+                long micros = arrivals.of(shares[i]);
                 bySource[i].add(micros, spread.source());
                 means[i] += count * millis(micros);
             }
             for (int i = 0; i < curve.length; i++) {
-                curve[i] += count * millis(arrivals.of(CURVE_SHARES[i]));
+                curve[i] += count * millis(arrivals.of(curveShares[i]));
             }
             copies += count * spread.copies() / present.length;
             reached += count * arrivals.share();
             messages += count;
         }
         List<Measured> measured = new ArrayList<>();
-        for (int i = 0; i < SHARES.length; i++) {
-            String name = "propagation-p" + SHARES[i] + "-ms";
+        for (int i = 0; i < shares.length; i++) {
+            String name = "propagation-p" + Quantiles.text(shares[i]) + "-ms";
             measured.add(new Measured(name, means[i] / messages));
             measured.add(new Measured(name, "median-source", millis(bySource[i].of(50))));
             measured.add(new Measured(name, "slowest-tenth", millis(bySource[i].of(90))));
         }
-        for (int share : SHARES) {
-            measured.add(new Measured("propagation-delivery-p" + share + "-ms", millis(deliveries.of(share))));
+        for (double share : shares) {
+            measured.add(new Measured(
+                    "propagation-delivery-p" + Quantiles.text(share) + "-ms", millis(deliveries.of(share))));
         }
         measured.add(new Measured("propagation-copies", copies / messages));
         measured.add(new Measured("propagation-reached", reached / messages));
         for (int i = 0; i < curve.length; i++) {
-            measured.add(new Measured(CURVE, Integer.toString(CURVE_SHARES[i]), curve[i] / messages));
+            measured.add(new Measured(CURVE, Quantiles.text(curveShares[i]), curve[i] / messages));
         }
         return measured;
     }

@@ -47,7 +47,7 @@ final class WeightedTimes {
     }
 
     /** Returns the earliest time by which {@code percent} of the total weight has arrived, or {@link Spread#NEVER}. */
-    long of(int percent) {
+    long of(double percent) {
         if (!sorted) {
             Arrays.sort(times, 0, count);
             sorted = true;

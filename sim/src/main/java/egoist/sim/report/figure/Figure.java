@@ -1,6 +1,7 @@
 package egoist.sim.report.figure;
 
 import egoist.protocol.annotation.Internal;
+import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.report.results.Treatment;
 import java.util.List;
 
@@ -82,7 +83,7 @@ public record Figure(
      * that share is reached.
      */
     public boolean isDistribution() {
-        return id.equals(PathFigures.ID) || id.equals(PropagationFigures.CURVE_ID);
+        return id.equals(PathFigures.ID) || MeasureLabels.plain(id).equals(PropagationFigures.CURVE_ID);
     }
 
     /** Returns whether intervals are drawn as error bars, because x is not a number or bands would cover each other. */
@@ -92,6 +93,8 @@ public record Figure(
 
     /** Returns the range and tick spacing of the y axis. */
     public Ruler ruler() {
-        return isDistribution() || GraphFigures.isCurve(id) ? new Ruler(0, 1, 0.2) : Ruler.of(this);
+        return isDistribution() || GraphFigures.isCurve(MeasureLabels.plain(id))
+                ? new Ruler(0, 1, 0.2)
+                : Ruler.of(this);
     }
 }

@@ -1,6 +1,7 @@
 package egoist.sim.report.figure;
 
 import egoist.protocol.annotation.Internal;
+import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.report.Summary;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
@@ -63,7 +64,8 @@ public final class Figures {
             }
         }
         // If a scenario measures message propagation, that is its main subject, so the propagation charts come first.
-        figures.sort(Comparator.comparing((Figure figure) -> !figure.id().equals(PropagationFigures.CURVE_ID)));
+        figures.sort(Comparator.comparing(
+                (Figure figure) -> !MeasureLabels.plain(figure.id()).equals(PropagationFigures.CURVE_ID)));
         // Groups are the main subject of a scenario that has them.
         figures.sort(Comparator.comparing((Figure figure) -> !figure.id().startsWith(GroupFigures.PREFIX)));
         return figures;
@@ -110,15 +112,13 @@ public final class Figures {
         private final Map<Point, List<ResultRows.PathLevel>> paths;
         private final Map<Point, List<ResultRows.Sample>> samples;
         private final Map<Point, List<ResultRows.Overhead>> overhead;
-        private final PropagationFigures propagation;
+        private final List<ApplicationFigures> applications;
         private final GroupFigures groups;
-        private final GraphFigures graph;
         private final JsonNode warmups;
 
         ResultsByPoint(ResultFolder folder) {
-            this.propagation = new PropagationFigures(folder);
+            this.applications = ApplicationFigures.of(folder);
             this.groups = new GroupFigures(GroupSummary.of(folder));
-            this.graph = new GraphFigures(folder.measureMeans());
             this.warmups = folder.manifest().path("warmup_seconds");
             this.summary = groups(folder.summary(), Summary.Row::point);
             this.paths = groups(folder.paths(), row -> row.treatment().point());
@@ -128,9 +128,7 @@ public final class Figures {
 
         /** Returns the results of applications to plot against each variable of the run. */
         List<Subject> measures(List<Summary.Row> rows) {
-            List<Subject> subjects = new ArrayList<>(propagation.subjects(rows));
-            subjects.addAll(graph.subjects(rows));
-            return subjects;
+            return applications.stream().flatMap(each -> each.subjects(rows)).toList();
         }
 
         Set<Point> points() {
@@ -145,8 +143,9 @@ public final class Figures {
         }
 
         List<Figure> details(Point point) {
-            List<Figure> figures = new ArrayList<>(propagation.curves(point, summary.getOrDefault(point, List.of())));
-            figures.addAll(graph.curves(point, summary.getOrDefault(point, List.of())));
+            List<Figure> figures = new ArrayList<>();
+            applications.forEach(each ->
+                    each.curves(point, summary.getOrDefault(point, List.of())).forEach(figures::add));
             figures.addAll(PathFigures.of(paths.getOrDefault(point, List.of())));
             figures.addAll(TimeFigures.of(
                     samples.getOrDefault(point, List.of()),

@@ -3,7 +3,6 @@ package egoist.sim.report.figure;
 import egoist.sim.application.propagation.Propagation;
 import egoist.sim.report.Interval;
 import egoist.sim.report.Summary;
-import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows.MeasureMean;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.sweep.Point;
@@ -11,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Builds the charts of message propagation times. A time is drawn only if every seed has one, because the mean over
@@ -19,20 +20,32 @@ import java.util.Map;
 final class PropagationFigures {
     static final String CURVE_ID = "propagation";
 
-    private static final int[] QUANTILES = {50, 90, 99};
+    private static final Pattern QUANTILE = Pattern.compile("propagation-p([0-9.]+)-ms");
+    /** Every run has this quantile, whose chart would add little to those of 90 and 99 %. */
+    private static final String NOT_DRAWN = "95";
+
     private static final String REACHED = "propagation-reached";
 
     private final Map<Treatment, List<MeasureMean>> means;
+    /** The percentages whose times get a chart. */
+    private final List<String> quantiles;
     /** What the shares are shares of. */
     private final String whole;
 
-    PropagationFigures(ResultFolder folder) {
-        this.whole = folder.manifest().path("weighted_peers").asBoolean(false) ? "weighted peers" : "peers";
+    PropagationFigures(List<MeasureMean> all, boolean weighted) {
+        this.whole = weighted ? "weighted peers" : "peers";
         this.means = Figures.groups(
-                folder.measureMeans().stream()
+                all.stream()
                         .filter(mean -> mean.measure().startsWith("propagation-"))
                         .toList(),
                 MeasureMean::treatment);
+        this.quantiles = all.stream()
+                .map(mean -> QUANTILE.matcher(mean.measure()))
+                .filter(Matcher::matches)
+                .map(name -> name.group(1))
+                .filter(percent -> !percent.equals(NOT_DRAWN))
+                .distinct()
+                .toList();
     }
 
     /**
@@ -41,7 +54,7 @@ final class PropagationFigures {
      */
     List<Subject> subjects(List<Summary.Row> rows) {
         List<Subject> subjects = new ArrayList<>();
-        for (int percent : QUANTILES) {
+        for (String percent : quantiles) {
             subjects.add(new Subject(
                     "propagation-p" + percent,
                     "Time to reach " + percent + " % of the " + whole,

@@ -1,6 +1,7 @@
 package egoist.sim.report.internal;
 
 import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.application.propagation.Propagation;
 import egoist.sim.group.internal.Group;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.Sweep;
@@ -16,9 +17,23 @@ public final class GroupNotes {
     /** Returns the notes for all points of a sweep, without duplicates. */
     public static List<String> of(Sweep sweep) {
         return sweep.scenarios().values().stream()
-                .flatMap(scenario -> scenario.groups().all().stream().flatMap(group -> of(scenario, group).stream()))
+                .flatMap(scenario -> Stream.concat(
+                        scenario.groups().all().stream().flatMap(group -> of(scenario, group).stream()),
+                        propagations(scenario)))
                 .distinct()
                 .toList();
+    }
+
+    private static Stream<String> propagations(Scenario scenario) {
+        return scenario.groups().isEmpty()
+                        || scenario.applications().stream()
+                                        .filter(Propagation.class::isInstance)
+                                        .count()
+                                < 2
+                ? Stream.empty()
+                : Stream.of(
+                        "the table of groups has the times of the first application propagation; measures.csv has those"
+                                + " of the others, at group-NAME");
     }
 
     private static List<String> of(Scenario scenario, Group group) {

@@ -160,6 +160,7 @@ class EdgePriorityClaimsTest {
         int[] all = IntStream.range(0, PEERS).toArray();
         return VALIDATION_MICROS / 1000.0
                 + SpreadTest.figure(
-                        Propagation.figures(spreads(links, 200), all, weights, new double[0]), "propagation-p90-ms");
+                        Propagation.figures(spreads(links, 200), all, weights, new double[0], List.of()),
+                        "propagation-p90-ms");
     }
 }

@@ -64,13 +64,13 @@ class SpreadTest {
         assertArrayEquals(micros, again.arrivalMicros(), Arrays.toString(again.arrivalMicros()));
 
         Spread[] one = {spread};
-        List<Measured> equal = Propagation.figures(one, ALL, new double[] {1, 1, 1, 1, 1}, new double[0]);
+        List<Measured> equal = Propagation.figures(one, ALL, new double[] {1, 1, 1, 1, 1}, new double[0], List.of());
         assertEquals(half, figure(equal, "propagation-p50-ms"));
         assertEquals(most, figure(equal, "propagation-p90-ms"));
         assertEquals(copies / 5.0, figure(equal, "propagation-copies"));
         assertEquals(1, figure(equal, "propagation-reached"));
         assertEquals((double) c, figure(equal, "propagation-delivery-p50-ms"), "the second of four deliveries");
-        List<Measured> weighted = Propagation.figures(one, ALL, new double[] {3, 1, 1, 4, 1}, new double[0]);
+        List<Measured> weighted = Propagation.figures(one, ALL, new double[] {3, 1, 1, 4, 1}, new double[0], List.of());
         assertEquals(halfOfWeight, figure(weighted, "propagation-p50-ms"));
         assertEquals(mostOfWeight, figure(weighted, "propagation-p90-ms"));
     }
@@ -137,7 +137,7 @@ class SpreadTest {
         Spread spread = new FirstArrivals(apart.links(), apart, 0, new Relaying(0, 0, false, false), SendingOrder.BY_ID)
                 .from(0);
         List<Measured> figures = Propagation.figures(
-                new Spread[] {spread}, new int[] {0, 1, 2, 3}, new double[] {1, 1, 1, 1}, new double[0]);
+                new Spread[] {spread}, new int[] {0, 1, 2, 3}, new double[] {1, 1, 1, 1}, new double[0], List.of());
         assertEquals(10, figure(figures, "propagation-p50-ms"));
         assertEquals(Double.NaN, figure(figures, "propagation-p90-ms"));
         assertEquals(0.5, figure(figures, "propagation-reached"));
@@ -156,7 +156,8 @@ class SpreadTest {
                                 },
                                 new int[] {0, 1, 2, 3},
                                 new double[] {1, 1, 1, 1},
-                                new double[0]),
+                                new double[0],
+                                List.of()),
                         "propagation-delivery-p50-ms"));
     }
 }

@@ -1,0 +1,65 @@
+package egoist.sim.report.figure;
+
+import egoist.sim.measure.internal.MeasureLabels;
+import egoist.sim.report.Summary;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.ResultRows.MeasureMean;
+import egoist.sim.sweep.Point;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Builds the charts of the applications that have one label.
+ *
+ * @param label empty for the applications without a label
+ */
+record ApplicationFigures(String label, PropagationFigures propagation, GraphFigures graph) {
+    /** Returns the charts of each label of a run. */
+    static List<ApplicationFigures> of(ResultFolder folder) {
+        boolean weighted = folder.manifest().path("weighted_peers").asBoolean(false);
+        List<ApplicationFigures> all = new ArrayList<>();
+        Figures.groups(folder.measureMeans(), mean -> MeasureLabels.label(mean.measure()))
+                .forEach((label, own) -> {
+                    List<MeasureMean> means = own.stream()
+                            .map(mean -> new MeasureMean(
+                                    mean.treatment(), MeasureLabels.plain(mean.measure()), mean.at(), mean.value()))
+                            .toList();
+                    all.add(new ApplicationFigures(
+                            label, new PropagationFigures(means, weighted), new GraphFigures(means)));
+                });
+        return all;
+    }
+
+    /** Returns the measures to plot against each variable of the run. */
+    Stream<Subject> subjects(List<Summary.Row> rows) {
+        return Stream.concat(propagation.subjects(rows).stream(), graph.subjects(rows).stream())
+                .map(subject -> new Subject(
+                        MeasureLabels.labelled(label, subject.id()),
+                        titled(subject.title()),
+                        subject.caption(),
+                        subject.label(),
+                        subject.value()));
+    }
+
+    /** Returns the curves of each setting at a point of the sweep. */
+    Stream<Figure> curves(Point point, List<Summary.Row> rows) {
+        return Stream.concat(propagation.curves(point, rows).stream(), graph.curves(point, rows).stream())
+                .map(this::labelled);
+    }
+
+    private Figure labelled(Figure figure) {
+        Figure.Words words = figure.words();
+        return new Figure(
+                MeasureLabels.labelled(label, figure.id()),
+                figure.kind(),
+                new Figure.Words(titled(words.title()), words.caption(), words.xLabel(), words.yLabel()),
+                figure.setting(),
+                figure.categories(),
+                figure.series());
+    }
+
+    private String titled(String title) {
+        return label.isEmpty() ? title : title + " (" + label + ")";
+    }
+}
