@@ -2,22 +2,16 @@ package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
-import egoist.node.Endpoint;
-import egoist.node.config.NodeConfig;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import tools.jackson.databind.JsonNode;
 
 /** A node that runs {@code egoist node start} in a process of its own, which outlives the command that started it. */
 final class BackgroundNode {
     private static final long POLL_MILLIS = 100;
-    /** How long a node that was refused may still be admitted through another address. */
-    private static final Duration REFUSAL_GRACE = Duration.ofSeconds(3);
 
     private final Process process;
     private final NodeLog log;
@@ -86,46 +80,11 @@ final class BackgroundNode {
     }
 
     /**
-     * Waits until the node is ready, and returns its status. At the timeout, a node that has a link counts as joined.
+     * Waits briefly.
      *
-     * @throws UserError if the node is refused, exits, or has no link in time
+     * @throws UserError if the node has exited
      */
-    JsonNode awaitJoin(NodeConfig config, Endpoint api, Duration timeout) throws IOException, InterruptedException {
-        ApiClient client = new ApiClient(api, timeout);
-        long began = System.nanoTime();
-        long notRefused = began;
-        while (true) {
-            JsonNode status = client.get("/v1/status");
-            boolean linked =
-                    status.path("outLinks").asInt() + status.path("inLinks").asInt() > 0;
-            long now = System.nanoTime();
-            boolean late = now - began > timeout.toNanos();
-            if (status.path("ready").asBoolean() || (late && linked)) {
-                return status;
-            }
-            if (status.path("refusals").isEmpty() || status.path("members").asInt() > 1) {
-                notRefused = now;
-            } else if (late || now - notRefused > REFUSAL_GRACE.toNanos()) {
-                throw new UserError(
-                        ExitCodes.ERROR,
-                        "this node was not admitted: "
-                                + status.path("refusals").path(0).path("text").asString()
-                                + ". If the token was revoked, get a new one from 'egoist node invite'");
-            }
-            if (late) {
-                throw new UserError(
-                        ExitCodes.ERROR,
-                        "could not join through " + AddressNotes.text(config.bootstraps()) + " in "
-                                + timeout.toSeconds()
-                                + " s (" + status.path("notReady").asString("")
-                                + "). Check that a node runs there and that its TCP port is open, or give another"
-                                + " address with --overlay.bootstrap. A revoked token has the same effect");
-            }
-            pause();
-        }
-    }
-
-    private void pause() throws IOException, InterruptedException {
+    void pause() throws IOException, InterruptedException {
         if (process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
             throw new UserError(ExitCodes.ERROR, "the node stopped: " + log.lastMessage());
         }

@@ -75,6 +75,10 @@ final class ConfigOptions {
         }
     }
 
+    Map<String, String> environment() {
+        return environment;
+    }
+
     NodeConfigReader reader() {
         return new NodeConfigReader(environment);
     }

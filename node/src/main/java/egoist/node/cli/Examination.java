@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,17 +128,20 @@ final class Examination {
         if (proxy != null) {
             findings.addAll(ProxyExamination.findings(proxy, config.bootstraps()));
         }
-        for (Endpoint bootstrap : config.bootstraps()) {
-            if (proxy != null && proxy.carries(bootstrap)) {
-                continue;
-            }
-            String connectError = connectError(bootstrap);
-            boolean there = connectError.isEmpty();
-            found(
-                    there ? Verdict.OK : Verdict.NOTE,
-                    "bootstrap",
-                    bootstrap + (there ? " is reachable" : ": " + connectError));
-        }
+        // Each lost member in a token costs a timeout, so all are tried at once.
+        List<CompletableFuture<Finding>> attempts = config.bootstraps().stream()
+                .filter(bootstrap -> proxy == null || !proxy.carries(bootstrap))
+                .map(bootstrap -> CompletableFuture.supplyAsync(
+                        () -> bootstrap(bootstrap), task -> new Thread(task, "examine " + bootstrap).start()))
+                .toList();
+        attempts.forEach(attempt -> findings.add(attempt.join()));
+    }
+
+    private static Finding bootstrap(Endpoint bootstrap) {
+        String connectError = connectError(bootstrap);
+        return connectError.isEmpty()
+                ? new Finding(Verdict.OK, "bootstrap", bootstrap + " is reachable")
+                : new Finding(Verdict.NOTE, "bootstrap", bootstrap + ": " + connectError);
     }
 
     /**

@@ -92,7 +92,7 @@ final class InviteCommand implements Callable<Integer> {
     public Integer call() throws GeneralSecurityException, InterruptedException {
         checkArguments();
         Path file = NodeSetup.file(options);
-        boolean configured = Files.exists(file);
+        boolean configured = NodeSetup.isConfigured(file);
         NodeConfig config = options.config(configured ? file : null);
         try {
             boolean founds = !configured
@@ -133,7 +133,10 @@ final class InviteCommand implements Callable<Integer> {
 
     /** Founds an overlay and returns a token for it. */
     private String found(NodeConfig given) throws IOException, GeneralSecurityException, InterruptedException {
-        try (NodeSetup setup = new NodeSetup(options, err())) {
+        try (NodeSetup setup = new NodeSetup(options, err(), PackageLayout.SYSTEM)) {
+            if (!noStart) {
+                setup.prepareStart(false);
+            }
             // Members behind NAT can reach each other only through a relay, and at first this is the only candidate.
             setup.setIfAbsent("relay", "all");
             if (guest == null) {
@@ -141,10 +144,10 @@ final class InviteCommand implements Callable<Integer> {
             } else {
                 installAuthority(setup, given, new KeyFiles(authorityDirectory(), "ca"));
             }
-            NodeConfig config = setup.write(!noStart);
+            NodeConfig config = setup.write();
             String token = token(config, AddressNotes.announced(config), null);
             if (!noStart) {
-                setup.start();
+                setup.start(config);
             }
             err().println("founded overlay " + config.overlay() + " as " + config.name() + "; other machines must reach"
                     + " its TCP and UDP port " + config.listen().port());
@@ -168,7 +171,9 @@ final class InviteCommand implements Callable<Integer> {
             setup.create(files.certificate(), created::writeCertificate);
         }
         CertificateAuthority authority = authority(files);
-        setup.setIfAbsent("overlay.name", authority.overlay());
+        if (!setup.isGiven("overlay.name")) {
+            setup.set("overlay.name", authority.overlay());
+        }
         Identity own = authority.issue(given.name(), Duration.ofDays(CERTIFICATE_DAYS));
         setup.install(new Invitation.Certified(new IssuedIdentity(own, List.of(authority.certificate()))));
     }

@@ -7,16 +7,17 @@ import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
 import egoist.node.cli.internal.Invitation;
 import egoist.node.config.NodeConfig;
+import egoist.node.config.Secrets;
+import egoist.node.internal.NameMatching;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,12 +32,14 @@ import tools.jackson.databind.JsonNode;
         description =
                 "Joins an overlay with a token from 'invite', which it reads from standard input. Writes node.yaml"
                         + " (or the file given with -c) with the settings on the command line, writes the secrets beside it,"
-                        + " and starts the node in the background.",
+                        + " and starts the node in the background, or through its service. An existing node.yaml keeps its rules and comments,"
+                        + " and its node is restarted.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
             "  egoist node join --name laptop --forward '2222 -> server:22'",
-            "  egoist node join --expose '22 to all' < token.txt"
+            "  egoist node join --expose '22 to all' < token.txt",
+            "  sudo egoist node join -c /etc/egoist/node.yaml"
         })
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 final class JoinCommand implements Callable<Integer> {
@@ -70,7 +73,7 @@ final class JoinCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         checkArguments();
         PrintWriter err = spec.commandLine().getErr();
-        try (NodeSetup setup = new NodeSetup(options, err)) {
+        try (NodeSetup setup = new NodeSetup(options, err, PackageLayout.SYSTEM)) {
             NodeConfig given = options.config(null);
             if (SecurityNotes.isChosen(given)) {
                 throw new UserError(
@@ -81,10 +84,26 @@ final class JoinCommand implements Callable<Integer> {
             if (invitation.secret() instanceof Invitation.Certified certified) {
                 require(setup, given, "name", certified.issued().identity().name());
             }
-            setup.setIfAbsent("overlay.bootstrap", AddressNotes.text(invitation.addresses()));
-            setup.install(invitation.secret());
-            NodeConfig config = setup.write(!noStart);
-            String result = noStart ? "" : start(setup, config);
+            Optional<NodeConfig> previous = setup.previous();
+            boolean keepsIdentity = previous.isPresent() && keepsIdentity(previous.get(), invitation.secret());
+            if (!noStart) {
+                setup.prepareStart(keepsIdentity);
+            }
+            boolean sameOverlay = setup.install(invitation.secret());
+            if (!setup.isGiven("overlay.bootstrap")) {
+                List<Endpoint> known = previous.filter(before -> sameOverlay)
+                        .map(NodeConfig::bootstraps)
+                        .orElse(List.of());
+                setup.set(
+                        "overlay.bootstrap",
+                        AddressNotes.text(Stream.concat(invitation.addresses().stream(), known.stream())
+                                .distinct()
+                                .toList()));
+            }
+            NodeConfig config = setup.write();
+            boolean returns =
+                    keepsIdentity && NameMatching.same(previous.orElseThrow().name(), config.name());
+            String result = noStart ? "" : start(setup, config, returns, err);
             setup.commit();
             if (!result.isEmpty()) {
                 spec.commandLine().getOut().println(result);
@@ -103,12 +122,20 @@ final class JoinCommand implements Callable<Integer> {
         if (waitSeconds < 1) {
             throw new UserError("--wait must be at least 1 second");
         }
-        Path file = NodeSetup.file(options);
-        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            throw new UserError(
-                    ExitCodes.ERROR,
-                    file + " exists already and is not overwritten: start that node with 'egoist node start -c " + file
-                            + "', or join in another folder");
+    }
+
+    /** Returns whether a node stays the same member with a new secret. A certificate comes with its own key. */
+    private static boolean keepsIdentity(NodeConfig before, Invitation.Secret secret) {
+        if (!(secret instanceof Invitation.Certified certified)) {
+            return before.security().authority() == null;
+        }
+        try {
+            return before.security().keyStore() != null
+                    && Secrets.identity(before)
+                            .id()
+                            .equals(certified.issued().identity().id());
+        } catch (IOException e) {
+            return false;
         }
     }
 
@@ -134,13 +161,30 @@ final class JoinCommand implements Callable<Integer> {
         setup.set(key, value);
     }
 
-    private String start(NodeSetup setup, NodeConfig config) throws IOException, InterruptedException {
-        BackgroundNode node = setup.start();
-        Endpoint api = config.api().listen();
-        if (api == null || api.port() == 0) {
-            return "started " + config.name() + "; it has no fixed API address, so see its log for whether it joins";
+    /**
+     * Starts the node, waits until it has joined, and returns the line that says so.
+     *
+     * @param returns whether the node had the same name and identity before, and so may be the name's owner
+     */
+    private String start(NodeSetup setup, NodeConfig config, boolean returns, PrintWriter err)
+            throws IOException, InterruptedException {
+        NodeRunner node = setup.start(config);
+        if (config.api().listen() == null) {
+            return "started " + config.name() + "; it has no API, so see its log for whether it joins";
         }
-        JsonNode status = node.awaitJoin(config, api, Duration.ofSeconds(waitSeconds));
+        Duration timeout = Duration.ofSeconds(waitSeconds);
+        ApiClient client = new ApiClient(LocalNode.of(config, true).address(), timeout);
+        JsonNode status = JoinWait.await(node, config, client, timeout);
+        if (config.security().authority() == null) {
+            NameClaim claim =
+                    new NameClaim(config.name(), client.get("/v1/members").path("members"));
+            if (claim.isTaken() && !returns) {
+                NodeStop.stop(
+                        config, false); // otherwise the name would be ambiguous until this node is declared failed
+                throw new UserError(ExitCodes.ERROR, claim.refusal());
+            }
+            claim.note(returns).ifPresent(note -> err.println("note: " + note));
+        }
         return "joined overlay " + config.overlay() + " as " + config.name() + ", one of "
                 + status.path("members").asInt() + " members";
     }

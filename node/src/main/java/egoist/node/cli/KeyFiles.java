@@ -52,13 +52,15 @@ final class KeyFiles {
      * store.
      */
     char[] password(@Nullable Path given) throws IOException {
-        if (given != null) {
-            return Secrets.password(given);
-        }
+        return given != null ? Secrets.password(given) : writeNewPassword(passwordFile());
+    }
+
+    /** Generates a password, writes it to a file, and returns it. */
+    static char[] writeNewPassword(Path file) throws IOException {
         byte[] fresh = new byte[PASSWORD_BYTES];
         new SecureRandom().nextBytes(fresh);
         String password = Base64.getUrlEncoder().withoutPadding().encodeToString(fresh);
-        PrivateFiles.write(passwordFile(), (password + "\n").getBytes(StandardCharsets.US_ASCII));
+        PrivateFiles.write(file, (password + "\n").getBytes(StandardCharsets.US_ASCII));
         return password.toCharArray();
     }
 }

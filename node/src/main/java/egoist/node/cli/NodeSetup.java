@@ -2,139 +2,144 @@ package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
+import egoist.config.GivenSetting;
 import egoist.config.Setting;
 import egoist.node.FileTrouble;
 import egoist.node.cli.internal.Invitation;
 import egoist.node.config.NodeConfig;
-import egoist.node.config.NodeFormat;
-import egoist.node.identity.IssuedIdentity;
 import egoist.node.identity.PrivateFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.LinkedHashMap;
+import java.nio.file.attribute.GroupPrincipal;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Writes the files of a new node and starts it, for {@code invite} and {@code join}. No file is overwritten. Unless
- * {@link #commit} is called, closing or Ctrl-C stops the node and removes the files, so that the command can be repeated.
+ * Writes the files of a node and starts it, for {@code invite} and {@code join}. In an existing configuration, only the
+ * given settings change. Unless {@link #commit} is called, closing or Ctrl-C puts the files and the node back as they
+ * were, so that the command can be repeated.
  */
 final class NodeSetup implements AutoCloseable {
-    private static final String DENY_LIST = "security.deny-list";
     /** The settings that name files. In a flag they are relative to the working directory, in a file to that file. */
     private static final Set<String> PATHS =
-            Set.of("data-dir", "journal", "api.token-file", "http-proxy.credentials-file", DENY_LIST);
-
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9/](?!.*: )[A-Za-z0-9/._=>,: -]*(?<![ :])");
-    /** Matches the plain values that YAML might read as a number, a truth value or null. */
-    private static final Pattern NOT_TEXT = Pattern.compile("(?i)[0-9][^ :]*|true|false|null");
+            Set.of("data-dir", "journal", "api.token-file", "http-proxy.credentials-file", SecretSetup.DENY_LIST);
 
     private final ConfigOptions options;
     private final PrintWriter err;
+    private final PackageLayout layout;
     private final Path file;
-    /** The settings of the new file, with their values in YAML. */
-    private final Map<String, String> settings = new LinkedHashMap<>();
+    private final boolean existed;
+    private final ConfigFile text;
+    /** The configuration before this command; null if there was no valid one. */
+    private final @Nullable NodeConfig previous;
 
-    private final List<Path> created = new CopyOnWriteArrayList<>();
+    private final SetupFiles files = new SetupFiles();
+    private final SecretSetup secrets;
     private final Thread onInterrupt = new Thread(this::rollBack, "undo setup");
-    private volatile @Nullable BackgroundNode node;
-    private volatile boolean committed;
+    private volatile @Nullable NodeRunner runner;
+    private volatile @Nullable NodeConfig started;
+    private volatile boolean stoppedPrevious;
+    private boolean ended;
 
     /**
-     * Begins a configuration with the settings on the command line.
+     * Begins with the existing configuration, if any, and the settings on the command line.
      *
      * @throws UserError if they are invalid
      */
-    NodeSetup(ConfigOptions options, PrintWriter err) {
+    NodeSetup(ConfigOptions options, PrintWriter err, PackageLayout layout) {
         this.options = options;
         this.err = err;
+        this.layout = layout;
         this.file = file(options);
+        this.existed = Files.exists(file);
+        this.text = new ConfigFile(file);
+        this.secrets = new SecretSetup(file, text, files, existed);
         options.warnings().forEach(warning -> err.println("note: " + warning));
         NodeConfig given = options.config(null);
-        set("name", given.name());
-        options.flags().forEach(this::set);
-        settings.putAll(options.sets());
+        String data = layout.owns(file) ? layout.dataDirectory().toString() : null;
+        List<GivenSetting> fixed =
+                data == null ? List.of() : List.of(GivenSetting.flag("--data-dir", "data-dir", data));
+        this.previous = existed ? options.reader().read(file, fixed).value() : null;
+        boolean example = PackageLayout.isExample(text);
+        if (!existed || (example && text.get("name").equals(Optional.of(PackageLayout.EXAMPLE_NAME)))) {
+            text.set("name", given.name());
+        }
+        if (example) {
+            text.set("overlay.bootstrap", "");
+        }
+        applyCommandLine(given);
+        if (data != null) {
+            text.set("data-dir", data);
+        } else if (!existed || example) {
+            setIfAbsent("data-dir", "egoist-data");
+        }
+        Runtime.getRuntime().addShutdownHook(onInterrupt);
+    }
+
+    private void applyCommandLine(NodeConfig given) {
+        options.flags().forEach(text::set);
+        options.sets().forEach(text::setYaml);
         for (Setting setting : given.settings()) {
-            if (PATHS.contains(setting.path()) && settings.containsKey(setting.path())) {
-                set(
+            if (PATHS.contains(setting.path()) && isGiven(setting.path())) {
+                text.set(
                         setting.path(),
                         setting.value().isEmpty()
                                 ? ""
                                 : Path.of(setting.value()).toAbsolutePath().toString());
             }
         }
-        setIfAbsent("data-dir", "egoist-data");
-        Runtime.getRuntime().addShutdownHook(onInterrupt);
     }
 
     /** Returns the configuration file that the options name, or else {@code node.yaml} in the working directory. */
     static Path file(ConfigOptions options) {
-        return Objects.requireNonNullElse(options.file(), Path.of("node.yaml"));
+        return Objects.requireNonNullElse(options.file(), ConfigOptions.DEFAULT_FILE);
     }
 
-    /** Sets a setting to the value that its flag would take. Text is quoted unless YAML would read it unchanged. */
+    /** Returns whether a file configures a node, and is neither missing nor the package's example. */
+    static boolean isConfigured(Path file) {
+        try {
+            return Files.exists(file) && !PackageLayout.isExample(new ConfigFile(file));
+        } catch (UserError e) {
+            return true; // reading the configuration reports the error in detail
+        }
+    }
+
+    /** Returns the configuration before this command, if there was a valid one. */
+    Optional<NodeConfig> previous() {
+        return Optional.ofNullable(previous);
+    }
+
+    /** Returns whether the command line has a setting. */
+    boolean isGiven(String key) {
+        return options.flags().containsKey(key) || options.sets().containsKey(key);
+    }
+
+    /** Sets a setting to the value that its flag would take. */
     void set(String key, String value) {
-        boolean text = NodeFormat.settings().stream()
-                .anyMatch(setting ->
-                        setting.path().equals(key) && setting.expects().matches(".*(text|file).*"));
-        boolean plain = !text
-                || (PLAIN.matcher(value).matches() && !NOT_TEXT.matcher(value).matches());
-        settings.put(
-                key, plain ? value : JsonNodeFactory.instance.stringNode(value).toString());
+        text.set(key, value);
     }
 
     void setIfAbsent(String key, String value) {
-        if (!settings.containsKey(key)) {
-            set(key, value);
+        if (!text.has(key)) {
+            text.set(key, value);
         }
-    }
-
-    /** Writes the contents of a file that has been created empty. */
-    interface Contents {
-        void writeTo(Path file) throws IOException;
     }
 
     /** Creates a file that only its owner can read, and fails if the file exists. */
-    void create(Path path, Contents contents) throws IOException {
-        Files.createDirectories(Objects.requireNonNull(path.toAbsolutePath().getParent()));
-        try {
-            Files.createFile(path);
-        } catch (FileAlreadyExistsException e) {
-            throw new UserError(
-                    ExitCodes.ERROR,
-                    path + " exists already and is not overwritten: use another folder, or move that file away");
-        }
-        created.add(path);
-        restrict(path); // the contents replace the empty file, and may inherit its permissions
-        contents.writeTo(path);
-        restrict(path); // certificates are written readable by all
-    }
-
-    private static void restrict(Path path) throws IOException {
-        if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
-        }
-    }
-
-    private void create(Path path, String text) throws IOException {
-        create(path, empty -> PrivateFiles.write(empty, text.getBytes(StandardCharsets.UTF_8)));
+    void create(Path path, SetupFiles.Contents contents) throws IOException {
+        files.create(path, contents);
     }
 
     /** Creates a key store with a new password, and the password's file. */
-    void createKeyStore(KeyFiles files, KeyStoreContents contents) throws IOException {
-        create(files.passwordFile(), empty -> files.password(null));
-        create(files.keyStore(), empty -> contents.store(empty, files.password(files.passwordFile())));
+    void createKeyStore(KeyFiles names, KeyStoreContents contents) throws IOException {
+        create(names.passwordFile(), KeyFiles::writeNewPassword);
+        create(names.keyStore(), empty -> contents.store(empty, names.password(names.passwordFile())));
     }
 
     /** Writes a key store. */
@@ -142,42 +147,53 @@ final class NodeSetup implements AutoCloseable {
         void store(Path file, char[] password) throws IOException;
     }
 
-    /** Writes the files of a secret beside the configuration, and adds the settings that name them. */
-    void install(Invitation.Secret secret) throws IOException {
-        if (secret instanceof Invitation.SharedKey shared) {
-            create(beside("security.overlay-key-file", "overlay.key"), shared.key() + "\n");
-        } else if (secret instanceof Invitation.Certified certified) {
-            IssuedIdentity issued = certified.issued();
-            String name = issued.identity().name();
-            beside("security.keystore", name + ".p12");
-            beside("security.password-file", name + ".password");
-            createKeyStore(new KeyFiles(file.resolveSibling(""), name), issued.identity()::store);
-            create(beside("security.truststore", "ca.crt"), issued::writeAuthorities);
-            // A running node notices changes to a deny list, but needs a restart to learn of a new one.
-            if (!settings.containsKey(DENY_LIST)) {
-                create(beside(DENY_LIST, "deny-list"), "# The ids of revoked members, one on each line.\n");
+    /**
+     * Prepares to start the node, and stops it if it is running. This must precede {@link #install}, so that the node
+     * can announce its departure with the secrets that the other members know.
+     *
+     * @param returns whether the node will return with the same identity
+     */
+    void prepareStart(boolean returns) throws IOException, InterruptedException {
+        runner = NodeRunner.of(file, options.environment(), layout);
+        if (previous != null && NodePresence.isRunning(previous.dataDirectory())) {
+            RunningNode running = RunningNode.of(previous, RunningNode.TIMEOUT);
+            if (runner instanceof NodeRunner.Background
+                    && running != null
+                    && running.status().path("role").asString("").equals("bootstrap")) {
+                throw new UserError("a bootstrap node is running here: add --no-start, and restart it yourself");
             }
+            // The terminal may be connected through this very node, and the command must finish without it.
+            new HangUps().listen();
+            err.println("restarting the node that runs here");
+            err.flush();
+            stoppedPrevious = true;
+            NodeStop.stop(previous, returns);
         }
     }
 
-    private Path beside(String key, String name) {
-        set(key, name);
-        return file.resolveSibling(name);
+    /** Writes the files of a secret, and returns whether the node had the same overlay key or authority before. */
+    boolean install(Invitation.Secret secret) throws IOException {
+        return secrets.install(secret);
     }
 
     /**
-     * Writes the configuration file, runs the checks of {@code doctor}, and returns the configuration.
+     * Writes the configuration file, runs the checks of {@code doctor}, and returns the configuration. The machine is
+     * checked only if the node is to be started.
      *
-     * @param examine whether to check the machine too, and not only the files
      * @throws UserError if a check fails
      */
-    NodeConfig write(boolean examine) throws IOException {
-        StringBuilder text = new StringBuilder(
-                "# 'egoist node config keys' lists all settings; 'egoist node reload' applies changed rules.\n");
-        settings.forEach((key, value) -> text.append(key + ": " + value + "\n"));
-        create(file, text.toString());
+    NodeConfig write() throws IOException {
+        SetupFiles.Contents contents = path -> PrivateFiles.write(path, text.bytes());
+        if (existed) {
+            files.replace(file, contents);
+            files.adopt(file);
+        } else {
+            files.create(file, contents);
+        }
+        share();
         NodeConfig config = options.written(file);
         StartChecks.pass(config);
+        boolean examine = runner != null;
         for (Examination.Finding finding :
                 examine ? new Examination(config, RunningNode.TIMEOUT).findings() : List.<Examination.Finding>of()) {
             if (finding.verdict() == Examination.Verdict.FAILED) {
@@ -196,36 +212,59 @@ final class NodeSetup implements AutoCloseable {
         return config;
     }
 
-    /** Starts the node in the background, and returns when its ports are open. */
-    BackgroundNode start() throws IOException, InterruptedException {
-        // The log is kept after a failure, and is continued by the next attempt.
-        if (Files.notExists(log())) {
-            restrict(Files.createFile(log()));
+    /** Makes the node's files readable for a service that runs as another user. */
+    private void share() throws IOException {
+        Optional<GroupPrincipal> group = layout.serves(file) ? layout.group() : SetupFiles.sharedWith(file);
+        if (group.isPresent()) {
+            files.share(secrets.paths(), group.get());
+            files.share(List.of(file), group.get());
+        } else if (layout.serves(file)) {
+            throw new UserError(
+                    ExitCodes.ERROR,
+                    "the service reads its secrets through the group egoist, which does not exist: create it with"
+                            + " 'systemd-sysusers egoist-node.sysusers'");
         }
-        BackgroundNode started = BackgroundNode.start(file, log());
-        node = started;
-        started.awaitStart();
-        return started;
     }
 
-    private Path log() {
-        return NodeLog.beside(file);
+    /** Starts the node after {@link #prepareStart} and {@link #write}, and returns when its ports are open. */
+    NodeRunner start(NodeConfig config) throws IOException, InterruptedException {
+        NodeRunner node = Objects.requireNonNull(runner);
+        started = config;
+        node.start(config);
+        return node;
     }
 
     /** Keeps the files and the running node, and reports them. */
-    void commit() {
-        committed = true;
-        err.println("wrote "
-                + String.join(", ", created.stream().map(Path::toString).toList()));
-        String option = RunOptions.configOption(file);
-        if (node == null) {
-            err.println("start the node with 'egoist node start" + option
-                    + "', or as a service with 'egoist node service install" + option + "'");
-        } else {
-            err.println("the node runs in the background (process " + node.pid() + ") and logs to " + log());
-            err.println("'egoist node leave" + option + "' stops it, and 'egoist node service install" + option
-                    + "' starts it at every boot");
+    void commit() throws InterruptedException {
+        synchronized (this) {
+            ended = true;
         }
+        err.println("wrote " + list(files.paths()));
+        if (!files.backups().isEmpty()) {
+            err.println("the replaced secrets are in " + list(files.backups()));
+        }
+        NodeRunner node = runner;
+        NodeConfig config = started;
+        (node != null && config != null ? node.keep(config) : List.of(howToStart())).forEach(err::println);
+    }
+
+    private String howToStart() {
+        if (layout.serves(file)) {
+            return "start the node with 'systemctl enable " + PackageLayout.SERVICE + " && systemctl restart "
+                    + PackageLayout.SERVICE + "'";
+        }
+        if (previous != null && NodePresence.isRunning(previous.dataDirectory())) {
+            return "the node is running: restart it, so that all changes apply";
+        }
+        String option = RunOptions.configOption(file);
+        return layout.owns(file)
+                ? "start the node by running the container with the same volumes and without a command"
+                : "start the node with 'egoist node start" + option
+                        + "', or as a service with 'egoist node service install" + option + "'";
+    }
+
+    private static String list(List<Path> paths) {
+        return paths.stream().map(Path::toString).collect(Collectors.joining(", "));
     }
 
     @Override
@@ -238,20 +277,34 @@ final class NodeSetup implements AutoCloseable {
         }
     }
 
-    private void rollBack() {
-        if (committed) {
+    private synchronized void rollBack() {
+        if (ended) {
             return;
         }
-        BackgroundNode started = node;
-        if (started != null) {
-            started.kill();
-        }
-        for (Path path : created) {
+        ended = true;
+        NodeRunner node = runner;
+        NodeConfig config = started;
+        try {
             try {
-                Files.deleteIfExists(path);
-            } catch (IOException e) {
-                err.println("could not remove " + FileTrouble.text(e));
+                if (node != null && config != null) {
+                    node.abort(config);
+                }
+            } finally {
+                files.undo(err);
             }
+            if (node != null
+                    && previous != null
+                    && stoppedPrevious
+                    && !NodePresence.isRunning(previous.dataDirectory())) {
+                node.start(previous);
+                err.println("the node runs again with its earlier files");
+            }
+        } catch (IOException | UserError e) {
+            err.println("could not restore the node: "
+                    + (e instanceof IOException io ? FileTrouble.text(io) : e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
+        err.flush();
     }
 }

@@ -3,7 +3,6 @@ package egoist.node.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.node.config.NodeConfig;
-import egoist.node.http.Token;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -94,7 +93,7 @@ final class ServiceInstallation {
             if (!changed && system.isRunning(name)) {
                 report.add("the service " + name + " is already installed and running");
             } else {
-                stopped = stopRunningNode();
+                stopped = NodeStop.stop(config, true);
                 start();
                 report.add((existed ? "updated" : "installed") + " and started the service " + name + "; it logs to "
                         + NodeLog.beside(service.configuration()).getFileName());
@@ -124,40 +123,6 @@ final class ServiceInstallation {
                 && !arguments.contains("bootstrap")) {
             throw new UserError("a bootstrap node is running here: add --bootstrap, or stop it first");
         }
-    }
-
-    /** Stops the node that runs on the data directory, and returns whether there was one. */
-    private boolean stopRunningNode() throws IOException, InterruptedException {
-        Path data = config.dataDirectory();
-        if (!NodePresence.isRunning(data)) {
-            return false;
-        }
-        Optional<ProcessHandle> process = NodePresence.process(data);
-        try {
-            // Unlike a signal, this announces a restart, so the other members do not treat the node as gone.
-            new ApiClient(LocalNode.of(config, true).addressForToken(null), RunningNode.TIMEOUT)
-                    .post(
-                            "/v1/leave?restart=true",
-                            Token.read(config.api().tokenFile()).header());
-        } catch (UserError | IOException e) {
-            process.ifPresent(ProcessHandle::destroy);
-        }
-        // The node releases its directory before its API port, so wait for the process too.
-        for (int poll = 0;
-                NodePresence.isRunning(data)
-                        || process.filter(ServiceInstallation::isLive).isPresent();
-                poll++) {
-            if (poll == POLLS) {
-                throw new UserError(ExitCodes.ERROR, "the node that runs on " + data + " does not stop");
-            }
-            Thread.sleep(POLL_MILLIS);
-        }
-        return true;
-    }
-
-    /** Returns whether a process still runs. One that has ended has no command, even before its parent has reaped it. */
-    private static boolean isLive(ProcessHandle process) {
-        return process.isAlive() && process.info().command().isPresent();
     }
 
     private void start() throws IOException, InterruptedException {

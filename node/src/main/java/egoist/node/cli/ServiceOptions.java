@@ -35,7 +35,11 @@ final class ServiceOptions {
 
     /** Returns the path that identifies the node's service, however its folder was reached. The file need not exist. */
     Path canonicalFile() throws IOException {
-        Path absolute = file().toAbsolutePath();
+        return canonical(file());
+    }
+
+    static Path canonical(Path file) throws IOException {
+        Path absolute = file.toAbsolutePath();
         Path folder = absolute.resolveSibling("");
         return Files.isDirectory(folder) && absolute.getFileName() != null
                 ? folder.toRealPath().resolve(absolute.getFileName())

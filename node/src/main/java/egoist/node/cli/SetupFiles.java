@@ -7,9 +7,12 @@ import egoist.node.identity.PrivateFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
@@ -57,8 +60,9 @@ final class SetupFiles {
             create(path, contents);
             return;
         }
-        written.putIfAbsent(path, Optional.of(Files.readAllBytes(path)));
+        byte[] before = Files.readAllBytes(path);
         keepingPermissions(path, contents);
+        written.putIfAbsent(path, Optional.of(before));
     }
 
     /** Replaces a secret like {@link #replace}, and keeps a copy of the old one. */
@@ -85,7 +89,48 @@ final class SetupFiles {
         }
     }
 
-    static void restrict(Path path) throws IOException {
+    /** Gives the created files the owner and group of another file, if this user may do so. */
+    synchronized void adopt(Path model) throws IOException {
+        if (!isPosix(model)) {
+            return;
+        }
+        PosixFileAttributes wanted = Files.readAttributes(model, PosixFileAttributes.class);
+        for (Map.Entry<Path, Optional<byte[]>> entry : written.entrySet()) {
+            if (entry.getValue().isEmpty()) {
+                PosixFileAttributeView view = Files.getFileAttributeView(entry.getKey(), PosixFileAttributeView.class);
+                try {
+                    view.setOwner(wanted.owner());
+                    view.setGroup(wanted.group());
+                } catch (FileSystemException e) {
+                    return; // only root can give files away
+                }
+            }
+        }
+    }
+
+    /** Lets a group read those of the files that were written, unless all users can. */
+    synchronized void share(List<Path> paths, GroupPrincipal group) throws IOException {
+        for (Path path : paths) {
+            if (written.containsKey(path)
+                    && !Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_READ)) {
+                Files.getFileAttributeView(path, PosixFileAttributeView.class).setGroup(group);
+                Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-r-----"));
+            }
+        }
+    }
+
+    /** Returns the group of a file that this group, but not every user, may read. */
+    static Optional<GroupPrincipal> sharedWith(Path path) throws IOException {
+        if (!isPosix(path)) {
+            return Optional.empty();
+        }
+        PosixFileAttributes attributes = Files.readAttributes(path, PosixFileAttributes.class);
+        return PosixFilePermissions.toString(attributes.permissions()).matches("...r..---")
+                ? Optional.of(attributes.group())
+                : Optional.empty();
+    }
+
+    private static void restrict(Path path) throws IOException {
         if (isPosix(path)) {
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
         }

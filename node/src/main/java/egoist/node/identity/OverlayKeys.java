@@ -68,6 +68,12 @@ public final class OverlayKeys {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(fresh);
     }
 
+    /** Returns whether a key is among those in effect. */
+    public boolean contains(String key) {
+        byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
+        return keys.stream().anyMatch(one -> MessageDigest.isEqual(one, bytes));
+    }
+
     /** Returns the key for new members: the first one, which is the newer one during key rotation. */
     public String newest() {
         return new String(keys.get(0), StandardCharsets.UTF_8);

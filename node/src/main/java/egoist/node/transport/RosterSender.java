@@ -8,6 +8,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class RosterSender {
     /** Number of known nodes that are tried after the bootstrap nodes. */
     private static final int KNOWN_TRIED = 3;
+
+    private static final int MAX_GROUP = 7;
 
     private final List<Endpoint> bootstraps;
     private final Directory directory;
@@ -78,39 +83,57 @@ final class RosterSender {
         }
     }
 
-    /** Returns the nodes to try: the bootstrap nodes in random order, then a few known nodes at all their addresses. */
-    private List<Callee> candidates() {
+    /**
+     * Returns the nodes to try, in groups: a random bootstrap node, then the other ones, then each of a few known nodes
+     * at all its addresses. Trying the addresses of an old token one by one would take a timeout for each lost member.
+     */
+    private List<List<Callee>> candidates() {
         List<Endpoint> shuffled = new ArrayList<>(new LinkedHashSet<>(bootstraps));
         shuffled.removeAll(directory.self().endpoints());
         Collections.shuffle(shuffled, random);
-        List<Callee> candidates =
-                new ArrayList<>(shuffled.stream().map(Callee::at).toList());
+        List<Callee> all = shuffled.stream().map(Callee::at).toList();
+        List<List<Callee>> candidates = new ArrayList<>();
+        for (int from = 0, size = 1; from < all.size(); from += size, size = MAX_GROUP) {
+            candidates.add(all.subList(from, Math.min(all.size(), from + size)));
+        }
         List<KnownNode> others = new ArrayList<>(directory.others());
         Collections.shuffle(others, random);
         others.stream()
                 .filter(node -> !node.isHidden() && !shuffled.containsAll(node.endpoints()))
                 .filter(node -> !directory.self().endpoints().containsAll(node.endpoints()))
                 .limit(KNOWN_TRIED)
-                .forEach(node -> candidates.add(Callee.of(node)));
+                .forEach(node -> candidates.add(List.of(Callee.of(node))));
         return candidates;
     }
 
-    private void seek(ArrayDeque<Callee> candidates) {
-        Callee next = candidates.poll();
-        FrameLink open = next == null ? null : linkTo(next.endpoint());
-        if (next == null || open != null) {
+    /** Dials the next group of candidates at once. The first that answers ends the search. */
+    private void seek(ArrayDeque<List<Callee>> groups) {
+        List<Callee> group = groups.poll();
+        FrameLink open = group == null
+                ? null
+                : group.stream()
+                        .flatMap(callee -> Stream.ofNullable(linkTo(callee.endpoint())))
+                        .findFirst()
+                        .orElse(null);
+        if (group == null || open != null) {
             finish(open);
             return;
         }
-        boolean dialling = links.dial(next, true, link -> {
+        AtomicBoolean answered = new AtomicBoolean();
+        AtomicInteger failures = new AtomicInteger();
+        FrameLinks.DialResult result = link -> {
             if (link == null) {
-                seek(candidates);
-            } else {
+                if (failures.incrementAndGet() == group.size()) {
+                    seek(groups);
+                }
+            } else if (!answered.getAndSet(true)) {
                 finish(link);
             }
-        });
-        if (!dialling) {
-            seek(candidates);
+        };
+        for (Callee callee : group) {
+            if (!links.dial(callee, true, result)) {
+                result.done(null);
+            }
         }
     }
 

@@ -2,6 +2,8 @@ package egoist.node.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.Await;
@@ -13,11 +15,13 @@ import egoist.node.cli.internal.Invitation;
 import egoist.node.config.NodeConfig;
 import egoist.node.config.NodeConfigReader;
 import egoist.node.config.Secrets;
+import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.Audience;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.helpers.NOPLogger;
 
 /** Tests the files that {@code invite} and {@code join} write. The nodes run in this process. */
 @Timeout(600)
@@ -167,7 +172,6 @@ class InviteJoinTest {
     @Test
     void nothingIsOverwrittenAndAFailureLeavesNothing() throws IOException {
         String token = invite("a");
-        assertRefused(run("join", "a", token), "node.yaml exists already");
         Path key =
                 Files.writeString(Files.createDirectory(directory.resolve("b")).resolve("overlay.key"), "mine");
         assertRefused(run("join", "b", token), "overlay.key exists already");
@@ -180,6 +184,107 @@ class InviteJoinTest {
         assertRefused(run("join", "b", token, "--security.insecure"), "omit the security settings");
         assertEquals(List.of(), files("b"));
         assertRefused(run("invite", "a", "", "--expose=22 to all"), "applies only when founding");
+    }
+
+    @Test
+    void aNewTokenChangesOnlyTheSecretAndTheAddresses() throws IOException {
+        join("b", invite("a"), "--name=b");
+        String before = Files.readString(file("b")) + "# for the backup\nexpose:\n  - 22 to a # ssh\n";
+        Files.writeString(file("b"), before);
+        GlobalId id = Secrets.identity(config("b")).id();
+        String oldKey = Files.readString(directory.resolve("b/overlay.key"));
+        join("b", invite("c"));
+        assertEquals(
+                before.replace(
+                        config("a").listen().toString(), config("c").listen().toString()),
+                Files.readString(file("b")));
+        assertEquals(id, Secrets.identity(config("b")).id());
+        assertEquals(-1, Files.mismatch(directory.resolve("b/overlay.key"), directory.resolve("c/overlay.key")));
+        assertEquals(oldKey, Files.readString(directory.resolve("b/overlay.key.old")));
+
+        String rotating = "a newer key that the token lacks\n" + Files.readString(directory.resolve("c/overlay.key"));
+        Files.writeString(directory.resolve("b/overlay.key"), rotating);
+        join("b", invite("c", "--advertise=vps.example"));
+        assertEquals(rotating, Files.readString(directory.resolve("b/overlay.key")));
+        assertEquals(
+                List.of(Endpoint.parse("vps.example"), config("c").listen()),
+                config("b").bootstraps());
+    }
+
+    @Test
+    void aNewTokenSwitchesBetweenKeyAndCertificatesAndKeepsRulesAndDenyList() throws IOException {
+        String shared = invite("a");
+        join("b", shared, "--name=old", "--expose=22 to all");
+        String certified = invite("c", "--name=c", "--for=b");
+        join("b", certified);
+        assertEquals("b", config("b").name());
+        GlobalId id = Secrets.identity(config("b")).id();
+        String denied = new GlobalId(1, 2) + "\n";
+        Files.writeString(directory.resolve("b/deny-list"), denied);
+        join("b", certified);
+        assertEquals(id, Secrets.identity(config("b")).id());
+        assertFalse(Files.exists(directory.resolve("b/b.p12.old")));
+        join("b", invite("c", "--for=b"));
+        assertNotEquals(id, Secrets.identity(config("b")).id());
+        assertTrue(Files.exists(directory.resolve("b/b.p12.old")));
+        join("b", shared);
+        assertNull(config("b").security().keyStore());
+        assertEquals(1, config("b").streams().expose().size());
+        assertEquals(denied, Files.readString(directory.resolve("b/deny-list")));
+    }
+
+    @Test
+    void aFailedJoinRestoresAConfiguredMachine() throws IOException {
+        join("b", invite("a"), "--name=b");
+        Files.writeString(file("b"), "k: many\n", StandardOpenOption.APPEND);
+        String before = Files.readString(file("b"));
+        assertRefused(run("join", "b", invite("c")), "the configuration is invalid");
+        assertEquals(before, Files.readString(file("b")));
+        assertEquals(-1, Files.mismatch(directory.resolve("a/overlay.key"), directory.resolve("b/overlay.key")));
+        assertEquals(List.of("node.yaml", "overlay.key"), files("b"));
+    }
+
+    @Test
+    void theExampleOfThePackageCanFoundAndJoinAndItsGroupCanReadTheSecrets() throws IOException {
+        for (String machine : List.of("a", "b")) {
+            Files.createDirectory(directory.resolve(machine));
+            Files.copy(Path.of("packaging/node.yaml"), file(machine));
+            Files.setPosixFilePermissions(file(machine), PosixFilePermissions.fromString("rw-r-----"));
+        }
+        join("b", invite("a", "--name=a", "--for=b", "--advertise=vps.example"));
+        assertEquals(List.of(), config("a").bootstraps());
+        assertEquals(List.of(Endpoint.parse("vps.example")), config("b").bootstraps());
+        assertEquals(
+                Files.readAllLines(Path.of("packaging/node.yaml")).stream()
+                        .filter(line -> line.startsWith("#"))
+                        .toList(),
+                Files.readAllLines(file("b")).stream()
+                        .filter(line -> line.startsWith("#"))
+                        .toList());
+        for (String secret : List.of("b/node.yaml", "b/b.p12", "b/b.password", "b/ca.crt", "b/deny-list", "a/a.p12")) {
+            assertEquals(
+                    "rw-r-----",
+                    PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(secret))));
+        }
+        assertTrue(files("a/ca").contains("ca.p12"), "only its owner can read the authority");
+    }
+
+    @Test
+    void anAddressGivenToInviteIsAnnouncedBesideTheDetectedOnes() throws Exception {
+        invite("a");
+        try (Node node = start("a")) {
+            for (String address : List.of("127.0.0.1:9", "127.0.0.1:10", "127.0.0.1:10")) {
+                invite("a", "--advertise=" + address);
+            }
+            assertTrue(Files.readString(file("a")).contains("advertise: 127.0.0.1:10, 127.0.0.1:9, auto\n"));
+            NodeConfigReader reader = new NodeConfigReader(Map.of());
+            new Reload(() -> reader.read(file("a"), List.of()), config("a"), node, NOPLogger.NOP_LOGGER).reload();
+            List<Endpoint> wanted = List.of(
+                    Endpoint.parse("127.0.0.1:10"),
+                    Endpoint.parse("127.0.0.1:9"),
+                    config("a").listen());
+            Await.until("the new addresses", () -> node.endpoints().equals(wanted), node::endpoints);
+        }
     }
 
     @Test

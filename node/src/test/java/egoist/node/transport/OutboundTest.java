@@ -207,6 +207,32 @@ class OutboundTest {
     }
 
     @Test
+    void afterOneBootstrapAddressHasFailedTheOthersAreDialledAtOnce() {
+        List<Endpoint> token = IntStream.rangeClosed(1, 8)
+                .mapToObj(port -> new Endpoint("lost.example", port))
+                .toList();
+        RosterSender roster = new RosterSender(token, directory, links);
+        IntStream.rangeClosed(1, 4).forEach(number -> roster.send(frame(number)));
+        assertEquals(1, links.dials.size());
+        failDial();
+        assertEquals(
+                7,
+                links.dials.stream()
+                        .map(dial -> dial.callee().endpoint())
+                        .distinct()
+                        .count());
+        failDial();
+        FakeLinks.Link link = links.connect(first, FIRST);
+        links.dials.removeLast().result().done(link);
+        assertEquals(ALL_FOUR, link.sent(), "without waiting for the silent addresses");
+        while (!links.dials.isEmpty()) {
+            failDial();
+        }
+        roster.send(frame(5));
+        assertEquals(5, link.sent().size());
+    }
+
+    @Test
     void noOrderOfEventsLosesOrReordersFrames() {
         for (long seed = 0; seed < 1000; seed++) {
             new OutboundTest().runRandomSteps(seed);
