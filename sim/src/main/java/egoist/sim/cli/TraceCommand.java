@@ -3,6 +3,7 @@ package egoist.sim.cli;
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
 import egoist.protocol.parameter.Durations;
+import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
@@ -11,7 +12,6 @@ import egoist.sim.sweep.Condition;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -128,7 +128,7 @@ final class TraceCommand implements Callable<Integer> {
                             .collect(Collectors.joining(", ")));
         }
         return fitting.stream()
-                .filter(treatment -> Objects.equals(treatment.policy(), "best-response"))
+                .filter(treatment -> PolicyProfile.orOwn(treatment.policy()).isMainReference())
                 .findFirst()
                 .orElse(fitting.get(0));
     }

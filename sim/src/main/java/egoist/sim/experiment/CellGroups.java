@@ -1,9 +1,9 @@
 package egoist.sim.experiment;
 
-import egoist.config.Selection;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.group.internal.Attacker;
 import egoist.sim.group.internal.Group;
+import egoist.sim.group.internal.GroupShare;
 import egoist.sim.group.internal.Membership;
 import egoist.sim.group.internal.MixedPolicy;
 import egoist.sim.scenario.Scenario;
@@ -37,7 +37,7 @@ final class CellGroups {
         Scenario.Chosen<WiringPolicy> first = own.get(membership.of(0));
         boolean alike = IntStream.range(0, own.size())
                 .filter(group -> membership.ids(group).length > 0)
-                .allMatch(group -> same(own.get(group).selection(), first.selection())
+                .allMatch(group -> GroupShare.same(own.get(group).selection(), first.selection())
                         && membership.groups().get(group).acceptsLinks()
                         && membership.groups().get(group).degree(cell.degree()) == cell.degree());
         List<WiringPolicy> made = Attacker.allied(
@@ -49,12 +49,5 @@ final class CellGroups {
                         ? first
                         : new Scenario.Chosen<>(common.selection(), new MixedPolicy(membership, made, cell.degree())));
         return scenario.with(policies, membership.weighted(scenario.preference()));
-    }
-
-    private static boolean same(Selection one, Selection other) {
-        return one.equals(other)
-                || (one.program() == null
-                        && one.name().equals(other.name())
-                        && one.values().equals(other.values()));
     }
 }

@@ -173,6 +173,11 @@ public final class Experiment implements CellRun {
         return grid.scenario(cell).groups().isEmpty() ? Membership.NONE : worlds.of(cell).groups;
     }
 
+    /** Returns notes on the final links of a cell that is running. */
+    public List<String> notes(Replication run) {
+        return ExceededLimits.notes(grid.scenario(run.cell()), groups(run.cell()), run);
+    }
+
     private @Nullable Replication play(Scenario scenario, Cell cell, BooleanSupplier stopped) {
         GameRun game = new GameRun(scenario, cell, worlds.of(cell), keepsRewirings(cell), this::threadsEach);
         GameWatch listener = watch.game(cell);

@@ -20,6 +20,7 @@ import egoist.sim.measure.SampledCosts;
 import egoist.sim.measure.Sources;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.network.TrueCosts;
+import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.RunSamples;
 import egoist.sim.scenario.Scenario;
@@ -162,11 +163,11 @@ final class GameRun {
         int degree = choice.made().degree(cell.degree(), cell.peers());
         Metric metric = scenario.metric(cell.metric()).made();
         PeerConfig config = PeerConfig.from(scenario.protocol(), degree, choice.made(), metric, scenario.preference());
-        return switch (choice.name()) {
-            case "one-relay" -> MeshOverhead.relay(cell.peers(), config);
-            case "quorum-mesh" -> MeshOverhead.quorum(cell.peers(), config);
-            case "direct" -> List.of();
-            default -> PaperOverhead.of(cell.peers(), degree, config);
+        return switch (PolicyProfile.orOwn(choice.name()).traffic()) {
+            case RELAY_MESH -> MeshOverhead.relay(cell.peers(), config);
+            case QUORUM_MESH -> MeshOverhead.quorum(cell.peers(), config);
+            case NONE -> List.of();
+            case LINK_STATE -> PaperOverhead.of(cell.peers(), degree, config);
         };
     }
 

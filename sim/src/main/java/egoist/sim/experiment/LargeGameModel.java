@@ -1,14 +1,29 @@
 package egoist.sim.experiment;
 
-import egoist.protocol.policy.LimitedLinks;
+import egoist.config.Selection;
+import egoist.protocol.policy.WiringPolicies;
 import egoist.protocol.policy.WiringPolicy;
-import egoist.protocol.policy.bounded.internal.BoundedBestResponse;
-import egoist.protocol.policy.rival.CardanoChurn;
+import egoist.protocol.policy.internal.BlockScoring;
+import egoist.protocol.policy.internal.ForwardingPolicy;
+import egoist.protocol.policy.internal.LandmarkRule;
 import egoist.sim.game.GameConfig;
 import egoist.sim.game.GameProgress;
+import egoist.sim.game.internal.GamePlan;
+import egoist.sim.group.internal.Group;
+import egoist.sim.group.internal.GroupShare;
+import egoist.sim.misbehaviour.Misbehaviour;
+import egoist.sim.network.TrueCosts;
+import egoist.sim.policy.internal.PolicyProfile;
+import egoist.sim.policy.internal.PolicyProfile.Decision;
+import egoist.sim.random.SeedStreams;
 import egoist.sim.scenario.Scenario;
-import egoist.sim.wiring.internal.Baselines;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Predicts the CPU time and the heap of a game above {@code game.exact-up-to}. The constants were fitted to games of
@@ -39,12 +54,6 @@ final class LargeGameModel {
     private static final double BOUNDED_SECONDS = 10e-6;
     private static final double BOUNDED_READS = 64 * 40;
 
-    /** A peer's further work in a whole game of Chord, Kademlia or a random regular graph, measured with k = 8. */
-    private static final double STRUCTURE_SECONDS = 120e-6;
-
-    /** The same for Mercury, which also computes coordinates and compares up to 256 peers in a decision. */
-    private static final double MERCURY_SECONDS = 260e-6;
-
     /** A decision that reads a row of costs but searches no paths. */
     private static final double ROW_SECONDS = 2e-3;
 
@@ -56,9 +65,6 @@ final class LargeGameModel {
 
     /** The time of a sampled decision in a later epoch, which makes fewer swaps, as a share of one in the first. */
     private static final double SAMPLED_LATER_SHARE = 0.3;
-
-    /** The epochs that {@code game.start: sampled} plays before the game. */
-    private static final int SAMPLED_START_EPOCHS = 2;
 
     /** An exact decision in the first epoch; it grows with the square of the peers. */
     private static final double EXACT_SECONDS = 1.5;
@@ -76,112 +82,189 @@ final class LargeGameModel {
 
     private static final double SEARCH_BYTES_PER_PEER = 1_000;
 
-    private static final Set<String> SAMPLING = Set.of("sampled-best-response", "topology-biased-best-response");
-
-    private enum Decision {
-        SHORTLIST,
-        BOUNDED,
-        ROW,
-        SAMPLED,
-        EXACT
-    }
-
     private final GameConfig game;
-    private final WiringPolicy policy;
-    private final double peers;
+    private final int peers;
+    /** The mean number of directed links of a peer. */
     private final double links;
-    private final Decision decision;
-    private final double structureSeconds;
+
+    private final List<Part> parts;
+    /** The peers' work in the game that provides the first links; empty if there is none. */
+    private final List<Part> before;
+
+    /**
+     * Peers that decide alike.
+     *
+     * @param share their share of all peers
+     * @param constant whether a decision takes constant time, whatever {@code decision} is
+     * @param joins whether the peers decide among all others in the first epoch, even if {@code constant} is set
+     * @param decision the work of a decision among all peers
+     */
+    private record Part(
+            WiringPolicy policy,
+            double share,
+            boolean constant,
+            boolean joins,
+            Decision decision,
+            double structureSeconds) {
+        /** Returns the rule by which the peers decide on shared vectors, or null if they do not. */
+        @Nullable
+        LandmarkRule sharedVectors() {
+            return constant && ForwardingPolicy.unwrap(policy) instanceof LandmarkRule rule ? rule : null;
+        }
+    }
 
     LargeGameModel(Grid grid, Cell cell) {
         Scenario scenario = grid.scenario(cell);
         Scenario.Chosen<WiringPolicy> choice = scenario.policies().get(cell.policy());
         this.game = scenario.game();
-        this.policy = choice.made();
         this.peers = cell.peers();
-        this.links = grid.links(cell) * (policy.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS ? 2 : 1);
-        this.decision = decision(scenario, choice, cell);
-        this.structureSeconds =
-                choice.name().equals("mercury") ? MERCURY_SECONDS : Baselines.includes(policy) ? STRUCTURE_SECONDS : 0;
+        List<GroupShare> shares = GroupShare.of(
+                scenario.groups(), new Group.Policy(choice.selection(), choice.made()), peers, cell.degree());
+        this.links = shares.stream()
+                .mapToDouble(each -> each.share() * directedLinks(each, cell.peers()))
+                .sum();
+        // A network of two peers shows whether the model has an index.
+        BooleanSupplier indexed = () -> TrueCosts.of(
+                                scenario.metric(cell.metric()).made(),
+                                scenario.network().world(2, new SeedStreams(scenario.seed()).replication(0)))
+                        .proximity()
+                != null;
+        this.parts = parts(
+                game,
+                peers,
+                shares,
+                shares.stream().noneMatch(each -> misbehaves(each, scenario, cell.peers())),
+                indexed);
+        String start = game.predecessorName(parts.stream().map(Part::policy).toList());
+        this.before = start.isEmpty()
+                ? List.of()
+                : parts(game.ofPredecessor(), peers, replaced(shares, start), true, indexed);
     }
 
-    private static Decision decision(Scenario scenario, Scenario.Chosen<WiringPolicy> choice, Cell cell) {
-        boolean alike = scenario.groups().policies().isEmpty();
-        if (choice.made() instanceof BoundedBestResponse) {
-            // Otherwise each decision computes the vectors of all peers.
-            return alike && scenario.game().filter() == 0 ? Decision.BOUNDED : Decision.SAMPLED;
+    private static int directedLinks(GroupShare group, int peers) {
+        WiringPolicy policy = group.policy().made();
+        return policy.degree(group.degree(), peers) * (policy.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS ? 2 : 1);
+    }
+
+    private static boolean misbehaves(GroupShare group, Scenario scenario, int peers) {
+        Misbehaviour how = Objects.requireNonNullElse(group.group().misbehaviour(), scenario.misbehaviour());
+        return how.happens() && Math.round(how.share() * peers) > 0;
+    }
+
+    private static List<GroupShare> replaced(List<GroupShare> shares, String name) {
+        Selection selection = new Selection(name, name, Map.of());
+        Group.Policy policy = new Group.Policy(selection, selection.create(WiringPolicies.registry()));
+        return shares.stream()
+                .map(each -> new GroupShare(each.group(), policy, each.degree(), each.share()))
+                .toList();
+    }
+
+    private static List<Part> parts(
+            GameConfig game, int peers, List<GroupShare> shares, boolean honest, BooleanSupplier indexed) {
+        List<WiringPolicy> policies =
+                shares.stream().map(each -> each.policy().made()).toList();
+        int mostOpened = shares.stream()
+                .mapToInt(each -> each.policy().made().degree(each.degree(), peers, 1))
+                .max()
+                .orElse(0);
+        GamePlan plan = GamePlan.of(
+                game, new GamePlan.Players(peers, policies, shares.size() > 1, mostOpened), honest, indexed);
+        List<Part> parts = new ArrayList<>();
+        for (GroupShare each : shares) {
+            WiringPolicy policy = each.policy().made();
+            PolicyProfile profile =
+                    PolicyProfile.orOwn(each.policy().selection().name());
+            Decision decision =
+                    profile.decision() == Decision.EXACT && game.filter() > 0 ? Decision.SAMPLED : profile.decision();
+            parts.add(new Part(
+                    policy,
+                    each.share(),
+                    plan.constantTime(policy),
+                    plan.grows(),
+                    decision,
+                    profile.structureSeconds()));
         }
-        if (choice.name().endsWith("best-response")) {
-            boolean few = SAMPLING.contains(choice.name()) || scenario.game().filter() > 0;
-            return few ? Decision.SAMPLED : Decision.EXACT;
-        }
-        int nearest = choice.made().nearestNeeded(cell.degree());
-        boolean listed = nearest == 0
-                || (nearest > 0
-                        && cell.metric().equals("delay")
-                        && MemoryEstimate.unchanging(scenario).contains("delay"));
-        boolean groupsListed = scenario.groups().policies().stream()
-                .allMatch(own -> own.made().nearestNeeded(cell.degree()) != WiringPolicy.ALL_PEERS);
-        return listed
-                        && groupsListed
-                        && !scenario.game().foretells()
-                        && !scenario.misbehaviour().happens()
-                ? Decision.SHORTLIST
-                : Decision.ROW;
+        return parts;
+    }
+
+    /** Returns whether the predicted time of all decisions is linear in the number of peers. */
+    boolean isLinear() {
+        return Stream.concat(parts.stream(), before.stream()).allMatch(part -> part.constant && !part.joins);
     }
 
     double seconds() {
-        double size = peers / PEERS;
-        double slowdown = StrictMath.pow(Math.max(1, size), CACHE_POWER);
-        int usual = decision == Decision.SHORTLIST ? GameProgress.EVEN_EPOCHS_TO_REST : GameProgress.EPOCHS_TO_REST;
-        int epochs = policy.explores() || game.filter() > 0 ? game.epochs() : Math.min(usual, game.epochs());
+        int epochs = epochs(game, parts);
         int reported = Math.min(epochs, game.measureEpochs());
         double searches = (double) (epochs - reported) * EARLY_SOURCES + reported * Math.min(peers, game.sources());
-        WiringPolicy unlimited = policy instanceof LimitedLinks limited ? limited.policy() : policy;
-        searches += unlimited instanceof CardanoChurn churn ? (double) epochs * churn.blocks() : 0;
-        double turns = switch (decision) {
-            case SHORTLIST -> epochs * SHORTLIST_SECONDS;
-            // The landmark routes at the end take about as long as two epochs.
-            case BOUNDED -> (epochs + 2) * BOUNDED_SECONDS * reads() / BOUNDED_READS;
-            case ROW -> epochs * ROW_SECONDS * size / slowdown;
-            case SAMPLED -> sampledSeconds(epochs);
+        double work = 0;
+        for (Part part : parts) {
+            if (part.constant && ForwardingPolicy.unwrap(part.policy) instanceof BlockScoring scoring) {
+                searches += (double) epochs * scoring.blocks();
+            }
+            work += part.share * turnSeconds(part, epochs) + part.structureSeconds;
+        }
+        for (Part part : before) {
+            work += part.share * turnSeconds(part, epochs(game.ofPredecessor(), before));
+        }
+        double perPeer = PEER_SECONDS + slowdown() * (searches * SEARCH_SECONDS * links / LINKS + work);
+        return START_SECONDS * Math.min(1, peers / PEERS) + peers * perPeer;
+    }
+
+    private double slowdown() {
+        return StrictMath.pow(Math.max(1, peers / PEERS), CACHE_POWER);
+    }
+
+    private static int epochs(GameConfig game, List<Part> parts) {
+        boolean even = parts.stream().allMatch(Part::constant);
+        boolean explores = game.filter() > 0 || parts.stream().anyMatch(part -> part.policy.explores());
+        int usual = even ? GameProgress.EVEN_EPOCHS_TO_REST : GameProgress.EPOCHS_TO_REST;
+        return explores ? game.epochs() : Math.min(usual, game.epochs());
+    }
+
+    /** Returns the time of one peer's decisions, without the slowdown that all decisions share. */
+    private double turnSeconds(Part part, int epochs) {
+        if (!part.constant) {
+            return amongAllSeconds(part.decision, epochs);
+        }
+        LandmarkRule rule = part.sharedVectors();
+        // The landmark routes at the end take about as long as two epochs.
+        double seconds = rule == null
+                ? epochs * SHORTLIST_SECONDS
+                : (epochs + 2) * BOUNDED_SECONDS * reads(rule) / BOUNDED_READS;
+        return seconds + (part.joins ? amongAllSeconds(part.decision, 1) : 0);
+    }
+
+    private double amongAllSeconds(Decision decision, int epochs) {
+        double size = peers / PEERS;
+        double caches = StrictMath.pow(Math.max(1, Math.min(10, size)), SAMPLED_CACHE_POWER);
+        return switch (decision) {
+            case ROW -> epochs * ROW_SECONDS * size / slowdown();
+            case SAMPLED -> (1 + (epochs - 1) * SAMPLED_LATER_SHARE) * SAMPLED_SECONDS * size * caches;
             case EXACT -> (1 + (epochs - 1) * LATER_SHARE) * EXACT_SECONDS * size * size;
         };
-        if (game.start().equals("sampled")
-                && policy.connectivity() == WiringPolicy.Connectivity.SELFISH
-                && !policy.followsMembershipAlone()) {
-            turns += sampledSeconds(SAMPLED_START_EPOCHS);
-        }
-        double perPeer =
-                PEER_SECONDS + slowdown * (searches * SEARCH_SECONDS * links / LINKS + turns + structureSeconds);
-        return START_SECONDS * Math.min(1, size) + peers * perPeer;
     }
 
     /**
      * Returns whether decisions run in parallel. Those of other policies do so only while no peer rewires, or not at all.
      */
     boolean sharesWork() {
-        return decision == Decision.BOUNDED || decision == Decision.EXACT;
-    }
-
-    /** Returns the time of one peer's sampled decisions, without the slowdown that all decisions share. */
-    private double sampledSeconds(int epochs) {
-        double size = peers / PEERS;
-        double caches = StrictMath.pow(Math.max(1, Math.min(10, size)), SAMPLED_CACHE_POWER);
-        return (1 + (epochs - 1) * SAMPLED_LATER_SHARE) * SAMPLED_SECONDS * size * caches;
+        return parts.stream().allMatch(part -> part.sharedVectors() != null || part.decision == Decision.EXACT);
     }
 
     /** Returns the distances that a bounded decision reads, with the fixed cost of a probe counted as 64 of them. */
-    private double reads() {
-        return policy instanceof BoundedBestResponse rule ? (rule.landmarks() + 64) / 2.0 * rule.probes() : 0;
+    private static double reads(LandmarkRule rule) {
+        return (rule.landmarks() + 64) / 2.0 * rule.probes();
     }
 
     long bytes() {
-        double own = switch (decision) {
-            case SHORTLIST, ROW -> 0;
-            case BOUNDED -> policy instanceof BoundedBestResponse rule ? 2.0 * rule.landmarks() + 100 : 0;
-            case SAMPLED, EXACT -> SEARCH_BYTES_PER_PEER;
-        };
+        double vectors = parts.stream()
+                .map(Part::sharedVectors)
+                .filter(Objects::nonNull)
+                .distinct()
+                .mapToDouble(rule -> 2.0 * rule.landmarks() + 100)
+                .sum();
+        boolean searches = parts.stream().anyMatch(part -> !part.constant && part.decision != Decision.ROW);
+        double own = vectors + (searches ? SEARCH_BYTES_PER_PEER : 0);
         double costs = (double) Double.BYTES * game.measureEpochs();
         return (long) (FIXED_BYTES + peers * (PEER_BYTES + LINK_BYTES * links + own + costs));
     }

@@ -181,22 +181,25 @@ public record GameConfig(
      */
     @Nullable
     WiringPolicy predecessor(WiringPolicy next) {
-        boolean needless = start.equals(SAMPLED) && next.followsMembershipAlone();
-        return start.equals(RANDOM)
-                        || start.equals(JOINS)
-                        || needless
-                        || next.connectivity() != WiringPolicy.Connectivity.SELFISH
-                ? null
-                : WiringPolicies.registry()
-                        .get(start.equals(SAMPLED) ? "sampled-best-response" : start)
-                        .create(Map.of());
+        String name = predecessorName(List.of(next));
+        return name.isEmpty() ? null : WiringPolicies.registry().get(name).create(Map.of());
+    }
+
+    /** Returns the name of the policy whose game provides the initial links for the given policies; empty if none does. */
+    public String predecessorName(List<WiringPolicy> next) {
+        boolean needless = start.equals(SAMPLED) && next.stream().allMatch(WiringPolicy::followsMembershipAlone);
+        boolean ring = next.stream().anyMatch(policy -> policy.connectivity() != WiringPolicy.Connectivity.SELFISH);
+        if (start.equals(RANDOM) || start.equals(JOINS) || needless || ring) {
+            return "";
+        }
+        return start.equals(SAMPLED) ? "sampled-best-response" : start;
     }
 
     /**
      * Returns the rules of the preliminary game whose result provides the initial links of this game. The preliminary
      * game starts from random links and uses measured costs.
      */
-    GameConfig ofPredecessor() {
+    public GameConfig ofPredecessor() {
         int most = start.equals(SAMPLED) ? SAMPLED_EPOCHS : epochs;
         return new GameConfig(most, epochMicros, randomOrder, RANDOM, 1, 1, false, 0, 0, exactUpTo, sources);
     }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enforces the link limits of a game with groups. A policy knows only its own limit, and ignores even that if too few
+ * Enforces the link limits of a game whose peers differ, by their groups or because k is odd. A policy knows only its own limit, and ignores even that if too few
  * peers have room. Here a full peer refuses links of every kind except those of the ring, and a peer that is over its
  * limit at the end of an epoch closes in-links, those of the ring last.
  */

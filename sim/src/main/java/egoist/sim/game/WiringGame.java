@@ -127,7 +127,13 @@ public final class WiringGame {
                 ? GameLinks.usual(degrees)
                 : policy.degree(configured, members.length);
         GameLinks made = new GameLinks(world, predicted, reserved, policy, claims, layout);
-        if (players.grouped()) {
+        if (players.grouped()
+                || Arrays.stream(degrees)
+                                .distinct()
+                                .map(policy::mostLinks)
+                                .distinct()
+                                .count()
+                        > 1) {
             made.enforceLimits(degrees);
         }
         return made;
@@ -281,7 +287,7 @@ public final class WiringGame {
         return new GameResult(history.samples(), atRest, links.wirings(), links.overlay(), turns.traceHash(), cycle);
     }
 
-    /** Returns the number of links that stayed unopened at the end of a game with groups, because peers were full. */
+    /** Returns the number of links that stayed unopened at the end of the game, because peers were full. */
     public int linksWithoutRoom() {
         return linksWithoutRoom;
     }

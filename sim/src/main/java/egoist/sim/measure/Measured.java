@@ -22,7 +22,7 @@ public record Measured(String name, String at, double value) {
      */
     public static final String RING_LINKS = "ring-links";
 
-    /** Name of the measure that counts the links that stayed unopened in a game with groups, because peers were full. */
+    /** Name of the measure that counts the links that stayed unopened in a game, because peers were full. */
     public static final String WITHOUT_ROOM = "links-without-room";
 
     /** Name of the measure that counts the peers from which a large game was measured. */

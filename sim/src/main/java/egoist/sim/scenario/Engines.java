@@ -2,6 +2,7 @@ package egoist.sim.scenario;
 
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameters;
+import egoist.sim.policy.internal.PolicyProfile;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -58,12 +59,14 @@ public final class Engines {
      */
     public static List<String> notes(Scenario scenario) {
         boolean many = scenario.peers().stream().anyMatch(peers -> peers > MANY_PEERS);
-        boolean all =
-                scenario.everyPolicy().stream().anyMatch(policy -> policy.name().equals("best-response"));
-        return scenario.simulated() && !scenario.floods() && many && all
-                ? List.of(
-                        "best-response evaluates every peer; 'sampled-best-response' with 'sample: 300' takes about half the"
-                                + " time for 0 to 1 % more path cost, see three-thousand.yaml")
-                : List.of();
+        if (!scenario.simulated() || scenario.floods() || !many) {
+            return List.of();
+        }
+        return scenario.everyPolicy().stream()
+                .map(policy -> PolicyProfile.orOwn(policy.name()))
+                .filter(profile -> !profile.fasterVariant().isEmpty())
+                .map(profile -> profile.name() + " evaluates every peer; " + profile.fasterVariant())
+                .distinct()
+                .toList();
     }
 }

@@ -6,6 +6,8 @@ import egoist.config.Selection;
 import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameters;
 import egoist.sim.engine.FloodWorkload;
+import egoist.sim.policy.internal.PolicyProfile;
+import egoist.sim.policy.internal.PolicyProfile.Trait;
 import java.util.List;
 
 /** Rejects the settings that conflict with {@code workload: flood}. */
@@ -33,7 +35,7 @@ final class FloodChecks {
                     "there are no announcements to flood in mode game",
                     "set 'mode: protocol', or remove 'workload'"));
         }
-        only("policies", "k-random", "links are random and fixed");
+        only("policies", PolicyProfile.nameOfOnly(Trait.FLOOD_WORKLOAD), "links are random and fixed");
         only("metric", "delay", "links have only a delay");
         only("applications", "none", "only messages are measured");
         only("faults", "none", "there are no faults");

@@ -17,9 +17,12 @@ import egoist.sim.game.GameConfig;
 import egoist.sim.group.internal.Groups;
 import egoist.sim.misbehaviour.Misbehaviour;
 import egoist.sim.network.Network;
+import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.sweep.Condition;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -242,14 +245,14 @@ public record Scenario(
      * there is none.
      */
     public String reference() {
-        for (String name : List.of("best-response", "epsilon-best-response", "best-response-one-swap")) {
-            for (Chosen<WiringPolicy> policy : policies) {
-                if (policy.name().equals(name)) {
-                    return policy.label();
-                }
-            }
-        }
-        return "";
+        ToIntFunction<Chosen<WiringPolicy>> rank =
+                policy -> PolicyProfile.orOwn(policy.name()).referenceRank();
+        return policies.stream()
+                .filter(policy -> rank.applyAsInt(policy) > 0)
+                .sorted(Comparator.comparingInt(rank))
+                .map(Chosen::label)
+                .findFirst()
+                .orElse("");
     }
 
     /** Returns the policies to compare, followed by those that groups name. */

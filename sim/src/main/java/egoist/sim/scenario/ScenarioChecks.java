@@ -17,6 +17,7 @@ import egoist.sim.check.Assertion;
 import egoist.sim.game.GameConfig;
 import egoist.sim.misbehaviour.Misbehaviour;
 import egoist.sim.network.LatencyModel;
+import egoist.sim.policy.internal.PolicyProfile;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -71,7 +72,7 @@ final class ScenarioChecks {
         }
         boolean onlyFullMesh = scenario.sound("policies")
                 && scenario.selections("policies").stream()
-                        .allMatch(policy -> policy.name().equals("full-mesh"));
+                        .allMatch(policy -> PolicyProfile.orOwn(policy.name()).isMesh());
         int degree = Collections.max(scenario.sweep("k"));
         int peers = Collections.min(scenario.sweep("peers"));
         if (degree >= peers && !onlyFullMesh) {

@@ -151,11 +151,11 @@ public final class ScenarioFormat {
                                 new Shape.Selected(
                                         registries.applications(),
                                         "application",
-                                        List.of(
-                                                Parameter.text(
-                                                        "as",
-                                                        null,
-                                                        "label that precedes the names of its measures, as in large/propagation-p90-ms; needed to list an application twice"))),
+                                        List.of(Parameter.text(
+                                                "as",
+                                                null,
+                                                "label that precedes the names of its measures, as in large/propagation-p90-ms;"
+                                                        + " needed to list an application twice"))),
                                 "applications"),
                         registries.applications().names().iterator().next(),
                         false,

@@ -9,6 +9,9 @@ import egoist.sim.application.graph.GraphMeasures;
 import egoist.sim.application.propagation.Propagation;
 import egoist.sim.group.internal.Group;
 import egoist.sim.misbehaviour.Misbehaviour;
+import egoist.sim.policy.internal.PolicyProfile;
+import egoist.sim.policy.internal.PolicyProfile.Trait;
+import egoist.sim.wiring.internal.Baselines;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Determines which keys have no effect in a scenario. {@code EverySettingTest} checks these rules against real runs.
@@ -90,11 +94,12 @@ final class UnusedRules {
         unless(hasMetric("load"), "this run", "network.load", "only the metric load does");
         boolean delays = scenario.simulated()
                 || hasMetric("delay")
-                || hasPolicy("mercury")
+                || profiles().anyMatch(PolicyProfile::readsDelays)
                 || hasApplication("updates")
                 || hasApplication("propagation");
         boolean measured = !scenario.network().latency().data().isEmpty();
         unless(delays, "a game without the metric delay", measured ? "network.jitter" : "network.(jitter|latency)", "");
+        unless(delays, "a game without the metric delay", "groups\\.[^.]+\\.access", "");
         unless(
                 hasMetric("delay") || hasMetric("load"),
                 "the metric bandwidth",
@@ -169,7 +174,10 @@ final class UnusedRules {
 
     private void policies() {
         unless(
-                hasApplication("propagation") || !hasPolicy("mercury"),
+                hasApplication("propagation")
+                        || scenario.everyPolicy().stream()
+                                .noneMatch(policy -> Baselines.includes(policy.made())
+                                        && policy.selection().values().containsKey("outburst")),
                 "a run without the application propagation",
                 "(policies\\[\\d+]|groups\\.[^.]+\\.policy)\\.outburst",
                 "");
@@ -180,12 +188,12 @@ final class UnusedRules {
         if (!is("game.start", "random") && !withRing.isEmpty()) {
             partly("a policy with the ring", "game.start", "these start from random links: " + withRing);
         }
-        if (hasPolicy("bounded-best-response")) {
-            partly(
-                    "the choice of links by bounded-best-response",
-                    "preferences",
-                    "it gives all targets the same weight");
-        }
+        profiles()
+                .filter(profile -> profile.has(Trait.IGNORES_PREFERENCES))
+                .forEach(profile -> partly(
+                        "the choice of links by " + profile.name(),
+                        "preferences",
+                        "it gives all targets the same weight"));
         if (!scenario.simulated() && scenario.game().newcomers() > 0) {
             partly("the study of newcomers", "preferences|misbehaviour", "");
         }
@@ -293,8 +301,11 @@ final class UnusedRules {
                 .anyMatch(metric -> metric.name().equals(name) || !BUILT_IN_METRICS.contains(metric.name()));
     }
 
-    private boolean hasPolicy(String name) {
-        return scenario.everyPolicy().stream().anyMatch(policy -> policy.name().equals(name));
+    private Stream<PolicyProfile> profiles() {
+        return scenario.everyPolicy().stream()
+                .map(Scenario.Chosen::name)
+                .distinct()
+                .map(PolicyProfile::orOwn);
     }
 
     private boolean hasApplication(String name) {

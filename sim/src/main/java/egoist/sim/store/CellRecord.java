@@ -34,23 +34,20 @@ public record CellRecord(Replication figures, CellRows rows, List<List<String>> 
 
     /** Runs a cell and returns its record, or null if it was stopped. */
     public static @Nullable CellRecord run(Experiment experiment, Cell cell, BooleanSupplier stopped) {
-        return experiment.run(
-                cell,
-                stopped,
-                (replication, world) -> of(replication, world, experiment.popularity(cell), experiment.groups(cell)));
+        return experiment.run(cell, stopped, (replication, world) -> of(replication, world, experiment));
     }
 
-    /**
-     * Creates the record of a replication and the world that it ran in.
-     *
-     * @param popularity the mean weight that other peers give to each peer; empty if all weights are equal
-     */
-    private static CellRecord of(Replication replication, World world, double[] popularity, Membership groups) {
+    /** Creates the record of a replication and the world that it ran in. */
+    private static CellRecord of(Replication replication, World world, Experiment experiment) {
+        double[] popularity = experiment.popularity(replication.cell());
+        Membership groups = experiment.groups(replication.cell());
+        List<String> notes = new ArrayList<>(notes(replication, world));
+        notes.addAll(experiment.notes(replication));
         return new CellRecord(
                 replication.withoutDetail(),
                 CellRows.of(replication),
                 ResultFiles.placeRows(new WorldPlaces(world, world.rows(), popularity, groups)),
-                notes(replication, world));
+                notes);
     }
 
     private static List<String> notes(Replication replication, World world) {

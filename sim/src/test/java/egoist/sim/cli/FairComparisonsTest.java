@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.ExitCodes;
+import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.report.Summary;
-import egoist.sim.report.internal.PolicyProfile;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows;
 import egoist.sim.result.ResultColumn;

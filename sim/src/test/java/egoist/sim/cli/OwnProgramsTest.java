@@ -96,6 +96,31 @@ class OwnProgramsTest {
     }
 
     @Test
+    void aCopyOfABuiltInPolicyKeepsItsLinearPath() throws IOException {
+        String copy = Files.readString(Path.of("../protocol/src/main/java/egoist/protocol/policy/KRandom.java"))
+                .replace("package egoist.protocol.policy;", "import egoist.protocol.policy.*;")
+                .replace("KRandom", "Copy")
+                .replace(
+                        "int[] pool = problem.linkable();",
+                        "int[] pool = problem.linkable(); java.util.Objects.checkIndex(pool.length, 20);");
+        assertTrue(copy.contains("checkIndex"), "the copy must fail if it is given all peers");
+        own.allowed().write("Copy.java", copy);
+        own.write(
+                "small.yaml",
+                "peers: 200\nk: 4\nseeds: 1\ngame: {exact-up-to: 2, sources: 4}\npolicies: [k-random, Copy.java]\n");
+        List<String> estimates = List.of("k-random", "Copy.java").stream()
+                .map(policy -> run("--dry-run", "--set", "peers=100000", "--only", "policy=" + policy)
+                        .expect(0)
+                        .out())
+                .map(text -> text.substring(text.indexOf("\nmemory")))
+                .toList();
+        assertEquals(estimates.get(0), estimates.get(1));
+        run().expect(0);
+        List<String> runs = Files.readAllLines(results().resolve("runs.csv"));
+        assertEquals(runs.get(1).replace("k-random", "Copy.java"), runs.get(2));
+    }
+
+    @Test
     void aJavaFileAndAJarGiveTheBytesOfTheBuiltInRule() throws IOException {
         own.allowed().pack("Closest.java", "Closest", "rules.jar");
         String policies = "policies=[best-response, k-closest, " + own.folder + "/Closest.java, {policy: " + own.folder

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.config.Key;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Registry;
-import egoist.sim.report.internal.PolicyProfile;
+import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.scenario.ScenarioSchema;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Optional;
 import java.util.function.IntBinaryOperator;
+import java.util.function.UnaryOperator;
 
 /**
  * The base of all wrappers. It forwards every method to the wrapped policy, so a wrapper overrides only what it
@@ -22,6 +23,13 @@ public interface ForwardingPolicy extends WiringPolicy {
     /** Returns the policy inside all wrappers. */
     static WiringPolicy unwrap(WiringPolicy policy) {
         return policy instanceof ForwardingPolicy wrapper ? unwrap(wrapper.policy()) : policy;
+    }
+
+    /** Applies a change to the policy inside all wrappers, and keeps the wrappers. */
+    static WiringPolicy mapInner(WiringPolicy policy, UnaryOperator<WiringPolicy> change) {
+        return policy instanceof ForwardingPolicy wrapper
+                ? wrapper.rewrapped(mapInner(wrapper.policy(), change))
+                : change.apply(policy);
     }
 
     /** Returns the policy without the wrappers that test the link limits of other peers. */

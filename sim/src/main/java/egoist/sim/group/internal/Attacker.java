@@ -37,9 +37,10 @@ public interface Attacker {
         }
         LinkUse linkUse = bothWays ? LinkUse.BOTH_WAYS : LinkUse.ONE_WAY;
         return policies.stream()
-                .map(policy -> ForwardingPolicy.unwrap(policy) instanceof Attacker attacker
-                        ? attacker.alliedWith(accomplices, linkUse)
-                        : policy)
+                .map(policy -> ForwardingPolicy.mapInner(
+                        policy,
+                        inner ->
+                                inner instanceof Attacker attacker ? attacker.alliedWith(accomplices, linkUse) : inner))
                 .toList();
     }
 }

@@ -1,6 +1,8 @@
 package egoist.sim.report.figure;
 
 import egoist.protocol.annotation.Internal;
+import egoist.sim.policy.internal.PolicyProfile;
+import egoist.sim.policy.internal.PolicyProfile.Trait;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.GroupSummary;
 import java.util.ArrayList;
@@ -20,51 +22,6 @@ import java.util.Map;
  */
 @Internal
 public record PolicyStyle(String color, List<Integer> dash, Marker marker, boolean prominent) {
-    /**
-     * The built-in policies, whose index selects their style. Add new ones at the end, so that existing styles do not
-     * change.
-     */
-    private static final List<String> KNOWN = List.of(
-            "best-response",
-            "k-random",
-            "k-closest",
-            "k-regular",
-            "hybrid-best-response",
-            "epsilon-best-response",
-            "sampled-best-response",
-            "x-bot",
-            "t-man",
-            "perigee-subset",
-            "close-random",
-            "gossipsub",
-            "scramble",
-            "short-random-rings",
-            "perigee-ucb",
-            "perigee-vanilla",
-            "capped-best-response",
-            "topology-biased-best-response",
-            "min-max-best-response",
-            "social-best-response",
-            "best-response-one-swap",
-            "optimal",
-            "variable-degree",
-            "max-min-broadcast",
-            "max-sum-broadcast",
-            "widest-of-random",
-            "one-relay",
-            "quorum-mesh",
-            "direct",
-            "bitcoin",
-            "cardano",
-            "random-regular",
-            "chord",
-            "chord-pns",
-            "kademlia",
-            "kademlia-pns",
-            "mercury",
-            "bounded-best-response",
-            "eclipse-attacker");
-
     private static final List<String> COLORS =
             List.of("#d55e00", "#2f86c9", "#009e73", "#b565a7", "#c08a00", "#3aa6b9", "#8c6d46", "#5f6fd0", "#c4517a");
 
@@ -127,16 +84,17 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
      * @param policies labels of all policies of the run, in order
      */
     public static PolicyStyle of(String policy, List<String> policies) {
-        if (policy.equals("full-mesh")) {
+        if (PolicyProfile.orOwn(policy).has(Trait.BOUND)) {
             return MESH;
         }
-        if (KNOWN.contains(policy)) {
-            return styleAt(KNOWN.indexOf(policy));
+        if (declared(policy) != PolicyProfile.NO_STYLE) {
+            return styleAt(declared(policy));
         }
         List<Integer> taken = new ArrayList<>();
-        policies.stream().filter(KNOWN::contains).forEach(label -> taken.add(KNOWN.indexOf(label)));
+        policies.forEach(label -> taken.add(declared(label)));
         for (String label : policies) {
-            if (!KNOWN.contains(label) && !label.equals("full-mesh")) {
+            if (declared(label) == PolicyProfile.NO_STYLE
+                    && !PolicyProfile.orOwn(label).has(Trait.BOUND)) {
                 int style = free(label, taken);
                 if (label.equals(policy)) {
                     return styleAt(style);
@@ -145,6 +103,10 @@ public record PolicyStyle(String color, List<Integer> dash, Marker marker, boole
             }
         }
         return styleAt(free(policy, taken));
+    }
+
+    private static int declared(String label) {
+        return PolicyProfile.orOwn(label).style();
     }
 
     private static int free(String label, List<Integer> taken) {

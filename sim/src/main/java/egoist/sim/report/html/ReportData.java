@@ -1,5 +1,7 @@
 package egoist.sim.report.html;
 
+import egoist.sim.policy.internal.PolicyProfile;
+import egoist.sim.policy.internal.PolicyProfile.Trait;
 import egoist.sim.report.Decimals;
 import egoist.sim.report.Numbers;
 import egoist.sim.report.Summary;
@@ -148,6 +150,7 @@ final class ReportData {
             map.put(column.name(), number(value.mean()));
             map.put(column.name() + "Half", number(value.halfWidth()));
         });
+        map.put("bound", PolicyProfile.orOwn(row.policy()).has(Trait.BOUND));
         map.put("penalized", Figures.hasPenalty(List.of(row)));
         map.put("standing", standing == null ? "" : standing.name().toLowerCase(Locale.ROOT));
         return map;

@@ -4,6 +4,8 @@ import egoist.config.Selection;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.application.propagation.Propagation;
 import egoist.sim.group.internal.Group;
+import egoist.sim.policy.internal.PolicyProfile;
+import egoist.sim.policy.internal.PolicyProfile.Trait;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.wiring.internal.Baselines;
 import java.util.ArrayList;
@@ -31,7 +33,7 @@ final class BaselineNotes {
         }
         List<String> notes = new ArrayList<>();
         List<Use> byKeys = uses.stream()
-                .filter(use -> Baselines.includes(use.made) && Baselines.ROUTED_BY_KEYS.contains(use.selection.name()))
+                .filter(use -> PolicyProfile.orOwn(use.selection.name()).has(Trait.ROUTES_BY_KEYS))
                 .toList();
         if (!byKeys.isEmpty()) {
             notes.add("The real systems behind " + labels(byKeys) + " route by keys. Egoist measures shortest paths"

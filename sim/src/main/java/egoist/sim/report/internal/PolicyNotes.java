@@ -1,22 +1,20 @@
 package egoist.sim.report.internal;
 
-import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
-import egoist.protocol.policy.bounded.internal.BoundedBestResponse;
-import egoist.protocol.policy.rival.RivalPolicies;
 import egoist.sim.group.internal.Group;
+import egoist.sim.group.internal.GroupShare;
 import egoist.sim.network.internal.Stakes;
-import egoist.sim.report.internal.PolicyProfile.Knowledge;
+import egoist.sim.policy.internal.Knowledge;
+import egoist.sim.policy.internal.PolicyProfile;
+import egoist.sim.policy.internal.PolicyProfile.Trait;
 import egoist.sim.scenario.Scenario;
-import egoist.sim.wiring.internal.Baselines;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,9 +24,6 @@ import java.util.stream.IntStream;
  * policy differs from what its name suggests.
  */
 public final class PolicyNotes {
-    private static final Set<String> RIVALS =
-            RivalPolicies.addTo(new Registry<>("policy")).names();
-
     private PolicyNotes() {}
 
     /** Returns the notes for the scenarios of a sweep, without duplicates. */
@@ -51,10 +46,9 @@ public final class PolicyNotes {
         }
         addKnowledge(scenario, notes);
         for (Scenario.Chosen<WiringPolicy> policy : scenario.everyPolicy()) {
-            if (policy.name().equals("gossipsub")) {
-                notes.add(policy.label() + " is a tuned GossipSub with scores (threshold "
-                        + policy.selection().values().getOrDefault("threshold", 0.1)
-                        + "); the deployed default is gossipsub-unscored.");
+            String note = profile(policy).note().apply(policy.selection().values());
+            if (!note.isEmpty()) {
+                notes.add(policy.label() + " " + note);
             }
             addWarnings(scenario, policy, degrees(scenario, policy), notes);
         }
@@ -63,7 +57,7 @@ public final class PolicyNotes {
             notes.add("Peers are weighted as targets, as sources of messages and in the shares of propagation, so 90 %"
                     + " means 90 % of the total weight.");
         }
-        String rivals = labels(scenario, policy -> RIVALS.contains(policy.name()) || Baselines.includes(policy.made()));
+        String rivals = labels(scenario, policy -> profile(policy).has(Trait.OTHER_SYSTEM));
         if (scenario.simulated() && !rivals.isEmpty()) {
             notes.add(
                     "The control traffic of " + rivals + " is measured inside Egoist's protocol. It includes link state"
@@ -100,16 +94,12 @@ public final class PolicyNotes {
         return policy.made().linkUse() == WiringPolicy.LinkUse.ONE_WAY && knowledge(policy) != Knowledge.MESH;
     }
 
-    /**
-     * Returns what information a peer uses to choose its links under a policy. A user's own policy receives the links
-     * of all peers and their costs.
-     */
+    private static PolicyProfile profile(Scenario.Chosen<WiringPolicy> policy) {
+        return PolicyProfile.orOwn(policy.name());
+    }
+
     private static Knowledge knowledge(Scenario.Chosen<WiringPolicy> policy) {
-        boolean onlyRandom = policy.name().equals("close-random")
-                && String.valueOf(policy.selection().values().get("close")).matches("0(\\.0*)?");
-        return onlyRandom
-                ? Knowledge.MEMBERS
-                : PolicyProfile.of(policy.name()).map(PolicyProfile::knows).orElse(Knowledge.LINK_STATE);
+        return profile(policy).knows(policy.selection().values());
     }
 
     private static void addKnowledge(Scenario scenario, List<String> notes) {
@@ -136,7 +126,10 @@ public final class PolicyNotes {
                 notes.add("Warning: at k = " + k + " the limit of " + limit + " links fills every peer of "
                         + policy.label() + ", so links can hardly move from their random start.");
             }
-            if (limit != TwoWayLinks.ANY_LINKS && scenario.simulated() && limit < Collections.max(scenario.peers())) {
+            if (limit != TwoWayLinks.ANY_LINKS
+                    && scenario.simulated()
+                    && limit < Collections.max(scenario.peers())
+                    && !groupsDiffer(scenario, k)) {
                 addExcess(policy, policy.made().degree(k, peers, 1), notes);
             }
             IntStream.of(0, 1)
@@ -150,15 +143,27 @@ public final class PolicyNotes {
         }
     }
 
+    /** Returns whether all runs with a k have groups that differ, so that peers refuse links beyond their limits. */
+    private static boolean groupsDiffer(Scenario scenario, int k) {
+        return scenario.policies().stream()
+                .allMatch(policy -> scenario.peers().stream().allMatch(peers -> {
+                    List<GroupShare> shares = GroupShare.of(
+                            scenario.groups(), new Group.Policy(policy.selection(), policy.made()), peers, k);
+                    return shares.stream()
+                            .anyMatch(share -> share.differsFrom(shares.get(0).policy(), k));
+                }));
+    }
+
     /** Adds a warning if peers that open {@code opened} links can exceed their limit in mode protocol. */
     private static void addExcess(Scenario.Chosen<WiringPolicy> policy, int opened, List<String> notes) {
-        if (!(policy.made() instanceof BoundedBestResponse bounded)) {
+        WiringPolicy made = policy.made();
+        if (made.mostInLinks(opened) == Integer.MAX_VALUE) {
             notes.add("Warning: in mode protocol, the random initial links of a peer ignore 'most-links' and"
                     + " 'in-links', so peers of " + policy.label() + " can exceed the limit. Mode game starts"
                     + " within it.");
-        } else if (opened + bounded.mostInLinks(opened) > bounded.mostLinks(opened)) {
+        } else if (opened + made.mostInLinks(opened) > made.mostLinks(opened)) {
             notes.add("Warning: in mode protocol, peers of " + policy.label() + " can have "
-                    + (opened + bounded.mostInLinks(opened)) + " links, which exceeds 'most-links'. With fewer, no"
+                    + (opened + made.mostInLinks(opened)) + " links, which exceeds 'most-links'. With fewer, no"
                     + " newcomer would find room.");
         }
     }

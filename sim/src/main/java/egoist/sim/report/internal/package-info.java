@@ -1,6 +1,6 @@
 /**
- * Explanations that the commands print with results: {@code PolicyProfile} describes each built-in policy, and
- * {@code PolicyNotes} points out unequal terms between a scenario's policies. Not part of the API.
+ * Explanations that the commands print with results: for example, {@code PolicyNotes} points out
+ * unequal terms between a scenario's policies. Not part of the API.
  */
 @NullMarked
 package egoist.sim.report.internal;

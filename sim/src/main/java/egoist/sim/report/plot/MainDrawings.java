@@ -1,5 +1,6 @@
 package egoist.sim.report.plot;
 
+import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.report.Summary;
 import egoist.sim.report.figure.SweepMap;
 import egoist.sim.report.results.Treatment;
@@ -38,8 +39,17 @@ final class MainDrawings {
                     dimension,
                     dimension.equals("k") && values.contains(DEFAULT_DEGREE) ? DEFAULT_DEGREE : values.get(0));
         }
-        boolean best = rows.stream().anyMatch(row -> row.policy().equals("best-response"));
-        first.put("policy", best || rows.isEmpty() ? "best-response" : best(rows));
+        first.put(
+                "policy",
+                rows.stream()
+                        .map(Summary.Row::policy)
+                        .filter(MainDrawings::isReference)
+                        .findFirst()
+                        .orElseGet(() -> rows.isEmpty() ? "" : best(rows)));
+    }
+
+    private static boolean isReference(String policy) {
+        return PolicyProfile.orOwn(policy).isMainReference();
     }
 
     /** Returns the best policy of the first setting, ignoring mesh policies unless there are no others. */
@@ -78,7 +88,7 @@ final class MainDrawings {
      */
     private boolean isDefault(Drawing drawing) {
         if (drawing.id().startsWith("sweep-ratio")) {
-            return !"best-response".equals(drawing.at().get("policy"));
+            return !isReference(drawing.at().getOrDefault("policy", ""));
         }
         return drawing.at().entrySet().stream()
                 .allMatch(each ->

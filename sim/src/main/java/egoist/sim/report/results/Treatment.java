@@ -2,8 +2,8 @@ package egoist.sim.report.results;
 
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metrics;
+import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.sweep.Point;
-import java.util.Set;
 
 /**
  * A policy in one setting: k links per peer, n peers, a metric and a point of the sweep. Comparisons are made between
@@ -14,8 +14,6 @@ import java.util.Set;
  */
 @Internal
 public record Treatment(String policy, int degree, int peers, String metric, Point point) {
-    private static final Set<String> MESHES = Set.of("full-mesh", "one-relay", "quorum-mesh", "direct");
-
     /** Creates a treatment of a run without a sweep. */
     public Treatment(String policy, int degree, int peers, String metric) {
         this(policy, degree, peers, metric, Point.NONE);
@@ -47,7 +45,7 @@ public record Treatment(String policy, int degree, int peers, String metric, Poi
      * policies but do not rank them.
      */
     public static boolean isMesh(String policy) {
-        return MESHES.contains(policy);
+        return PolicyProfile.orOwn(policy).isMesh();
     }
 
     /** Returns whether higher values of this treatment's metric are better, as for bandwidth. */

@@ -27,9 +27,6 @@ import java.util.stream.IntStream;
 
 /** Registers the baselines that need a shared structure, and gives them the network of a run. */
 public final class Baselines {
-    /** The policies whose real systems route by keys, and not along the shortest paths that Egoist measures. */
-    public static final Set<String> ROUTED_BY_KEYS = Set.of("chord", "chord-pns", "kademlia", "kademlia-pns");
-
     private static final Parameter LINKS = Parameter.choice(
             "links",
             "one-way",
@@ -125,10 +122,8 @@ public final class Baselines {
 
     /** Returns a baseline for one run, and any other policy unchanged. */
     public static WiringPolicy in(WiringPolicy policy, Context run) {
-        if (policy instanceof ForwardingPolicy wrapper && includes(policy)) {
-            return wrapper.around(in(wrapper.policy(), run));
-        }
-        return policy instanceof SharedStructure baseline ? baseline.in(run) : policy;
+        return ForwardingPolicy.mapInner(
+                policy, inner -> inner instanceof SharedStructure baseline ? baseline.in(run) : inner);
     }
 
     /** Returns whether a policy is one of these baselines. */

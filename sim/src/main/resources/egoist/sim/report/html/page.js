@@ -48,7 +48,7 @@ function sentence(setting) {
     line += '; next is ' + second.policy + ' at ' + cost(second) + ', ' + text(factor, 3) + ' times ' + (wider(setting.metric) ? 'less' : 'as much')
       + (second.standing === 'worse' ? '' : ' (not significant with these seeds)');
   }
-  const mesh = rows.find(row => row.policy === 'full-mesh');
+  const mesh = rows.find(row => row.bound);
   if (mesh) line += '. A full mesh would give ' + cost(mesh);
   return line + '.' + penaltySentence(limited, unit);
 }

@@ -1,0 +1,39 @@
+package egoist.sim.experiment;
+
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.TwoWayLinks;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.group.internal.Group;
+import egoist.sim.group.internal.Membership;
+import egoist.sim.scenario.Scenario;
+import java.util.List;
+
+/**
+ * Reports peers that end a game with more links than their limit. Equal peers keep their limit by their policy alone,
+ * which overlooks the ring, and a link that both ends opened until one of them moves it.
+ */
+final class ExceededLimits {
+    private ExceededLimits() {}
+
+    /** Returns a note if any peer is over its limit. Mode protocol warns before the run instead. */
+    static List<String> notes(Scenario scenario, Membership groups, Replication run) {
+        if (scenario.simulated()) {
+            return List.of();
+        }
+        Wiring[] wirings = run.wirings();
+        WiringPolicy common = scenario.policies().get(run.cell().policy()).made();
+        Group others = Group.others();
+        for (int peer = 0; peer < wirings.length; peer++) {
+            Group group = groups.isEmpty() ? others : groups.groups().get(groups.of(peer));
+            WiringPolicy policy =
+                    group.policy() == null ? common : group.policy().made();
+            int limit = policy.mostLinks(policy.degree(group.degree(run.cell().degree()), wirings.length, peer));
+            if (limit != TwoWayLinks.ANY_LINKS && run.overlay().degree(peer) > limit) {
+                return List.of(
+                        "some peers of " + run.cell().label() + " ended with more links than their limit; among equal"
+                                + " peers, the ring and a link that both ends opened can exceed it");
+            }
+        }
+        return List.of();
+    }
+}

@@ -1,0 +1,216 @@
+package egoist.sim.policy.internal;
+
+import static egoist.sim.policy.internal.EgoistProfiles.RING;
+import static egoist.sim.policy.internal.PolicyProfile.profile;
+
+import egoist.sim.policy.internal.PolicyProfile.Decision;
+import egoist.sim.policy.internal.PolicyProfile.Trait;
+import java.util.List;
+
+/** The profiles of the policies of other systems, which run inside Egoist's protocol instead of their own. */
+final class RivalProfiles {
+    private static final String PERIGEE = "Perigee (Mao et al., PODC 2020, arXiv 2006.14186)";
+    private static final String ROUNDS =
+            "One round of the original corresponds to one epoch in Egoist. Egoist's version draws the source of each "
+                    + "block uniformly at random, or by stake if the peers have stakes. It limits the number of links that a peer accepts only if you set the "
+                    + "parameter in-links or most-links.";
+    private static final String BY_KEYS =
+            "The original routes by keys, whereas Egoist measures shortest paths and floods over the same links, so a "
+                    + "real lookup takes longer than Egoist's path cost. Each seed draws new keys. A peer knows all members, so "
+                    + "there is no protocol for joining or repair. The policy runs only in the simulator.";
+    private static final String FINGERS =
+            " The original has about log2 n distinct fingers. In Egoist, a peer has k links: if k is smaller, it keeps"
+                    + " the successor and evenly spaced fingers; if k is larger, the rest is its successor list. There is no "
+                    + "link to the predecessor.";
+    private static final String BUCKETS =
+            " The original keeps up to 20 contacts in each of about log2 n buckets. In Egoist, a peer has k links, "
+                    + "which the buckets get in turn; if k is smaller than log2 n, evenly spaced buckets get one each.";
+
+    /** Measured for Chord, Kademlia and a random regular graph with k = 8. */
+    private static final double STRUCTURE_SECONDS = 120e-6;
+
+    /** Mercury also computes coordinates, and compares up to 256 peers in a decision. */
+    private static final double MERCURY_SECONDS = 260e-6;
+
+    private RivalProfiles() {}
+
+    static List<PolicyProfile.Builder> all() {
+        return List.of(
+                profile(
+                                "close-random",
+                                "CougaR (Kolyvas and Voulgaris, DEBS 2022, arXiv 2207.04911)",
+                                Knowledge.OWN_COSTS,
+                                "Egoist's version is based on the paper's abstract and on later descriptions. In this version, a peer "
+                                        + "knows from the start which of all members are closest to it. In the original, a peer finds the closest "
+                                        + "peers in a sample."
+                                        + RING)
+                        .style(10)
+                        .knowsOnlyMembersIf(
+                                values -> values.get("close") instanceof Number close && close.doubleValue() == 0),
+                profile(
+                                "x-bot",
+                                "X-BOT (Leitao et al., SRDS 2009) over HyParView (DSN 2007)",
+                                Knowledge.SAMPLED_COSTS,
+                                "In Egoist's version, a peer changes only the links that it opened itself. In the original, four peers "
+                                        + "exchange links in one step, so that each of them keeps the same number of links."
+                                        + RING)
+                        .style(7),
+                profile(
+                                "t-man",
+                                "T-Man (Jelasity et al., Computer Networks 2009)",
+                                Knowledge.SAMPLED_COSTS,
+                                "In T-Man, each peer keeps a view, which is a list of the best peers that it knows, and regularly picks a "
+                                        + "partner from that list. In the original, the peer learns the partner's whole view. In Egoist's version, "
+                                        + "it learns only which peers the partner links to. Egoist's version ranks peers by delay, so over time it "
+                                        + "chooses the same links as the policy k-closest."
+                                        + RING)
+                        .style(8),
+                profile(
+                                "short-random-rings",
+                                "the baseline of DGRO (Wu et al., 2024, arXiv 2410.11142)",
+                                Knowledge.ALL_COSTS,
+                                "Egoist's version is a baseline. It is not DGRO itself, which builds its rings by machine learning. This "
+                                        + "version is based on the paper's abstract. The simulator builds the short rings from the link costs at the"
+                                        + " start of a run. A real Egoist node does not know the delays between all pairs of peers, so it builds its"
+                                        + " ring from the announced links, and that ring is longer.")
+                        .style(13),
+                profile("perigee-vanilla", PERIGEE, Knowledge.DELIVERIES, ROUNDS + RING)
+                        .style(15)
+                        .decision(Decision.SAMPLED),
+                profile("perigee-subset", PERIGEE, Knowledge.DELIVERIES, ROUNDS + RING)
+                        .style(9)
+                        .decision(Decision.SAMPLED),
+                profile(
+                                "perigee-ucb",
+                                PERIGEE,
+                                Knowledge.DELIVERIES,
+                                ROUNDS
+                                        + " Egoist's version chooses links after each round of blocks, whereas the authors' code chooses them after "
+                                        + "every block. To do the same in Egoist, set the parameter blocks to 1."
+                                        + RING)
+                        .style(14)
+                        .decision(Decision.SAMPLED),
+                profile(
+                                "scramble",
+                                "SCRamble (Kolyvas et al., ICDCN 2026, arXiv 2601.10277)",
+                                Knowledge.DELIVERIES_AND_OWN_COSTS,
+                                "Egoist's version is based on descriptions of the paper. In this version, a peer knows from the start "
+                                        + "which of all members are closest to it. In the original, a peer starts with random neighbours. One round "
+                                        + "of the original corresponds to one epoch in Egoist."
+                                        + RING)
+                        .style(12)
+                        .decision(Decision.SAMPLED),
+                profile(
+                                "gossipsub",
+                                "GossipSub 1.1 (libp2p specifications) with first-delivery scores",
+                                Knowledge.DELIVERIES,
+                                "Egoist's version is a tuned variant of GossipSub. Deployed routers score their neighbours' deliveries "
+                                        + "only if they are configured to. To improve a mesh, they add (graft) only peers whose score is above the "
+                                        + "median, and they remove (prune) neighbours only when they have more than D_hi, the maximum mesh size. "
+                                        + "Egoist's version always scores deliveries, adds random peers, and removes surplus neighbours at once. It "
+                                        + "implements neither gossip nor flood publishing. For the default behaviour of deployed routers, see the "
+                                        + "policy gossipsub-unscored.")
+                        .style(11)
+                        .decision(Decision.SAMPLED)
+                        .note(values ->
+                                "is a tuned GossipSub with scores (threshold " + values.getOrDefault("threshold", 0.1)
+                                        + "); the deployed default is gossipsub-unscored."),
+                profile(
+                        "gossipsub-unscored",
+                        "GossipSub 1.1 (libp2p specifications) without topic scores, the default of deployed routers",
+                        Knowledge.MEMBERS,
+                        "In Egoist's version, a peer opens k / 2 links and has at most 1.5 k links, including those that other "
+                                + "peers open to it. A deployed router with the target mesh size D = k adds (grafts) neighbours whenever it "
+                                + "has fewer than the minimum, D_lo, and ends up with more links. For example, the JavaScript router has 9.3"
+                                + " links on average for D = 8. Egoist's version implements neither gossip nor flood publishing."),
+                profile(
+                                "bitcoin",
+                                "Bitcoin Core (src/net.h), the random baseline of Perigee and later papers",
+                                Knowledge.MEMBERS,
+                                "A peer opens k / 2 links, so k = 16 gives Bitcoin's 8 full-relay connections, and k = 20 adds its 2 "
+                                        + "block-relay connections. Egoist's version draws neighbours uniformly from all members. It has no address "
+                                        + "tables, no limit for each network group, no feeler connections and no periodic replacement of a block-"
+                                        + "relay peer. A peer with 125 links gets no new ones unless all others are full too, whereas Bitcoin Core "
+                                        + "evicts an inbound peer."
+                                        + " Two peers may draw each other as initial neighbours, and then share one link."
+                                        + RING)
+                        .style(29),
+                profile(
+                                "cardano",
+                                "the peer selection governor of Cardano (ouroboros-network)",
+                                Knowledge.DELIVERIES,
+                                "One churn interval of about an hour corresponds to one epoch in Egoist. A peer opens k / 2 links to its "
+                                        + "hot peers, so k = 40 gives 20 of them. In the original, blocks flow only from a hot peer to the peer that"
+                                        + " chose it; in Egoist's version they flow both ways. The original adds the points for first headers and "
+                                        + "for first block bodies, and lets the newer of two peers with equal scores stay. Egoist's version counts "
+                                        + "first arrivals and breaks ties at random. It draws new neighbours uniformly from all members, and has no "
+                                        + "warm or cold peers, no local roots, and no ledger peers drawn by stake."
+                                        + " In a small game and in mode protocol, each decision draws its own blocks on the current links. In a"
+                                        + " large game, all peers score the same blocks, flooded at the start of the epoch."
+                                        + " The original's modules for scoring and demotion (commit d80f488c) were run on the block arrivals of ten"
+                                        + " networks of 80 peers, with headers and bodies arriving together and hot peers of equal age. They count"
+                                        + " the same first arrivals and demote the same peers as a decision in a small game, up to random ties."
+                                        + RING)
+                        .style(30)
+                        .decision(Decision.SAMPLED),
+                profile(
+                                "random-regular",
+                                "the union of random Hamilton cycles (Law and Siu, INFOCOM 2003)",
+                                Knowledge.MEMBERS,
+                                "Each seed draws the cycles, whereas the original inserts each newcomer by random walks. Egoist's version "
+                                        + "exchanges links that two cycles share, and adds a random matching for an odd k. The graph is close to a "
+                                        + "uniformly random regular graph, but always connected. Degrees can differ from k if k is above n / 2, if n"
+                                        + " and k are both odd, while peers are absent, and in runs whose groups differ. The policy runs only in the"
+                                        + " simulator.")
+                        .style(31)
+                        .structureSeconds(STRUCTURE_SECONDS),
+                profile("chord", "Chord (Stoica et al., ToN 2003)", Knowledge.MEMBERS, BY_KEYS + FINGERS)
+                        .style(32)
+                        .has(Trait.ROUTES_BY_KEYS)
+                        .structureSeconds(STRUCTURE_SECONDS),
+                profile(
+                                "chord-pns",
+                                "Chord with proximity neighbour selection (Gummadi et al., SIGCOMM 2003), as in MIT's simulator p2psim",
+                                Knowledge.SAMPLED_COSTS,
+                                BY_KEYS + FINGERS
+                                        + " Each finger but the successor is the cheapest of the first 16 peers in its interval, by the metric of "
+                                        + "the run.")
+                        .style(33)
+                        .has(Trait.ROUTES_BY_KEYS)
+                        .structureSeconds(STRUCTURE_SECONDS),
+                profile(
+                                "kademlia",
+                                "Kademlia (Maymounkov and Mazieres, IPTPS 2002)",
+                                Knowledge.MEMBERS,
+                                BY_KEYS + BUCKETS
+                                        + " Contacts are drawn uniformly instead of being learned from lookups, and stay until they leave."
+                                        + RING)
+                        .style(34)
+                        .has(Trait.ROUTES_BY_KEYS)
+                        .structureSeconds(STRUCTURE_SECONDS),
+                profile(
+                                "kademlia-pns",
+                                "Kademlia with proximity neighbour selection (Gummadi et al., SIGCOMM 2003)",
+                                Knowledge.SAMPLED_COSTS,
+                                BY_KEYS + BUCKETS
+                                        + " Each contact is the cheapest of 16 random peers in the range of its bucket, by the metric of the run."
+                                        + RING)
+                        .style(35)
+                        .has(Trait.ROUTES_BY_KEYS)
+                        .structureSeconds(STRUCTURE_SECONDS),
+                profile(
+                                "mercury",
+                                "Mercury (Zhou et al., INFOCOM 2023), after the authors' simulator (github.com/wuwuz/P2PNetwork)",
+                                Knowledge.COORDINATES,
+                                "The original picks the random receivers anew for each message. Within the cluster, it sends to the "
+                                        + "nearest peers if the message came from outside, and otherwise to the nearer of two random peers. In "
+                                        + "Egoist's version, links are fixed, half of those within the cluster follow each rule, and the nearest are"
+                                        + " sought among at most 256 peers. Coordinates are computed once from the true delays, in two dimensions "
+                                        + "with heights instead of three, so Mercury's defences against false coordinates are absent. The early "
+                                        + "outburst applies only to the application propagation, not to path costs. With the authors' settings (k = "
+                                        + "8), propagation times on a network of 1,000 peers are within 3 % of those of their simulator. The policy "
+                                        + "runs only in the simulator." + RING)
+                        .style(36)
+                        .structureSeconds(MERCURY_SECONDS));
+    }
+}
