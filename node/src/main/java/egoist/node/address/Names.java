@@ -14,6 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An asynchronous DNS cache. It resolves host names on its own threads, and keeps the last successful result while the
@@ -49,6 +50,7 @@ public final class Names implements AutoCloseable {
         private List<InetAddress> addresses = List.of();
         private long dueNanos;
         private boolean resolving;
+        private boolean answered;
     }
 
     public Names(Resolver resolver) {
@@ -108,6 +110,15 @@ public final class Names implements AutoCloseable {
         }
     }
 
+    /** Returns the cached addresses like {@link #known}, or null while the host's first lookup is running. */
+    public @Nullable List<InetAddress> knownUnlessPending(String host) {
+        synchronized (entries) {
+            List<InetAddress> known = known(host);
+            Entry entry = entries.get(host);
+            return entry != null && !entry.answered ? null : known;
+        }
+    }
+
     /** Schedules an early lookup because the host's cached addresses are unreachable and may have changed. */
     public void doubt(String host) {
         synchronized (entries) {
@@ -154,6 +165,7 @@ public final class Names implements AutoCloseable {
     private void answered(Entry entry, List<InetAddress> found) {
         synchronized (entries) {
             entry.resolving = false;
+            entry.answered = true;
             entry.dueNanos = nanoClock.getAsLong() + (found.isEmpty() ? RETRY_NANOS : FRESH_NANOS);
             if (!found.isEmpty()) {
                 entry.addresses = found;

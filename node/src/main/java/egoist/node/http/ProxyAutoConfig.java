@@ -36,15 +36,16 @@ final class ProxyAutoConfig {
                 .map(host -> "    \"" + host + "\"")
                 .collect(Collectors.joining(",\n"));
         // The proxy is not followed by DIRECT: if the node is down, a member's name must not be looked up in DNS.
+        // Safari knows only the keyword SOCKS.
         String script = """
             // Sends the members of an Egoist overlay through the node's proxy. Reload this file when a member has joined.
             // Names that contain a dot or are not host names are left out; use the ids of those members.
             function FindProxyForURL(url, host) {
               var members = [
-            %s
+            %1$s
               ];
               for (var i = 0; i < members.length; i++) {
-                if (members[i] === host.toLowerCase()) return "SOCKS5 %s";
+                if (members[i] === host.toLowerCase()) return "SOCKS5 %2$s; SOCKS %2$s";
               }
               return "DIRECT";
             }

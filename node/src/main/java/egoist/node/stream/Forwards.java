@@ -36,7 +36,17 @@ final class Forwards {
      *
      * @param rule the rule that opened the port; connections are reset when the rule is removed or replaced
      */
-    record Use(Object rule, Consumer<Socket> carry) {}
+    record Use(Object rule, Gate gate, Consumer<Socket> carry) {
+        /** Creates a handler that applies the limit on streams itself, before it waits for anything. */
+        Use(Object rule, Consumer<Socket> carry) {
+            this(rule, socket -> {}, carry);
+        }
+    }
+
+    /** Delays a connection, and with it all later ones, until it may have a thread. */
+    interface Gate {
+        void admit(Socket socket) throws InterruptedException;
+    }
 
     /** A place to listen on: the Unix socket if there is one, otherwise the TCP port. */
     record Address(Endpoint port, Forward.@Nullable UnixSocket socket) {
@@ -79,6 +89,12 @@ final class Forwards {
 
         private void accept() throws IOException, InterruptedException {
             Socket socket = server.accept();
+            try {
+                use.gate.admit(socket);
+            } catch (InterruptedException e) {
+                socket.close();
+                throw e;
+            }
             if (!threads.begin("stream from " + numbers.incrementAndGet(), () -> carry(socket))) {
                 socket.close();
                 Thread.sleep(THREADLESS_MILLIS);

@@ -4,29 +4,45 @@ import egoist.node.stream.rule.Target;
 import egoist.node.stream.socks.SocksRequest;
 import java.io.IOException;
 import java.net.Socket;
+import java.util.function.LongSupplier;
 
 /** The SOCKS proxy, which connects local clients to the services that they name. */
 final class Proxy {
-    private static final int GREETING_MILLIS = 10_000;
-
     private final OutboundStreams outbound;
     private final StreamRegistry registry;
+    private final PendingClients pending;
 
-    Proxy(OutboundStreams outbound, StreamRegistry registry) {
+    Proxy(OutboundStreams outbound, StreamRegistry registry, LongSupplier nanoClock) {
+        this.pending = new PendingClients(
+                nanoClock,
+                () -> registry.unfit(
+                        "over " + PendingClients.LIMIT + " SOCKS clients have sent no request; closing the oldest"));
         this.outbound = outbound;
         this.registry = registry;
     }
 
+    /** Returns the handler of the proxy's port. */
+    Forwards.Use use() {
+        return new Forwards.Use("socks", pending::admit, this::serve);
+    }
+
+    /** Closes the clients that take too long for their request. Must be called several times a second. */
+    void maintain() {
+        pending.expire();
+    }
+
     /** Serves one SOCKS client, and returns when its stream has ended. */
-    void serve(Socket socket) {
+    private void serve(Socket socket) {
         try (socket) {
-            socket.setSoTimeout(GREETING_MILLIS);
             Target to = SocksRequest.read(socket.getInputStream(), socket.getOutputStream());
+            pending.release(socket);
             outbound.carry(socket, to, new Answer(socket));
         } catch (SocksRequest.Unfit e) {
             registry.unfit(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             // The client speaks another protocol, or has disconnected.
+        } finally {
+            pending.release(socket);
         }
     }
 

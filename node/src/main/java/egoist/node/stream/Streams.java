@@ -84,7 +84,7 @@ public final class Streams implements AutoCloseable {
                 ground, registry, names, new Carriers(ground, registry, core, memory, entries), relay, excluded);
         this.inbound = new InboundCircuits(ground, registry, names, overlay, core, memory, udp::accept);
         this.outbound = new OutboundStreams(ground, registry, names, core, memory, entries);
-        this.proxy = new Proxy(outbound, registry);
+        this.proxy = new Proxy(outbound, registry, ground.legs()::nanos);
         this.snapshots = new StreamSnapshots(ground, registry, core, entries, relay);
         this.forwards = new Forwards(ground.threads());
     }
@@ -155,7 +155,7 @@ public final class Streams implements AutoCloseable {
                     new Forwards.Use(forward, outbound.handler(forward)));
         }
         if (rules.socks() != null) {
-            listeners.put(new Forwards.Address(rules.socks(), null), new Forwards.Use("socks", proxy::serve));
+            listeners.put(new Forwards.Address(rules.socks(), null), proxy.use());
         }
         return Stream.concat(forwards.follow(listeners).stream(), udp.follow(rules).stream())
                 .toList();
@@ -199,6 +199,7 @@ public final class Streams implements AutoCloseable {
             inbound.exits().maintain();
         });
         writers.retryPostponed();
+        proxy.maintain();
         bindNames();
         outbound.failReplaced();
         inbound.enforceRules();

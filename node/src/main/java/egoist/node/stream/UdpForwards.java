@@ -23,7 +23,6 @@ import egoist.node.view.StreamAccess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.channels.DatagramChannel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +48,7 @@ final class UdpForwards {
     private final Predicate<GlobalId> excluded;
     private final DatagramPort port;
     private final Flows flows;
+    private final UdpServices exposed = new UdpServices(new ServiceNetwork());
 
     /** The open forwarded ports. Like all changes of rules, they are guarded by the lock of {@link Streams}. */
     private final Map<Forward, Listener> listeners = new HashMap<>();
@@ -59,7 +59,7 @@ final class UdpForwards {
 
     private record Snapshot(CarriedFlows flows, long takenNanos) {}
 
-    private record Listener(DatagramChannel channel, Flows.Port port) {}
+    private record Listener(UdpSockets.Port channel, Flows.Port port) {}
 
     UdpForwards(
             StreamGround ground,
@@ -91,6 +91,7 @@ final class UdpForwards {
         List<Exposure> services = services(rules);
         closeAllBut(Set.copyOf(wanted));
         flows.enforceRules();
+        exposed.forget();
         port.listen(rules.isEmpty() ? null : flows::receive);
         services.forEach(service -> port.resolve(service.at().host()));
         if (wanted.isEmpty() && services.isEmpty()) {
@@ -100,7 +101,7 @@ final class UdpForwards {
         List<String> problems = new ArrayList<>();
         try {
             UdpSockets open =
-                    sockets == null ? new UdpSockets(ground.threads(), ground.legs()::nanos, flows::maintain) : sockets;
+                    sockets == null ? new UdpSockets(ground.threads(), ground.legs()::nanos, this::maintain) : sockets;
             sockets = open;
             wanted.stream()
                     .filter(forward -> !listeners.containsKey(forward))
@@ -111,6 +112,11 @@ final class UdpForwards {
         return problems;
     }
 
+    private boolean maintain() {
+        boolean waiting = exposed.maintain();
+        return flows.maintain() || waiting;
+    }
+
     private static List<Exposure> services(StreamRules rules) {
         return rules.expose().stream()
                 .filter(one -> one.protocol() == Protocol.UDP)
@@ -119,12 +125,11 @@ final class UdpForwards {
 
     private void listen(UdpSockets open, Forward forward, List<String> problems) {
         try {
-            DatagramChannel channel = open.bind(new InetSocketAddress(
+            UdpSockets.Port channel = open.bind(new InetSocketAddress(
                     forward.listen().host(), forward.listen().port()));
-            Flows.Port opened = flows.forward(
-                    forward.targets(), forward.direct(), (client, data) -> UdpSockets.send(channel, client, data));
+            Flows.Port opened = flows.forward(forward.targets(), forward.direct(), channel::send);
             listeners.put(forward, new Listener(channel, opened));
-            open.receive(channel, opened::received);
+            channel.receive(opened::received);
         } catch (IOException e) {
             problems.add("cannot listen on " + forward.listenText() + ": " + e.getMessage());
         }
@@ -140,7 +145,7 @@ final class UdpForwards {
                 return false;
             }
             entry.getValue().port.close();
-            open.close(entry.getValue().channel);
+            entry.getValue().channel.close();
             return true;
         });
         if (closed) {
@@ -181,6 +186,32 @@ final class UdpForwards {
             snapshot = last;
         }
         return last.flows;
+    }
+
+    private final class ServiceNetwork implements UdpServices.Network {
+        @Override
+        public long nanos() {
+            return ground.legs().nanos();
+        }
+
+        @Override
+        public @Nullable List<InetAddress> resolve(String host) {
+            return port.resolveUnlessPending(host);
+        }
+
+        @Override
+        public UdpServices.Socket connect(InetSocketAddress service, UdpServices.Receiver receiver) throws IOException {
+            UdpSockets open = sockets;
+            if (open == null) {
+                throw new IOException("no socket");
+            }
+            return open.connect(service, receiver);
+        }
+
+        @Override
+        public void warn(String text) {
+            ground.warn("", "flow-foreign-answer", text);
+        }
     }
 
     /** The node as the protocol sees it. Its fields are guarded by the protocol's lock. */
@@ -332,13 +363,13 @@ final class UdpForwards {
         }
 
         @Override
-        public ServiceSocket connect(Endpoint service, ServiceListener listener) throws IOException {
-            UdpSockets open = sockets;
-            List<InetAddress> addresses = port.resolve(service.host());
-            if (open == null || addresses.isEmpty()) {
-                throw new IOException(open == null ? "no socket" : "unknown host");
-            }
-            return open.connect(new InetSocketAddress(addresses.get(0), service.port()), listener);
+        public ServiceSocket connect(Endpoint service, ServiceListener listener) {
+            return exposed.connect(service, listener);
+        }
+
+        @Override
+        public int maxDatagram(InetSocketAddress address) {
+            return port.maxDatagram(address);
         }
 
         @Override

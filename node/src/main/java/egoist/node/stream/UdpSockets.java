@@ -1,15 +1,22 @@
 package egoist.node.stream;
 
 import egoist.node.NodeThreads;
-import egoist.node.stream.flow.internal.FlowNetwork;
+import egoist.node.address.LocalNetwork;
+import egoist.node.address.internal.UdpPort;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -18,7 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The UDP sockets towards local applications: the forwarded ports, and one socket for each flow to a service. One
+ * The UDP sockets towards local applications: the forwarded ports, and one port for each flow to a service. One
  * thread reads all of them, and runs the timers of the flows.
  */
 final class UdpSockets implements AutoCloseable {
@@ -32,12 +39,21 @@ final class UdpSockets implements AutoCloseable {
     /** The number of datagrams that are read from one socket before the others get their turn. */
     private static final int BATCH = 64;
 
+    private static final long FOLLOW_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** The limit on the sockets that all forwarded ports together have for single addresses of the machine. */
+    private static final int MAX_FURTHER_SOCKETS = 4096;
+
     private final Selector selector = Selector.open();
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_DATAGRAM);
     private final LongSupplier clock;
     private final BooleanSupplier timers;
     private final NodeThreads.Standing thread;
     private final AtomicLong rounds = new AtomicLong();
+    /** The forwarded ports that listen on all addresses. */
+    private final Set<UdpPort> wildcards = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean portsChanged;
+    private long followedNanos;
     private long tickedNanos;
     private boolean busy;
 
@@ -64,6 +80,7 @@ final class UdpSockets implements AutoCloseable {
         }
         rounds.incrementAndGet();
         long now = clock.getAsLong();
+        followAddresses(now);
         if (now - tickedNanos >= TimeUnit.MILLISECONDS.toNanos(BUSY_TICK_MILLIS)) {
             tickedNanos = now;
             busy = timers.getAsBoolean();
@@ -100,80 +117,137 @@ final class UdpSockets implements AutoCloseable {
         selector.wakeup();
     }
 
-    /** Opens a forwarded port. Nothing is read from it before {@link #receive}. */
-    DatagramChannel bind(InetSocketAddress address) throws IOException {
+    /** A forwarded port. */
+    final class Port {
+        private final DatagramChannel main;
+        private final UdpPort port;
+        private volatile BiConsumer<InetSocketAddress, ByteBuffer> received = (client, data) -> {};
+
+        private Port(DatagramChannel main) throws IOException {
+            this.main = main;
+            this.port = new UdpPort(main, this::read);
+        }
+
+        /** Starts reading. */
+        void receive(BiConsumer<InetSocketAddress, ByteBuffer> receiver) throws IOException {
+            received = receiver;
+            read(main);
+            if (port.isWildcard()) {
+                wildcards.add(port);
+                portsChanged = true;
+                selector.wakeup();
+            }
+        }
+
+        private void read(DatagramChannel channel) throws IOException {
+            BiConsumer<InetSocketAddress, ByteBuffer> arrived = (client, data) -> {
+                port.arrived(client, channel);
+                received.accept(client, data);
+            };
+            register(channel, new Reader(arrived, failure -> {}));
+        }
+
+        /** Sends a datagram to a client, and returns false if it was dropped. */
+        boolean send(InetSocketAddress client, ByteBuffer data) {
+            try {
+                port.send(data, client);
+                return !data.hasRemaining();
+            } catch (IOException e) {
+                return false;
+            }
+        }
+
+        /** Closes the port. The system releases it when the thread next wakes up. */
+        void close() {
+            wildcards.remove(port);
+            port.close();
+            selector.wakeup();
+        }
+    }
+
+    /** Opens a forwarded port. Nothing is read from it before {@link Port#receive}. */
+    Port bind(InetSocketAddress address) throws IOException {
         DatagramChannel channel = open();
         try {
             if (address.isUnresolved()) {
                 throw new IOException("unknown host");
             }
-            return channel.bind(address);
+            return new Port(channel.bind(address));
         } catch (IOException e) {
             channel.close();
             throw e;
         }
     }
 
-    void receive(DatagramChannel port, BiConsumer<InetSocketAddress, ByteBuffer> received) throws IOException {
-        register(port, new Reader(received, failure -> {}));
-    }
-
-    /** Sends a datagram from a forwarded port, and returns false if it was dropped. */
-    static boolean send(DatagramChannel port, InetSocketAddress client, ByteBuffer data) {
-        try {
-            port.send(data, client);
-            return !data.hasRemaining();
-        } catch (IOException e) {
-            return false;
+    private void followAddresses(long now) {
+        if (wildcards.isEmpty() || (!portsChanged && now - followedNanos < FOLLOW_NANOS)) {
+            return;
         }
+        portsChanged = false;
+        followedNanos = now;
+        List<InetAddress> addresses = UdpPort.ambiguousAddresses(LocalNetwork.KERNEL).stream()
+                .limit(MAX_FURTHER_SOCKETS / Math.max(1, wildcards.size()))
+                .toList();
+        wildcards.forEach(port -> port.follow(addresses));
     }
 
-    /** Opens the socket of one flow to a service. */
-    FlowNetwork.ServiceSocket connect(InetSocketAddress service, FlowNetwork.ServiceListener listener)
-            throws IOException {
-        DatagramChannel channel = open();
+    /**
+     * Opens a flow's port towards one address of a service. The port has two sockets: only a connected one learns that
+     * nothing listens, and only an unconnected one receives from other sources and sends empty datagrams.
+     */
+    UdpServices.Socket connect(InetSocketAddress service, UdpServices.Receiver receiver) throws IOException {
+        InetAddress own = LocalNetwork.KERNEL.towards(service.getAddress());
+        if (own == null) {
+            throw new NoRouteToHostException("no route");
+        }
+        Reader reader = new Reader(receiver::received, receiver::failed);
+        Service socket = new Service(service, open());
         try {
-            // Only a connected socket learns that nothing listens on the service's port.
-            InetSocketAddress peer =
-                    (InetSocketAddress) channel.connect(service).getRemoteAddress();
-            BiConsumer<InetSocketAddress, ByteBuffer> received = (from, data) -> {
-                if (from.equals(peer)) {
-                    listener.received(data);
-                }
-            };
-            register(channel, new Reader(received, listener::failed));
-            return new Service(channel, peer);
+            socket.unconnected.bind(new InetSocketAddress(own, 0));
+            if (socket.unconnected.supportedOptions().contains(StandardSocketOptions.SO_REUSEPORT)) {
+                // The port is shared only after it was chosen, so that no other flow is given the same one.
+                socket.unconnected.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+                socket.connected = open();
+                socket.connected
+                        .setOption(StandardSocketOptions.SO_REUSEPORT, true)
+                        .bind(socket.unconnected.getLocalAddress())
+                        .connect(service);
+                register(socket.connected, reader);
+            }
+            register(socket.unconnected, reader);
+            return socket;
         } catch (IOException | RuntimeException e) {
-            channel.close();
+            socket.close();
             throw e;
         }
     }
 
-    private final class Service implements FlowNetwork.ServiceSocket {
-        private final DatagramChannel channel;
+    private final class Service implements UdpServices.Socket {
         private final InetSocketAddress address;
+        private final DatagramChannel unconnected;
+        /** The same as {@link #unconnected} on a system on which sockets cannot share a port. */
+        private DatagramChannel connected;
 
-        private Service(DatagramChannel channel, InetSocketAddress address) {
-            this.channel = channel;
+        private Service(InetSocketAddress address, DatagramChannel unconnected) {
             this.address = address;
+            this.unconnected = unconnected;
+            this.connected = unconnected;
         }
 
         @Override
-        public void send(ByteBuffer data) throws IOException {
-            if (!data.hasRemaining()) {
-                channel.disconnect(); // the JDK sends no empty datagram on a connected channel
-            }
-            channel.send(data, address);
+        public void send(ByteBuffer data, InetSocketAddress to) throws IOException {
+            (data.hasRemaining() && to.equals(address) ? connected : unconnected).send(data, to);
         }
 
         @Override
         public void close() {
-            UdpSockets.this.close(channel);
+            UdpSockets.this.close(connected);
+            UdpSockets.this.close(unconnected);
         }
     }
 
     /** Closes a socket. The system releases its port when the thread next wakes up. */
-    void close(DatagramChannel channel) {
+    private void close(DatagramChannel channel) {
         try {
             channel.close();
         } catch (IOException e) {

@@ -24,6 +24,7 @@ public final class DatagramPort {
     static final byte TO_ENTRY = 33;
 
     private final LinkContext context;
+    private final DatagramSizes sizes;
     private volatile @Nullable ProbeSocket socket;
     private volatile @Nullable Receiver receiver;
 
@@ -41,6 +42,7 @@ public final class DatagramPort {
 
     DatagramPort(LinkContext context) {
         this.context = context;
+        this.sizes = new DatagramSizes(DatagramSizes::interfaceMtu, context.clock()::nanos);
     }
 
     void connect(ProbeSocket probes) {
@@ -101,6 +103,16 @@ public final class DatagramPort {
     /** Returns the cached addresses of a host, and starts a lookup if they are missing or stale. */
     public List<InetAddress> resolve(String host) {
         return context.addresses().names().known(host);
+    }
+
+    /** Returns the cached addresses like {@link #resolve}, or null while the host's first lookup is running. */
+    public @Nullable List<InetAddress> resolveUnlessPending(String host) {
+        return context.addresses().names().knownUnlessPending(host);
+    }
+
+    /** Returns the size of the longest datagram that leaves this machine for an address without being fragmented. */
+    public int maxDatagram(InetSocketAddress address) {
+        return sizes.maxDatagram(address.getAddress());
     }
 
     /** Counts and reports a member's input that was rejected. */

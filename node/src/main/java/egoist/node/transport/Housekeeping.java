@@ -22,6 +22,7 @@ final class Housekeeping {
     private final Outbound outbound;
     private final OwnReach reach;
     private final Reconnector reconnector;
+    private final ProbeSocket probes;
     private final StoredReach storedReach;
     private int rounds;
 
@@ -35,7 +36,9 @@ final class Housekeeping {
             Surroundings surroundings,
             Outbound outbound,
             OwnReach reach,
-            Reconnector reconnector) {
+            Reconnector reconnector,
+            ProbeSocket probes) {
+        this.probes = probes;
         this.reconnector = reconnector;
         this.storedReach = new StoredReach(context.settings().dataDirectory());
         this.reach = reach;
@@ -51,6 +54,7 @@ final class Housekeeping {
             Path cache = context.settings().dataDirectory().resolve(LinkContext.CACHE);
             attempt(() -> context.directory().save(cache));
             attempt(() -> storedReach.save(context.directory().self().reach()));
+            probes.followAddresses();
         }
         secrets.poll(false).problems().forEach(problem -> context.refuse("", LinkContext.FILE, problem));
         surroundings.poll();

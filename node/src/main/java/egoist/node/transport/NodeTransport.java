@@ -156,7 +156,7 @@ public class NodeTransport implements AutoCloseable {
         Reconnector reconnector = new Reconnector(context.directory(), direct, clock::nanos);
         this.housekeeper = threads.standing(
                 "housekeeping",
-                new Housekeeping(context, secrets, surroundings, outbound, ownReach, reconnector)::round);
+                new Housekeeping(context, secrets, surroundings, outbound, ownReach, reconnector, probes)::round);
     }
 
     private void sendFrame(int to, Outgoing frame) {

@@ -3,16 +3,20 @@ package egoist.node.transport;
 import egoist.node.Endpoint;
 import egoist.node.NodeThreads;
 import egoist.node.Underlay;
+import egoist.node.address.LocalNetwork;
+import egoist.node.address.internal.UdpPort;
 import egoist.node.identity.GlobalId;
 import egoist.node.wire.SignedRecord;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.DelayQueue;
@@ -36,6 +40,9 @@ final class ProbeSocket implements AutoCloseable {
     private static final int INTRODUCTION_HEADER = 8;
 
     private static final int MAX_DATAGRAM = 1500;
+    /** The number of datagrams that are read at one address before the others get their turn. */
+    private static final int BATCH = 64;
+
     private static final double PER_SOURCE = 40;
     private static final int MAX_SOURCES = 4096;
     private static final int SOCKET_BUFFER = 2 << 20;
@@ -45,7 +52,7 @@ final class ProbeSocket implements AutoCloseable {
     private final LinkContext context;
     private final ProbeKeys keys;
     private final Receiver receiver;
-    private final DatagramChannel socket;
+    private final UdpPort socket;
     private final Selector selector;
     private final DatagramPort flows;
     private final int tag;
@@ -76,12 +83,12 @@ final class ProbeSocket implements AutoCloseable {
             throws IOException {
         this.context = context;
         this.keys = keys;
-        this.socket = socket;
+        this.socket = new UdpPort(socket, this::register);
         this.receiver = receiver;
         this.tag = ProbeRecord.tag(context.settings().overlay());
         this.flows = flows;
         this.selector = Selector.open();
-        socket.register(selector, SelectionKey.OP_READ);
+        register(socket);
         byte[] packet = new byte[MAX_DATAGRAM];
         this.reader = context.threads().standing("probes", "udp-receive", () -> read(packet));
         this.delayer = context.threads().standing("held-back probes", this::sendHeld);
@@ -100,7 +107,20 @@ final class ProbeSocket implements AutoCloseable {
         return socket;
     }
 
+    private void register(DatagramChannel channel) throws IOException {
+        channel.register(selector, SelectionKey.OP_READ);
+        selector.wakeup();
+    }
+
+    /** Adapts the port to the machine's current addresses. */
+    void followAddresses() {
+        if (socket.isWildcard()) {
+            socket.follow(UdpPort.ambiguousAddresses(LocalNetwork.KERNEL));
+        }
+    }
+
     void start() {
+        followAddresses();
         flows.connect(this);
         reader.start();
         if (context.settings().underlay() != Underlay.REAL) {
@@ -225,18 +245,30 @@ final class ProbeSocket implements AutoCloseable {
     }
 
     private void read(byte[] bytes) throws IOException {
-        ByteBuffer packet = ByteBuffer.wrap(bytes);
-        InetSocketAddress from = (InetSocketAddress) socket.receive(packet);
-        if (from == null) {
-            selector.select(ready -> {});
-            return;
+        selector.select();
+        for (Iterator<SelectionKey> ready = selector.selectedKeys().iterator(); ready.hasNext(); ) {
+            DatagramChannel channel = (DatagramChannel) ready.next().channel();
+            ready.remove();
+            try {
+                read(channel, bytes);
+            } catch (ClosedChannelException e) {
+                // The machine has just lost that address, or the node is stopping.
+            }
         }
-        long now = context.clock().nanos();
-        String refusal = take(from, bytes, packet.position(), now);
-        if (refusal != null) {
-            // Source addresses can be forged, so report the rejection without the address. The log then applies one
-            // rate limit to all such lines.
-            context.refuse("", refusal, "a datagram was dropped");
+    }
+
+    private void read(DatagramChannel channel, byte[] bytes) throws IOException {
+        ByteBuffer packet = ByteBuffer.wrap(bytes);
+        for (int i = 0; i < BATCH && channel.receive(packet.clear()) instanceof InetSocketAddress from; i++) {
+            long now = context.clock().nanos();
+            DatagramChannel before = socket.arrived(from, channel);
+            String refusal = take(from, bytes, packet.position(), now);
+            if (refusal != null) {
+                socket.arrived(from, before);
+                // Source addresses can be forged, so report the rejection without the address. The log then applies
+                // one rate limit to all such lines.
+                context.refuse("", refusal, "a datagram was dropped");
+            }
         }
     }
 

@@ -41,7 +41,7 @@ class ProxyAutoConfigTest {
                 .map(match -> match.group(1))
                 .toList();
         assertEquals(List.of(ID, "nas", "xn--zrich-kva"), listed);
-        assertTrue(script.contains("return \"SOCKS5 [::1]:1080\";"), script);
+        assertTrue(script.contains("return \"SOCKS5 [::1]:1080; SOCKS [::1]:1080\";"), script);
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +119,40 @@ class ProxyConnectorTest {
             Files.writeString(file, "Aladdin:open sesame\n");
             call(connector, target).close();
         }
+    }
+
+    @Test
+    void tinyproxyChecksThePasswordAndThePort() throws Exception {
+        Path program = Path.of("/usr/bin/tinyproxy");
+        Assumptions.assumeTrue(Files.isExecutable(program), "there is no tinyproxy here");
+        Endpoint at = Loopback.freeEndpoint();
+        Path file = Files.writeString(directory.resolve("credentials"), "ann:wrong\n");
+        try (TestService echo = new TestService(TestService.Work::echo)) {
+            Path settings = Files.writeString(
+                    directory.resolve("tinyproxy.conf"),
+                    "Listen 127.0.0.1\nPort " + at.port() + "\nBasicAuth ann right\nConnectPort " + echo.port() + "\n");
+            Process process = new ProcessBuilder(program.toString(), "-d", "-c", settings.toString())
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            try {
+                ProxyConnector connector = connector(at, file);
+                Endpoint target = new Endpoint(Loopback.HOST, echo.port());
+                Await.until("tinyproxy", () -> failure(connector, target) == Kind.AUTHENTICATION, () -> process);
+                Files.writeString(file, "ann:right\n");
+                assertEquals(Kind.FORBIDDEN, failure(connector, Loopback.freeEndpoint()));
+                try (Socket tunnel = call(connector, target)) {
+                    tunnel.getOutputStream().write(7);
+                    assertEquals(7, tunnel.getInputStream().read());
+                }
+            } finally {
+                process.destroyForcibly().waitFor();
+            }
+        }
+    }
+
+    private static Kind failure(ProxyConnector connector, Endpoint target) {
+        return assertThrows(ProxyException.class, () -> call(connector, target)).kind();
     }
 
     @ParameterizedTest

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 abstract class Association implements Carrier.Owner {
     /** The number of sessions that are kept, so that a renewal loses no record that is on its way. */
     private static final int MAX_SESSIONS = 3;
+    /** The bytes that a datagram has besides the data of a flow. */
+    private static final int DATA_OVERHEAD = 72;
 
     final FlowContext context;
     final FlowNetwork network;
@@ -99,13 +101,17 @@ abstract class Association implements Carrier.Owner {
     /** Sends a message of a flow: as a datagram if a route is selected and the message fits, else in the carrier. */
     void send(Message message) {
         Hop hop = selected();
-        boolean fits =
-                !(message instanceof Message.Data data) || data.payload().remaining() <= Message.MAX_DATAGRAM_DATA;
-        if (!(hop != null && fits && sendDatagram(hop, message))
+        if (!(hop != null && fits(hop, message) && sendDatagram(hop, message))
                 && !sendInCarrier(message)
                 && message instanceof Message.Data) {
             context.drop("no-route");
         }
+    }
+
+    /** Returns whether a message may travel as a datagram. Many NATs and firewalls drop the fragments of longer ones. */
+    private boolean fits(Hop hop, Message message) {
+        int bytes = message instanceof Message.Data data ? data.payload().remaining() : 0;
+        return bytes <= Message.MAX_DATAGRAM_DATA && bytes + DATA_OVERHEAD <= network.maxDatagram(hop.address);
     }
 
     /** Returns false if there is no carrier. */

@@ -28,6 +28,8 @@ public final class Carrier {
 
     private static final int MAX_QUEUED_CONTROL = 64;
     private static final long HANDSHAKE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** The time limit of a handshake. It is shorter than the pause after which the entry begins another. */
+    private static final long HANDSHAKE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private final FlowContext context;
     private final GlobalId peer;
@@ -45,6 +47,7 @@ public final class Carrier {
     private final ByteBuffer partial = ByteBuffer.allocate(Short.BYTES + Message.MAX_BYTES);
     private @Nullable Handshake handshake;
     private long nextHandshakeNanos;
+    private long handshakeEndNanos;
 
     private volatile boolean keysWanted;
     private volatile boolean closed;
@@ -191,6 +194,11 @@ public final class Carrier {
             owner.received(this, message);
         }
         try {
+            // Pings arrive every few seconds, and an association without them is closed, so no timer is needed.
+            if (handshake != null && context.network.nanos() - handshakeEndNanos >= 0) {
+                handshake = null;
+                reject("the handshake did not finish in time");
+            }
             if (message instanceof Message.Keys keys) {
                 continueHandshake(keys);
             } else if (keysWanted) {
@@ -200,14 +208,19 @@ public final class Carrier {
         } catch (SSLException | GeneralSecurityException | RuntimeException e) {
             // The flows stay in the carrier, and the entry tries again later.
             handshake = null;
-            synchronized (context) {
-                context.network.reject(peer, "flow-handshake", String.valueOf(e.getMessage()));
-            }
+            reject(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void reject(String text) {
+        synchronized (context) {
+            context.network.reject(peer, "flow-handshake", text);
         }
     }
 
     private Handshake begin(int session) throws SSLException, GeneralSecurityException {
         nextHandshakeNanos = context.network.nanos() + HANDSHAKE_INTERVAL_NANOS;
+        handshakeEndNanos = context.network.nanos() + HANDSHAKE_TIMEOUT_NANOS;
         Handshake begun = new Handshake(context.credentials, context.overlay, peer, session, atEntry);
         handshake = begun;
         return begun;
@@ -219,9 +232,7 @@ public final class Carrier {
         } else if (!atEntry && context.network.nanos() - nextHandshakeNanos >= 0) {
             advance(begin(keys.session()), keys.records());
         } else {
-            synchronized (context) {
-                context.network.reject(peer, "flow-handshake", "an unexpected or too frequent handshake");
-            }
+            reject("an unexpected or too frequent handshake");
         }
     }
 

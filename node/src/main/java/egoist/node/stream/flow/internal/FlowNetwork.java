@@ -56,6 +56,9 @@ public interface FlowNetwork {
      */
     void send(GlobalId nextHop, InetSocketAddress address, boolean toExit, byte[] bytes, int length);
 
+    /** Returns the size of the longest datagram that leaves this machine for an address without being fragmented. */
+    int maxDatagram(InetSocketAddress address);
+
     /** Counts and reports input that was rejected. */
     void reject(GlobalId member, String reason, String text);
 

@@ -22,12 +22,18 @@ final class Handshake {
     private static final int MAX_PACKET = 8192;
     /** More steps than any flight of the handshake needs. It bounds the work that one message can cause. */
     private static final int MAX_STEPS = 200;
+    /**
+     * The limit on all records from the other end, which normally sends less than 2 KiB. The engine stores records that
+     * it cannot process yet, and has no limit of its own.
+     */
+    private static final int MAX_BYTES = 48 * 1024;
 
     private final Credentials credentials;
     private final String overlay;
     private final GlobalId peer;
     private final int number;
     private final SSLEngine engine;
+    private int receivedBytes;
     private boolean finished;
 
     /**
@@ -64,6 +70,10 @@ final class Handshake {
 
     /** Processes the other end's records, of which there may be none, and returns the messages to send. */
     List<Message> advance(ByteBuffer records) throws SSLException {
+        receivedBytes += records.remaining();
+        if (receivedBytes > MAX_BYTES) {
+            throw new SSLException("the handshake is longer than " + MAX_BYTES + " bytes");
+        }
         List<Message> answers = new ArrayList<>();
         ByteBuffer nothing = ByteBuffer.allocate(0);
         ByteBuffer scratch = ByteBuffer.allocate(FlowContext.BUFFER_BYTES);

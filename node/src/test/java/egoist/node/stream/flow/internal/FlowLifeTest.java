@@ -21,6 +21,21 @@ class FlowLifeTest extends ModelFlows {
     }
 
     @Test
+    void dataThatTheInterfaceWouldFragmentTravelInTheCarrier() {
+        laptop.maxDatagram = 1252;
+        settle();
+        for (int bytes : new int[] {1180, 1181}) {
+            int before = forward.answers(CLIENT).size();
+            world.wire.clear();
+            forward.send(CLIENT, new byte[bytes]);
+            assertEquals(
+                    bytes == 1180 ? List.of(1252) : List.of(),
+                    world.wire.stream().map(datagram -> datagram.bytes().length).toList());
+            world.runUntil(() -> forward.answers(CLIENT).size() > before);
+        }
+    }
+
+    @Test
     void datagramsOfEverySizeReturnWholeAndToTheirOwnSender() {
         settle();
         int[] sizes = {0, 1, 1350, 1351, 16_000};

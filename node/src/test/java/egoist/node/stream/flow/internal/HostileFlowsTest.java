@@ -186,6 +186,37 @@ class HostileFlowsTest extends ModelFlows {
         assertEquals(4, nas.flows.snapshot().open().size());
     }
 
+    /** Returns a handshake record of epoch 1, which the engine stores for later. */
+    private static Message.Keys futureRecord(int number, int bytes) {
+        ByteBuffer record = ByteBuffer.allocate(13 + bytes).put((byte) 22).putShort((short) 0xFEFD);
+        return new Message.Keys(
+                1, record.putLong(1L << 48 | number).putShort((short) bytes).rewind());
+    }
+
+    @Test
+    void aHandshakeIsLimitedInBytes() {
+        Carrier carrier = nas.flows.accept(laptop.id);
+        feed(carrier, new Message.Hello(0));
+        for (int number = 0; number < 3; number++) {
+            feed(carrier, futureRecord(number, 15_000));
+        }
+        assertEquals(List.of(), nas.rejections);
+        feed(carrier, futureRecord(3, 15_000));
+        assertEquals(List.of("flow-handshake"), nas.rejections);
+    }
+
+    @Test
+    void aHandshakeIsLimitedInTime() {
+        Carrier carrier = nas.flows.accept(laptop.id);
+        feed(carrier, new Message.Hello(0), futureRecord(0, 100));
+        world.run(19_000);
+        feed(carrier, futureRecord(1, 100));
+        assertEquals(List.of(), nas.rejections);
+        world.run(1000);
+        feed(carrier, new Message.Unknown((byte) 99));
+        assertEquals(List.of("flow-handshake"), nas.rejections);
+    }
+
     @Test
     void anExitCannotMakeTheEntryPingStrangersUnasked() {
         settle();

@@ -33,6 +33,7 @@ final class ModelNode implements FlowNetwork {
     InetSocketAddress outer;
     Nat nat = Nat.NONE;
     boolean relays;
+    int maxDatagram = 1472;
     boolean relayRateLeft = true;
     boolean serviceListens = true;
     int maxFlows = 1024;
@@ -230,6 +231,11 @@ final class ModelNode implements FlowNetwork {
     @Override
     public void send(GlobalId nextHop, InetSocketAddress address, boolean toExit, byte[] bytes, int length) {
         world.send(new ModelWorld.Datagram(this, mapping(address), address, toExit, Arrays.copyOf(bytes, length)));
+    }
+
+    @Override
+    public int maxDatagram(InetSocketAddress address) {
+        return maxDatagram;
     }
 
     @Override
