@@ -26,7 +26,7 @@ public final class FuzzedFlows {
 
     /** Returns messages as a carrier sends them. */
     static byte[] framed(Message... messages) {
-        ByteBuffer out = ByteBuffer.allocate(4096);
+        ByteBuffer out = ByteBuffer.allocate(messages.length * (Short.BYTES + Message.MAX_BYTES));
         for (Message message : messages) {
             int start = out.position();
             message.write(out.position(start + Short.BYTES));
