@@ -1,5 +1,5 @@
 # A node of an overlay. Every key has a default; 'egoist node config keys' lists all of them, 'egoist node config check -c FILE'
-# checks this file. A flag goes over an environment variable, that over this file.
+# checks this file. Flags override environment variables, which override this file.
 name: n1
 listen: 0.0.0.0:61223
 # A node behind NAT needs no setting: it detects that it is hidden. 'hidden: true' or 'hidden: false' overrides the detection.

@@ -227,7 +227,10 @@ public final class Node implements NodeView, AutoCloseable {
             node.streams.announce(announced);
             if (settings.credentials().admission() == Credentials.Admission.ANYONE) {
                 node.announcer.happened(
-                        NodeEvent.Kind.WARNING, "", "insecure", "anyone who reaches this node may join its overlay");
+                        NodeEvent.Kind.WARNING,
+                        "",
+                        "insecure",
+                        "any machine that reaches this node can join its overlay");
             }
             node.transport.start();
             node.driver.start();

@@ -83,7 +83,7 @@ class LauncherTest {
 
     @Test
     void buildsWhenSourcesHaveOtherContentNotWhenTheyHaveOtherTimes() throws Exception {
-        assertTrue(egoist(project).output.contains("building sim (there is none yet"));
+        assertTrue(egoist(project).output.contains("building sim (it has not been built yet"));
         assertEquals("program\n", egoist(project).output);
         Path copy = folder.resolve("copy of it");
         assertEquals(0, run(folder, List.of("cp", "-r", project.toString(), copy.toString())).code);

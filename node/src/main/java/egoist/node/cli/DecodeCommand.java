@@ -105,7 +105,7 @@ public final class DecodeCommand implements Callable<Integer> {
         }
         int length = java.nio.ByteBuffer.wrap(head).getInt();
         if (length < 1 || length > Limits.FRAME) {
-            throw new IOException(location + " says it has " + length + " bytes; a frame has 1 to " + Limits.FRAME);
+            throw new IOException(location + " has a length of " + length + " bytes; a frame has 1 to " + Limits.FRAME);
         }
         byte[] body = frames.readNBytes(length);
         if (body.length < length) {

@@ -174,8 +174,8 @@ public final class DevCommand implements Callable<Integer> {
                     + " proves faster");
             out.println("  try       egoist node why n2 --api 127.0.0.1:" + api.port());
             out.println("            egoist node streams --api 127.0.0.1:" + api.port());
-            out.println(
-                    "Ctrl-C ends it, or: egoist node leave --api 127.0.0.1:" + api.port() + " --token-file " + token);
+            out.println("Stop it with Ctrl-C, or: egoist node leave --api 127.0.0.1:" + api.port() + " --token-file "
+                    + token);
             out.flush();
             if (seconds > 0) {
                 ended.await(seconds, TimeUnit.SECONDS);

@@ -12,7 +12,7 @@ final class Ends {
     @Parameters(index = "0", paramLabel = "A", description = "A node: its name, address or the first digits of its id.")
     private String first;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "B", description = "Another.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "B", description = "A second node.")
     private @Nullable String second;
 
     String query() {

@@ -62,7 +62,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "  egoist node dev",
             "  egoist node invite --name server",
-            "  egoist node start -c node.yaml",
+            "  egoist node service install",
             "  egoist node status",
             "  egoist node members --format json",
             "  egoist node path n7"
@@ -74,7 +74,7 @@ public final class NodeCommand implements Runnable {
           egoist node dev                   runs a trial overlay of five nodes on this machine
           egoist node invite                founds an overlay, and prints a token for other machines
           egoist node join                  joins an overlay with that token
-          egoist node start -c node.yaml    runs a node until it is stopped
+          egoist node service install       starts the node of this folder now and at every boot
           egoist node status                shows the state of the node on this machine
 
         Try:   egoist node dev
@@ -106,6 +106,7 @@ public final class NodeCommand implements Runnable {
                 new Commands(environment, hangUps, in),
                 "egoist node " + Version.text() + ", Java " + Runtime.version());
         finish(commandLine);
+        CommandOverview.install(commandLine);
         Optional.ofNullable(commandLine.getSubcommands().get("help"))
                 .map(help -> help.getCommandSpec().usageMessage())
                 .ifPresent(usage -> usage.footerHeading("%nExamples:%n").footer("  egoist node help start"));

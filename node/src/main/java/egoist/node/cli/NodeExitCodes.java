@@ -14,7 +14,7 @@ final class NodeExitCodes {
     static Map<String, String> described() {
         Map<String, String> codes = new LinkedHashMap<>();
         codes.put("0", "done");
-        codes.put("1", "it failed; the message says why");
+        codes.put("1", "the command failed; the message gives the reason");
         codes.put("2", "the command line or the configuration has an error");
         codes.put("3", "the node answers but is not ready");
         codes.put("4", "the node does not answer");

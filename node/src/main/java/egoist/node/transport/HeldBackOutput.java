@@ -70,7 +70,7 @@ final class HeldBackOutput extends OutputStream {
             throw new IOException("interrupted", e);
         }
         if (failed != null || closed) {
-            throw new IOException("the leg is closed", failed);
+            throw new IOException("the stream connection is closed", failed);
         }
         long due = nanoClock.getAsLong() + 1000 * delayMicros.getAsLong();
         held.add(new Held(Arrays.copyOfRange(data, offset, offset + length), due));

@@ -115,6 +115,19 @@ class NodeCommandTest {
     }
 
     @Test
+    void theOverviewHasOneLineForEveryCommand() {
+        assertEquals(0, run("--help"));
+        List<String> lines = out.toString().lines().toList();
+        TestCommands.commandLine(Map.of()).getSubcommands().forEach((name, command) -> {
+            long listed = lines.stream()
+                    .filter(line -> line.matches("  " + name + " +[A-Z].*\\.") && line.length() <= 80)
+                    .count();
+            boolean hidden = command.getCommandSpec().usageMessage().hidden();
+            assertEquals(hidden ? 0 : 1, listed, "'" + name + "' needs a line in a group of CommandOverview");
+        });
+    }
+
+    @Test
     void withoutArgumentsItPrintsAnIntroduction() {
         assertEquals(0, run());
         assertTrue(out.toString().lines().count() <= 12 && out.toString().contains("egoist node dev"), out.toString());
@@ -377,7 +390,7 @@ class NodeCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "7fffffff, has 2147483647 bytes",
+        "7fffffff, has a length of 2147483647 bytes",
         "0000000401, has 1 of its 4",
         "0000, ends within its length",
         "00000001ff, frame 1 at byte 0"

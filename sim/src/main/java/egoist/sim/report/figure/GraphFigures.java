@@ -84,7 +84,7 @@ final class GraphFigures {
                     "hops" + AT_MOST,
                     new Figure.Words(
                             "Distribution of hops",
-                            "Share of the pairs with a path of at most so many links.",
+                            "Share of the pairs with a path of at most this many links.",
                             "hops",
                             "cumulative share of pairs")),
             degrees("degree", "neighbours"),
@@ -118,7 +118,7 @@ final class GraphFigures {
                 name + AT_MOST,
                 new Figure.Words(
                         "Distribution of " + name + "s",
-                        "Share of the peers with at most so many " + counted + ".",
+                        "Share of the peers with at most this many " + counted + ".",
                         counted,
                         "cumulative share of peers"));
     }
