@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>egoist</groupId>
   <artifactId>egoist</artifactId>
-  <version>0.1.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Egoist</name>
   <description>Selfish overlay networks: a best-response wiring core, a simulator and a live node</description>
@@ -28,6 +28,7 @@
   </modules>
 
   <properties>
+    <revision>0.4.0</revision><!-- the version of Egoist; VersionTest names the examples that repeat it -->
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -535,6 +536,16 @@
     <resources>
       <resource>
         <directory>src/main/resources</directory>
+        <excludes>
+          <exclude>**/version.properties</exclude>
+        </excludes>
+      </resource>
+      <resource>
+        <directory>src/main/resources</directory>
+        <filtering>true</filtering>
+        <includes>
+          <include>**/version.properties</include>
+        </includes>
       </resource>
       <resource>
         <directory>${maven.multiModuleProjectDirectory}</directory>
@@ -699,6 +710,25 @@
         <configuration>
           <parameters>true</parameters>
         </configuration>
+      </plugin>
+      <plugin><!-- writes the version into the poms that are installed, because Maven 3 does not resolve it for their users -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <executions>
+          <execution>
+            <id>flatten</id>
+            <phase>verify</phase><!-- the last phase before install, which the launcher's build does not reach -->
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>egoist</groupId>
     <artifactId>egoist</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>egoist-benchmarks</artifactId>
   <name>Egoist benchmarks</name>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>egoist</groupId>
     <artifactId>egoist</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>egoist-archive</artifactId>
@@ -155,6 +155,20 @@
                   </arguments>
                 </configuration>
               </execution>
+              <execution>
+                <id>build-bdcdcf1</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${root}/.ci/build-release</executable>
+                  <arguments>
+                    <argument>bdcdcf1</argument>
+                    <argument>${released}/bdcdcf1</argument>
+                  </arguments>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
@@ -186,6 +200,7 @@
                 </overrideCompatibilityChangeParameters>
                 <excludes>
                   <exclude>egoist.*.jmh_generated</exclude>
+                  <exclude>egoist.*.internal</exclude><!-- with their subpackages; they carry no promise -->
                   <exclude>egoist.*.wire.*OrBuilder</exclude><!-- protoc adds a method for each new field; only its own classes implement them -->
                 </excludes>
               </parameter>
@@ -246,6 +261,22 @@
                     <configurationFile><path>${released}/3876b80/sim/spark/target/egoist-spark-0.1.0.jar</path></configurationFile>
                     <configurationFile><path>${released}/3876b80/node/target/egoist-node-0.1.0.jar</path></configurationFile>
                     <configurationFile><path>${released}/3876b80/benchmarks/target/egoist-benchmarks-0.1.0.jar</path></configurationFile>
+                  </oldVersions>
+                </configuration>
+              </execution>
+              <execution>
+                <id>bdcdcf1</id>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersions>
+                    <configurationFile><path>${released}/bdcdcf1/protocol/target/egoist-protocol-0.1.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/bdcdcf1/protocol/common/target/egoist-common-0.1.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/bdcdcf1/sim/target/egoist-sim-0.1.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/bdcdcf1/sim/spark/target/egoist-spark-0.1.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/bdcdcf1/node/target/egoist-node-0.1.0.jar</path></configurationFile>
+                    <configurationFile><path>${released}/bdcdcf1/benchmarks/target/egoist-benchmarks-0.1.0.jar</path></configurationFile>
                   </oldVersions>
                 </configuration>
               </execution>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>egoist</groupId>
     <artifactId>egoist</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>egoist-common</artifactId>

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs the four commands of docs/first-overlay.md as printed, with real ssh, between network namespaces. The laptop is behind NAT, and
 # the token is pasted into a terminal. Then a third machine joins behind another NAT and logs in to the laptop through the server.
-# Usage, as root: first-overlay.sh target/egoist-0.1.0.tar.gz. Needs ip, nft, python3 and OpenSSH. Exit code 2: it could not be tried.
+# Usage, as root: first-overlay.sh target/egoist-0.4.0.tar.gz. Needs ip, nft, python3 and OpenSSH. Exit code 2: it could not be tried.
 set -eu
 archive=$(realpath "$1")
 guide=$(realpath "$(dirname "$0")/../../../docs/first-overlay.md")
@@ -95,7 +95,7 @@ on laptop sh -c "$(step 4)" | grep 'logged in to server'
 echo "the guide took $(($(date +%s) - began)) s"
 
 echo 'expose: 22 to nas' >>"$work/laptop/node.yaml"
-on laptop egoist-0.1.0/egoist node reload
-on nas egoist-0.1.0/egoist node join --name nas --forward '2222 -> laptop:22' <"$work/token"
+on laptop egoist-0.4.0/egoist node reload
+on nas egoist-0.4.0/egoist node join --name nas --forward '2222 -> laptop:22' <"$work/token"
 on nas sh -c "$(step 4)" | grep 'logged in to laptop' || { tail -n 20 "$work"/*/node.log; exit 1; }
 echo passed

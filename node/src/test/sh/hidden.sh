@@ -8,7 +8,7 @@
 #   random-ports   each is behind a NAT with random ports; a via and the relay are killed
 #   one-nat        both are behind the same NAT, and no member relays
 #   tcp-only       each has a firewall that allows only outbound TCP
-#   released       as kept-ports, together with an open and a hidden node of the jar $RELEASED_JAR (commit 3876b80)
+#   released       as kept-ports, together with an open and a hidden node of the jar $RELEASED_JAR (version 0.2)
 #
 # Needs root, iproute2, nftables, curl, sshd and ssh. Everything runs in network namespaces of its own. KEEP=FOLDER keeps the logs.
 # PATIENCE=3 triples the time limits, for a busy machine.
@@ -170,7 +170,7 @@ case $case in
     check "a stream from laptop to the released node" await on laptop curl -sf -m 10 http://127.0.0.1:2223/healthz
     check "ssh from laptop to nas, although one relay is too old to reach it" remote laptop true
     on laptop curl -s -m 140 http://127.0.0.1:2224/
-    check "a stream to the hidden released node fails and names its version" await reports laptop v1/streams 'old-hidden.*version 3876b80'
+    check "a stream to the hidden released node fails and names its version" await reports laptop v1/streams 'old-hidden.*version 0.2'
     for name in old-open old-hidden; do
       check "$name received nothing that it does not know" [ -z "$(api "$name" v1/status | grep -Eo 'unknown-message|malformed|"record"')" ]
     done

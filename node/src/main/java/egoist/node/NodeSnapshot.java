@@ -111,7 +111,8 @@ record NodeSnapshot(
                 "none",
                 transport.reach().isHidden(transport.global(0)),
                 vias(0, transport),
-                Member.Reach.DIRECT);
+                Member.Reach.DIRECT,
+                transport.reach().version(transport.global(0)));
     }
 
     private static List<String> vias(int id, NodeTransport transport) {
@@ -154,7 +155,8 @@ record NodeSnapshot(
                 measured ? transport.probedBy(id) : "none",
                 hidden,
                 hidden ? vias(id, transport) : List.of(),
-                reach);
+                reach,
+                transport.reach().version(global));
     }
 
     private static List<Member> members(Peer peer, PeerStatus status, NodeTransport transport, NodeSettings settings) {

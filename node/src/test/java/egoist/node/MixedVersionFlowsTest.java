@@ -47,7 +47,7 @@ class MixedVersionFlowsTest {
             }
 
             assertEquals(
-                    "p3 runs version 3876b80, which does not carry UDP; upgrade it",
+                    "p3 runs version 0.2, which does not carry UDP; upgrade it",
                     entry.get("/v1/streams").at("/failures/0/text").asString());
             String metrics = old.text("/metrics");
             assertFalse(

@@ -74,7 +74,8 @@ public final class MembersCommand extends Reading {
 
     @Override
     void print(JsonNode document, PrintWriter out) {
-        Columns columns = new Columns("name", "state", "address", ">rtt", "by", ">cost", "rule", "id", "reach");
+        Columns columns =
+                new Columns("name", "state", "address", ">rtt", "by", ">cost", "rule", "id", "reach", "version");
         String unit = document.path("unit").asString("");
         for (JsonNode member : document.path("members")) {
             columns.row(
@@ -88,7 +89,8 @@ public final class MembersCommand extends Reading {
                     Texts.cost(member.path("cost"), unit),
                     member.path("rule").asString(""),
                     member.path("id").asString(),
-                    member.path("reach").asString(member.path("hidden").asBoolean() ? "hidden" : ""));
+                    member.path("reach").asString(member.path("hidden").asBoolean() ? "hidden" : ""),
+                    member.path("version").asString(""));
         }
         columns.print(out);
     }

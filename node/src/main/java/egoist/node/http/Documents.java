@@ -185,6 +185,9 @@ final class Documents {
             if (known.cost() >= 0) {
                 member.put("cost", known.cost());
             }
+            if (!known.version().isEmpty()) {
+                member.put("version", known.version());
+            }
             rule(member, known.id(), known.name());
             reach.member(member, known.id());
         }

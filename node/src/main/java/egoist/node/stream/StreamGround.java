@@ -71,7 +71,8 @@ public record StreamGround(
         Reach reach = legs.reach();
         String failure = label(exit) + ": " + lastFailure;
         if (reach.predatesCallBacks(exit)) {
-            return failure + "; it runs version 3876b80, which cannot be reached behind a NAT or firewall";
+            return failure + "; it runs version " + reach.version(exit)
+                    + ", which cannot be reached behind a NAT or firewall";
         }
         if (!reach.needsRelay(exit)) {
             return failure;

@@ -320,8 +320,7 @@ final class UdpForwards {
             }
             String why = !ground.legs().reach().predatesCallBacks(exit)
                     ? " exposes nothing"
-                    : " runs version 3876b80" + (roles == 0 ? " or older" : "")
-                            + ", which does not carry UDP; upgrade it";
+                    : " runs version " + ground.legs().reach().version(exit) + ", which does not carry UDP; upgrade it";
             throw new FlowFailure(StreamFailure.Reason.CARRIES_NONE.label(), label(exit) + why);
         }
 

@@ -37,6 +37,7 @@ final class Directory implements IdMap {
     private static final int MAX_FILE_BYTES = 8 << 20;
 
     private final int limit;
+    private final MemberVersions versions = new MemberVersions();
 
     /** The former members, for display only: {@link Membership} decides on admission. */
     @GuardedBy("this")
@@ -102,6 +103,10 @@ final class Directory implements IdMap {
     /** Sets the listener that receives each replaced record together with its replacement. */
     void onReplacement(BiConsumer<KnownNode, KnownNode> listener) {
         replaced = listener;
+    }
+
+    MemberVersions versions() {
+        return versions;
     }
 
     synchronized KnownNode self() {

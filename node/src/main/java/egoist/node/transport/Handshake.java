@@ -171,6 +171,7 @@ final class Handshake {
         }
         if (!tunnelled) {
             seen(id, hello);
+            context.directory().versions().greeted(node, hello);
         }
         return new Other(node, hello.getBootNonce(), aheadMillis, crossesNat(hello));
     }

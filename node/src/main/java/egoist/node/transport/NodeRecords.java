@@ -2,6 +2,7 @@ package egoist.node.transport;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import egoist.cli.Version;
 import egoist.node.Endpoint;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
@@ -133,6 +134,7 @@ final class NodeRecords {
                 .setPort(endpoints.get(0).port())
                 .setIssuedMicros(issuedMicros)
                 .setRoster(roster)
+                .setVersion(Version.text())
                 .addAllFurther(
                         endpoints.stream().skip(1).map(NodeRecords::address).toList())
                 .setCarries(stated.kind() == Reachability.Kind.HIDDEN ? Legs.withoutRelaying(carries) : carries)

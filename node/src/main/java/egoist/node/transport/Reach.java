@@ -41,6 +41,12 @@ public final class Reach {
         return node != null && node.isHidden();
     }
 
+    /** Returns the version of Egoist that a member runs, or an empty string if that is not known. */
+    public String version(GlobalId member) {
+        KnownNode node = directory.record(member);
+        return node == null ? "" : directory.versions().of(node);
+    }
+
     /** Returns whether the member is known to run a version without call-backs. */
     public boolean predatesCallBacks(GlobalId member) {
         KnownNode node = directory.record(member);

@@ -17,6 +17,8 @@ import java.util.Locale;
  * @param hidden whether the member states that other members cannot dial it
  * @param vias the global ids of the open members that forward call-back requests to a hidden member
  * @param reach how this node gets a connection to the member
+ * @param version the version of Egoist that the member runs, such as {@code 0.4.0}, {@code 0.3} or {@code 0.1 or 0.2};
+ *     empty if unknown
  */
 public record Member(
         String id,
@@ -29,9 +31,26 @@ public record Member(
         String probedBy,
         boolean hidden,
         List<String> vias,
-        Reach reach) {
+        Reach reach,
+        String version) {
     public Member {
         vias = List.copyOf(vias);
+    }
+
+    /** Creates a member of unknown version. */
+    public Member(
+            String id,
+            String name,
+            String address,
+            State state,
+            boolean self,
+            long cost,
+            long rttMicros,
+            String probedBy,
+            boolean hidden,
+            List<String> vias,
+            Reach reach) {
+        this(id, name, address, state, self, cost, rttMicros, probedBy, hidden, vias, reach, "");
     }
 
     /** Creates an open member. */

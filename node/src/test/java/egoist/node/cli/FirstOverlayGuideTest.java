@@ -98,7 +98,7 @@ class FirstOverlayGuideTest {
     private String run(MatchResult step, String input, int sshdPort) throws Exception {
         String machine = step.group(1);
         String command = step.group(2)
-                .replace("egoist-0.1.0/egoist node ", "")
+                .replace("egoist-0.4.0/egoist node ", "")
                 .replace("'22 to", "'22=" + sshdPort + " to")
                 .replace("'2222 ", "'" + forwardPort + " ");
         List<String> words = new ArrayList<>();

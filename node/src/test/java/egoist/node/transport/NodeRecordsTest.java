@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import egoist.cli.Version;
 import egoist.node.Endpoint;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.DenyList;
 import egoist.node.identity.Identity;
 import egoist.node.wire.Hello;
+import egoist.node.wire.NodeRecord;
 import egoist.node.wire.SignedRecord;
 import java.util.HexFormat;
 import java.util.List;
@@ -69,7 +71,12 @@ class NodeRecordsTest {
         SignedRecord signed =
                 verifier.own(new byte[32], endpoints, false, NOW_MICROS).signed();
         String payload = HexFormat.of().formatHex(signed.getPayload().toByteArray());
-        assertTrue(payload.endsWith("4206" + "0a0162" + "10ac02" + "4803"), payload);
+        String version = HexFormat.of()
+                .formatHex(NodeRecord.newBuilder()
+                        .setVersion(Version.text())
+                        .build()
+                        .toByteArray());
+        assertTrue(payload.endsWith("4206" + "0a0162" + "10ac02" + "4803" + version), payload);
         assertEquals(endpoints, verifier("reader").check(signed, NOW_MICROS).endpoints());
     }
 

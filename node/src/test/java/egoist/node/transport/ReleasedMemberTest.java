@@ -71,8 +71,7 @@ class ReleasedMemberTest {
         }
         String failure = node.streams().failures().get(0);
         assertTrue(
-                failure.endsWith("; it runs version 3876b80, which cannot be reached behind a NAT or firewall"),
-                failure);
+                failure.endsWith("; it runs version 0.2, which cannot be reached behind a NAT or firewall"), failure);
         assertFalse(node.traffic().bytesOut().containsKey("call_me"));
     }
 

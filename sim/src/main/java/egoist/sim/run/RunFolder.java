@@ -15,6 +15,7 @@ import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.run.internal.RecordedRun;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.store.CellKeys;
 import egoist.sim.store.CellRecord;
@@ -119,8 +120,8 @@ public final class RunFolder implements AutoCloseable {
         List<String> begun = names(cells, "*.checkpoint");
         return finished + begun.size() == 0
                 ? ""
-                : "another build of Egoist (commit " + manifest.path("commit").asString("unknown")
-                        + ") keeps its work in " + cells + " (finished cells: " + finished + ", checkpoints: "
+                : RecordedRun.otherBuild(manifest) + " keeps its work in " + cells + " (finished cells: " + finished
+                        + ", checkpoints: "
                         + begun.size() + some(begun)
                         + "); this build runs every cell again and keeps those files, so that the other can"
                         + " still resume";

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the commands {@code verify} and {@code merge} on results folders that have been moved, whether written by this
@@ -155,7 +155,7 @@ class MovedStudyTest {
         assertTrue(verify(results).expect(ExitCodes.OK).out().contains("more columns in peers.csv"));
         edit(results.resolve("peers.csv"), text -> text.replaceFirst("\n0,0,", "\n0,9,"));
         String out = verify(results).expect(SimExitCodes.FAILED).out();
-        assertTrue(out.contains("line 2 on: peer '9' then, '0' now") && out.contains("(commit abc1234"), out);
+        assertTrue(out.contains("line 2 on: peer '9' then, '0' now") && out.contains(", commit abc1234)"), out);
     }
 
     @Test
@@ -185,11 +185,11 @@ class MovedStudyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"915b121", "3876b80"})
-    void partsOfAReleaseAreMergedWithTheirFiguresAndVersion(String commit) throws IOException {
+    @CsvSource({"915b121, 0.1", "3876b80, 0.2"})
+    void partsOfAReleaseAreMergedWithTheirFiguresAndVersion(String commit, String version) throws IOException {
         Path samples = released(commit);
         Path merged = samples.resolve("merged");
-        assertTrue(merge(samples, merged).expect(ExitCodes.OK).err().contains("(commit " + commit));
+        assertTrue(merge(samples, merged).expect(ExitCodes.OK).err().contains("made with Egoist " + version));
         List<String> rows = Files.readAllLines(merged.resolve("runs.csv"));
         List<String> first = Files.readAllLines(samples.resolve("part-1/runs.csv"));
         List<String> second = Files.readAllLines(samples.resolve("part-2/runs.csv"));
@@ -216,7 +216,7 @@ class MovedStudyTest {
         assertTrue(
                 verified.code() == ExitCodes.OK
                         || (verified.code() == SimExitCodes.FAILED
-                                && verified.out().contains("(commit 3876b80")),
+                                && verified.out().contains("made with Egoist 0.2;")),
                 verified.out() + verified.err());
     }
 }

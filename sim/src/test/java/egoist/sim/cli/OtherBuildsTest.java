@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.cli.ExitCodes;
+import egoist.cli.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,8 @@ class OtherBuildsTest {
                 .expect(ExitCodes.OK)
                 .err();
         assertTrue(
-                told.contains("another build of Egoist (commit 915b12169b98) keeps its work in " + cells
+                told.contains("another build of Egoist (version " + Version.text()
+                        + ", commit 915b12169b98) keeps its work in " + cells
                         + " (finished cells: 1, checkpoints: 1, bb.checkpoint); this build runs every cell again and keeps"
                         + " those files"),
                 told);

@@ -59,7 +59,8 @@ class StoredFilesTest {
         "915b121/results-protocol, 5",
         "3876b80/results-own, 2",
         "3876b80/results-protocol, 5",
-        "3876b80/results-messages, 8"
+        "3876b80/results-messages, 8",
+        "bdcdcf1/results-hidden, 4"
     })
     void resultsAreReportedPlottedComparedAndTraced(String sample, String k) throws IOException {
         String results = copy(sample).toString();

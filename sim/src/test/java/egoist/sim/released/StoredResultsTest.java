@@ -103,9 +103,15 @@ class StoredResultsTest {
     void resultsAreReproducedOrTheirVersionIsNamed(String name) {
         Outcome outcome = egoist(null, "verify", SAMPLES.resolve(name).toString(), "--quiet");
         assertTrue(
-                outcome.code == 0
-                        || (outcome.code == 3 && outcome.out.contains("another build of Egoist (commit " + COMMIT)),
+                outcome.code == 0 || (outcome.code == 3 && outcome.out.contains("made with Egoist 0.1;")),
                 outcome.text());
+    }
+
+    @Test
+    void resultsOfVersion03AreReproduced() {
+        Path results = SAMPLES.resolveSibling("bdcdcf1/results-groups");
+        Outcome outcome = egoist(null, "verify", results.toString(), "--quiet");
+        assertEquals(0, outcome.code, outcome.text());
     }
 
     @Test
@@ -174,7 +180,7 @@ class StoredResultsTest {
     void aCheckpointOfAnotherVersionIsNamedAndStays() throws IOException {
         Path results = copy("interrupted");
         Outcome outcome = egoist(IDLE, command(results).toArray(String[]::new));
-        assertTrue(outcome.err.contains("commit " + COMMIT) && outcome.err.contains("checkpoints: 1"), outcome.text());
+        assertTrue(outcome.err.contains("Egoist 0.1 keeps") && outcome.err.contains("checkpoints: 1"), outcome.text());
         try (Stream<Path> cells = Files.list(SAMPLES.resolve("interrupted/cells"))) {
             for (Path cell : cells.toList()) {
                 assertEquals(-1, Files.mismatch(cell, results.resolve("cells").resolve(cell.getFileName())));

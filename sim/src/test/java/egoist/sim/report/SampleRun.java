@@ -112,7 +112,7 @@ public final class SampleRun {
             files.writeSummary(Summary.of(all, "best-response"));
         }
         Files.writeString(directory.resolve("manifest.json"), """
-            {"version": 1, "egoist": "0.1.0", "commit": "0123abc", "name": "sample </script><b>&", "description": "A small run.",
+            {"version": 1, "egoist": "0.4.0", "commit": "0123abc", "name": "sample </script><b>&", "description": "A small run.",
              "scenario": "name: sample\\npeers: 20\\n", "set": ["k=2,3", "name=it's"], "scenario_sha256": "00ff", "seed": %d,
              "seeds": %d, "status": "complete", "wall_seconds": 1.5, "notes": ["two pairs were not measured"]}
             """.formatted(worldSeed, seeds));

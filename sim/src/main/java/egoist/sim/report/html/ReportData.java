@@ -1,5 +1,6 @@
 package egoist.sim.report.html;
 
+import egoist.cli.Version;
 import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.policy.internal.PolicyProfile.Trait;
 import egoist.sim.report.Decimals;
@@ -87,7 +88,11 @@ final class ReportData {
         Map<String, Object> meta = new LinkedHashMap<>();
         meta.put("name", folder.name());
         meta.put("description", manifest.path("description").asString("").strip());
-        meta.put("version", manifest.path("egoist").asString(""));
+        meta.put(
+                "version",
+                Version.recorded(
+                        manifest.path("egoist").asString(""),
+                        manifest.path("commit").asString("")));
         meta.put("commit", manifest.path("commit").asString(""));
         meta.put("seed", manifest.path("seed").asString(""));
         meta.put("hash", manifest.path("scenario_sha256").asString(""));

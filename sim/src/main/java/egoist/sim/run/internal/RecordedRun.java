@@ -3,6 +3,7 @@ package egoist.sim.run.internal;
 import static egoist.sim.run.internal.DigestSearch.name;
 
 import egoist.cli.UserError;
+import egoist.cli.Version;
 import egoist.config.Checked;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.results.ResultFolder;
@@ -177,8 +178,16 @@ public final class RecordedRun {
      * #isOfThisBuild of this build}.
      */
     public String otherBuild() {
-        return "the results were made with another build of Egoist (commit "
-                + manifest.path("commit").asString("unknown") + ", version "
-                + manifest.path("egoist").asString("unknown") + ")";
+        return "the results were made with " + otherBuild(manifest);
+    }
+
+    /** Names the build that wrote a manifest. The commit is given only where the version's number does not identify it. */
+    public static String otherBuild(JsonNode manifest) {
+        String commit = manifest.path("commit").asString("unknown");
+        String version = Version.recorded(manifest.path("egoist").asString("unknown"), commit);
+        boolean identified = version.matches("[0-9.]+") && !version.equals(Version.text());
+        return identified
+                ? "Egoist " + version
+                : "another build of Egoist (version " + version + ", commit " + commit + ")";
     }
 }
