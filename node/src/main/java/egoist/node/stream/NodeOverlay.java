@@ -4,6 +4,8 @@ import egoist.node.identity.GlobalId;
 import egoist.node.stream.internal.Overlay;
 import egoist.node.stream.way.RelayPauses;
 import egoist.node.stream.way.Way;
+import egoist.node.stream.way.internal.Choice;
+import egoist.node.stream.way.internal.TrafficClass;
 import egoist.node.transport.Leg;
 import egoist.node.transport.LegRefused;
 import egoist.node.transport.Legs;
@@ -26,6 +28,7 @@ final class NodeOverlay implements Overlay {
     private static final long RELAYS_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final long BYTES_PER_KBIT = 125;
+    private static final double BYTES_PER_MBIT = 125_000;
 
     private final StreamGround ground;
     private final StreamRegistry registry;
@@ -116,16 +119,44 @@ final class NodeOverlay implements Overlay {
     }
 
     @Override
-    public void routeChanged(GlobalId exit, Way route, long roundTripNanos, long directNanos) {
+    public void routeChanged(GlobalId exit, Choice choice, long roundTripNanos, long directNanos) {
+        Way route = choice.route();
         core.defer(() -> {
-            String name = route.relay() == null ? "the direct way" : "the way over " + ground.label(route.relay());
             String direct =
                     needsRelay(exit) ? "; both nodes are hidden" : "; the direct way takes " + millis(directNanos);
-            String text = "new streams take " + name + ", " + millis(roundTripNanos) + " there and back"
-                    + (route.isDirect() ? "" : direct);
-            String reason = route.isDirect() ? "direct" : "relayed";
-            ground.reporter().happened(new NodeEvent(NodeEvent.Kind.WAY, exit.toString(), reason, text));
+            String text = "new streams take " + name(route) + ", " + millis(roundTripNanos) + " there and back"
+                    + (route.isDirect() ? "" : direct)
+                    + (choice.reason() == Choice.Reason.LOSS ? "; the previous route loses packets" : "");
+            report(exit, route, text);
         });
+    }
+
+    @Override
+    public void bulkRouteChanged(GlobalId exit, TrafficClass traffic, Way route, double rate, double previousRate) {
+        String streams = switch (traffic) {
+            case DOWNLOAD -> "downloads";
+            case UPLOAD -> "uploads";
+            default -> "two-way transfers";
+        };
+        core.defer(() -> report(
+                exit,
+                route,
+                String.format(
+                        Locale.ROOT,
+                        "%s take %s, which carried %.2f Mbit/s; the previous route carried %.2f Mbit/s",
+                        streams,
+                        name(route),
+                        rate / BYTES_PER_MBIT,
+                        previousRate / BYTES_PER_MBIT)));
+    }
+
+    private String name(Way route) {
+        return route.relay() == null ? "the direct way" : "the way over " + ground.label(route.relay());
+    }
+
+    private void report(GlobalId exit, Way route, String text) {
+        String reason = route.isDirect() ? "direct" : "relayed";
+        ground.reporter().happened(new NodeEvent(NodeEvent.Kind.WAY, exit.toString(), reason, text));
     }
 
     private static String millis(long nanos) {

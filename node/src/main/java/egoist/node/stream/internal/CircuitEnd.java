@@ -42,6 +42,7 @@ public final class CircuitEnd {
     private boolean lastSent;
     private boolean lastHeard;
     private boolean writing;
+    private boolean inWrite;
     private boolean blocked;
     private boolean closed;
     private long heardNanos;
@@ -184,6 +185,7 @@ public final class CircuitEnd {
             }
         }
         writing = next != null;
+        inWrite = writing;
         sentNanos = writing ? overlay.nanos() : sentNanos;
         return next;
     }
@@ -199,9 +201,9 @@ public final class CircuitEnd {
     }
 
     /** Queues an acknowledgement in place of an unsent older one, so that they do not pile up behind a blocked writer. */
-    void sendAck(long received) {
+    void sendAck(Output acknowledgement) {
         queued.removeIf(frame -> frame.type() == FrameType.ACK);
-        send(Output.of(FrameType.ACK, received));
+        send(acknowledgement);
     }
 
     void requestWriter() {
@@ -214,6 +216,11 @@ public final class CircuitEnd {
     Output write(ReplayBuffer.Chunk chunk, long position) {
         chunkInWrite = chunk;
         return chunk.beginWrite(position);
+    }
+
+    /** Returns whether the writer has taken a frame that the network has not accepted yet. */
+    boolean isInWrite() {
+        return inWrite;
     }
 
     boolean isWritingData() {

@@ -26,6 +26,7 @@ public final class EntryStream extends StreamEnd {
     private @Nullable RouteSearch search;
     private Purpose purpose = Purpose.OPEN;
     private long generation;
+    private @Nullable Way firstRoute;
     private @Nullable Way preferred;
     private long preferredNanos;
     /**
@@ -127,7 +128,10 @@ public final class EntryStream extends StreamEnd {
         if (!selector.isAllowed(peer, route())) {
             return Purpose.LEAVE;
         }
-        boolean prefers = preferred != null && !preferred.equals(route()) && now - preferredNanos < OPTIONAL_MOVE_NANOS;
+        boolean prefers = preferred != null
+                && !preferred.equals(route())
+                && now - preferredNanos < OPTIONAL_MOVE_NANOS
+                && selector.isAllowed(peer, preferred);
         return prefers ? Purpose.PREFER : Purpose.NONE;
     }
 
@@ -137,7 +141,7 @@ public final class EntryStream extends StreamEnd {
         }
         Way pinned = request.pinned();
         if (pinned == null) {
-            return selector.routes(peer);
+            return selector.routes(peer, open ? null : firstRoute);
         }
         if (!selector.isAllowed(peer, pinned)) {
             dialFailure = "the forward's relay is excluded, or does not relay";
@@ -194,12 +198,34 @@ public final class EntryStream extends StreamEnd {
         }
     }
 
-    boolean isPinned() {
-        return request.pinned() != null;
+    Request request() {
+        return request;
     }
 
-    /** Moves the stream to that route, provided that the other node answers on it soon. */
-    void prefer(Way route, long now) {
+    /** Returns whether data that no replay buffer holds are still on their way over an earlier route. */
+    boolean isDraining() {
+        return hasGap() || (current != null && current.outStart > acknowledged());
+    }
+
+    /** Makes a route the first that the new stream tries. */
+    void openOn(Way route) {
+        firstRoute = route;
+    }
+
+    /**
+     * Moves the stream to that route, provided that the other node answers on it soon. Until then the stream keeps its
+     * route. Repeated calls repeat a failed attempt after a pause. A stream that is still draining an earlier route stays,
+     * because the exit keeps only a few of a stream's circuits.
+     */
+    void steer(Way route, long now) {
+        boolean changed = !route.equals(preferred);
+        boolean again = !route.equals(route()) && now - preferredNanos > 2 * OPTIONAL_MOVE_NANOS;
+        if (request.pinned() != null || !(changed || again) || isDraining()) {
+            return;
+        }
+        if (purpose == Purpose.PREFER) {
+            stopSearch();
+        }
         preferred = route;
         preferredNanos = now;
         updateSearch(now);

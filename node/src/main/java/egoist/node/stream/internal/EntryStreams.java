@@ -19,7 +19,7 @@ public final class EntryStreams {
     private final RouteRanking ranking = new RouteRanking();
     private final RouteSelector selector;
     private final CircuitPool pool;
-    private final RateLimitWatch rateLimits;
+    private final StreamSteering steering;
     private final Set<EntryStream> streams = new LinkedHashSet<>();
 
     public EntryStreams(Overlay overlay, StreamMemory memory) {
@@ -27,24 +27,21 @@ public final class EntryStreams {
         this.memory = memory;
         this.selector = new RouteSelector(overlay, ranking, this::moveAll);
         this.pool = new CircuitPool(overlay, selector);
-        this.rateLimits = new RateLimitWatch(overlay);
+        this.steering = new StreamSteering(overlay, ranking, selector, pool);
     }
 
     /** Opens a stream. The client's {@link Application} is told the result later. */
     public EntryStream open(EntryStream.Request request, Application client) {
         EntryStream stream = new EntryStream(this, overlay, memory, request, client);
         streams.add(stream);
+        steering.add(stream, overlay.nanos());
         stream.updateSearch(overlay.nanos());
         return stream;
     }
 
     /** Moves the streams to an exit to its best relay. They were opened before the relays' round trips were known. */
     private void moveAll(GlobalId exit, Way route) {
-        for (EntryStream stream : List.copyOf(streams)) {
-            if (stream.peer.equals(exit) && !stream.isPinned()) {
-                stream.prefer(route, overlay.nanos());
-            }
-        }
+        steering.moveAll(exit, route);
     }
 
     void forget(EntryStream stream) {
@@ -67,7 +64,7 @@ public final class EntryStreams {
             selector.markInUse(stream.peer, now);
             stream.maintain(now);
         }
-        rateLimits.maintain(streams, now);
+        steering.maintain(now);
         selector.maintain(pool, now);
     }
 

@@ -47,7 +47,7 @@ public final class ExitStream extends StreamEnd {
     void offer(CircuitEnd circuit) {
         attach(circuit);
         if (open) {
-            circuit.sendAck(received());
+            circuit.sendAck(Output.of(FrameType.ACK, received()));
         }
         limitAttachments();
     }

@@ -28,7 +28,7 @@ public enum FrameType {
     RESUME,
     /**
      * Acknowledges received data, and also answers {@link #RESUME}. Body: the offset in the stream up to which
-     * everything was received (64 bits).
+     * everything was received (64 bits), optionally followed by the report that {@link TransferGauge} describes.
      */
     ACK,
     /**

@@ -3,6 +3,8 @@ package egoist.node.stream.internal;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.way.RelayPauses;
 import egoist.node.stream.way.Way;
+import egoist.node.stream.way.internal.Choice;
+import egoist.node.stream.way.internal.TrafficClass;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -57,8 +59,11 @@ public interface Overlay {
     /** Asks a member for its round-trip times to other members, in microseconds. The member may never answer. */
     void askRoundTrips(GlobalId member, List<GlobalId> about, Consumer<Map<GlobalId, Long>> answer);
 
-    /** Reports that new streams to the node {@code exit} take another route. Unknown round-trip times are -1. */
-    void routeChanged(GlobalId exit, Way route, long roundTripNanos, long directNanos);
+    /** Reports that interactive streams to the node {@code exit} take another route. Unknown round trips are -1. */
+    void routeChanged(GlobalId exit, Choice choice, long roundTripNanos, long directNanos);
+
+    /** Reports that a class of bulk streams takes a route that carried more in a trial, in bytes per second. */
+    default void bulkRouteChanged(GlobalId exit, TrafficClass traffic, Way route, double rate, double previousRate) {}
 
     /**
      * Opens an encrypted connection (circuit) to a node on a route, and later reports success or failure to the

@@ -5,6 +5,8 @@ import egoist.node.stream.way.RelayPauses;
 import egoist.node.stream.way.Way;
 import egoist.node.stream.way.WayChoice;
 import egoist.node.stream.way.internal.RouteRanking;
+import egoist.node.stream.way.internal.ThroughputTrials;
+import egoist.node.stream.way.internal.TrafficClass;
 import egoist.node.stream.way.internal.Transport;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,22 +19,16 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Ranks the routes to each node that streams currently go to (an <em>exit</em>). It measures three routes per exit:
- * the one that new streams take, the direct one, and the one through the most promising other relay. If only
- * relays can reach an exit, the one with the best sum of round trips takes the place of the direct route.
+ * Knows which routes are allowed and working to each node that streams currently go to (an <em>exit</em>), and in which
+ * order a stream tries them. It pings the route that interactive streams take, the direct one, the one through the most
+ * promising other relay, and the one that carries bulk streams. If only relays can reach an exit, the one with the best
+ * sum of round trips takes the place of the direct route.
  */
 final class RouteSelector implements CircuitPool.Listener {
     private static final long IN_USE_NANOS = TimeUnit.MINUTES.toNanos(5);
-    /**
-     * The initial interval between requests for a destination's round-trip times to relays. The interval doubles,
-     * because each request may need a new connection.
-     */
-    private static final long ASK_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-    private static final long MAX_ASK_NANOS = TimeUnit.MINUTES.toNanos(5);
-    private static final long ASK_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(20);
     /** The interval between pings through a relay while it is being tested as a better route. */
     private static final long TRIAL_PING_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -45,7 +41,10 @@ final class RouteSelector implements CircuitPool.Listener {
      */
     private static final int SETUP_ROUND_TRIPS = 4;
 
-    private static final int MAX_ASKED = 256;
+    private static final long ASSUMED_ROUND_TRIP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** Bulk streams try no relay whose round trip exceeds twice that of the route in use by more than this. */
+    private static final double DETOUR_SECONDS = 0.1;
+
     private static final int MAX_MEASURED_RELAYS = 3;
     /** The number of unmeasured relays that are tried when the other routes fail. */
     private static final int FALLBACK_RELAYS = 2;
@@ -59,29 +58,27 @@ final class RouteSelector implements CircuitPool.Listener {
 
     private final Map<GlobalId, Exit> exits = new TreeMap<>();
 
-    /** The route measurements for one node that streams currently go to. */
+    /** The state of the routes to one node that streams currently go to. */
     private static final class Exit {
-        private final WayChoice choice = new WayChoice();
+        private final InteractiveRoute interactive;
+        private final WayChoice choice;
         private final Map<Way, Long> pingedNanos = new HashMap<>();
-        /**
-         * The relays whose measured route to this destination is longer than the reported round-trip times predict.
-         * The destination may have reported wrong times, so these relays remain candidates for other destinations.
-         */
-        private final RelayPauses longer = new RelayPauses();
         /** The relays that the destination's operator has excluded. */
         private final RelayPauses excluded = new RelayPauses();
 
         private final RelaySums sums;
+        private final ExitRoundTrips roundTrips;
         private long usedNanos;
         private boolean reachedDirectly;
-        private boolean answered;
-        private long askedNanos;
-        private long askIntervalNanos = ASK_NANOS;
+        /** Whether bulk streams have looked for other routes since the latest tick. */
+        private boolean searching;
 
-        private Exit(RelaySums sums, long now) {
-            this.sums = sums;
-            usedNanos = now;
-            askedNanos = now - ASK_NANOS;
+        private Exit(Overlay overlay, RouteRanking ranking, GlobalId id) {
+            usedNanos = overlay.nanos();
+            interactive = new InteractiveRoute(overlay, ranking, id);
+            choice = interactive.wayChoice();
+            sums = new RelaySums(overlay, id);
+            roundTrips = new ExitRoundTrips(overlay, id, usedNanos);
         }
     }
 
@@ -97,11 +94,23 @@ final class RouteSelector implements CircuitPool.Listener {
     }
 
     private Exit exit(GlobalId id) {
-        return exits.computeIfAbsent(id, key -> new Exit(new RelaySums(overlay, id), overlay.nanos()));
+        return exits.computeIfAbsent(id, key -> new Exit(overlay, ranking, id));
     }
 
     void markInUse(GlobalId exit, long now) {
         exit(exit).usedNanos = now;
+    }
+
+    /** Returns the routes to try, and before them the given one unless it is null or has failed recently. */
+    List<RouteAttempts.Try> routes(GlobalId id, @Nullable Way first) {
+        List<RouteAttempts.Try> usual = routes(id);
+        if (first == null || !isPreferable(id, first, overlay.nanos())) {
+            return usual;
+        }
+        return Stream.concat(
+                        Stream.of(attempt(id, first)),
+                        usual.stream().filter(one -> !one.route().equals(first)))
+                .toList();
     }
 
     /**
@@ -201,6 +210,53 @@ final class RouteSelector implements CircuitPool.Listener {
         return relays;
     }
 
+    /** Returns the route of interactive streams to a node. */
+    InteractiveRoute interactive(GlobalId id) {
+        return exit(id).interactive;
+    }
+
+    /** Returns the routes that bulk streams may try: the direct one, and then those of the best relays. */
+    List<ThroughputTrials.Candidate> alternatives(GlobalId id, Way inUse) {
+        long now = overlay.nanos();
+        Exit exit = exit(id);
+        exit.searching = true;
+        Map<GlobalId, Long> sums = predictions(id, exit);
+        double longest = 2 * describe(id, inUse, sums).roundTripSeconds() + DETOUR_SECONDS;
+        Stream<ThroughputTrials.Candidate> relayed = relaysByDistance(id).stream()
+                .map(Way::new)
+                .filter(route -> !route.equals(inUse) && isPreferable(id, route, now))
+                .map(route -> describe(id, route, sums))
+                .filter(candidate -> candidate.roundTripSeconds() <= longest)
+                .sorted(Comparator.comparingDouble(ThroughputTrials.Candidate::roundTripSeconds))
+                .limit(MAX_MEASURED_RELAYS);
+        return inUse.isDirect() || overlay.needsRelay(id)
+                ? relayed.toList()
+                : Stream.concat(Stream.of(describe(id, Way.DIRECT, sums)), relayed)
+                        .toList();
+    }
+
+    ThroughputTrials.Candidate describe(GlobalId id, Way route) {
+        return describe(id, route, predictions(id, exit(id)));
+    }
+
+    private Map<GlobalId, Long> predictions(GlobalId id, Exit exit) {
+        return overlay.needsRelay(id) ? exit.sums.nanos() : exit.roundTrips.nanos();
+    }
+
+    private ThroughputTrials.Candidate describe(GlobalId id, Way route, Map<GlobalId, Long> sums) {
+        GlobalId relay = route.relay();
+        long direct = TimeUnit.MICROSECONDS.toNanos(overlay.roundTripMicros(id));
+        long toRelay = relay == null ? 0 : TimeUnit.MICROSECONDS.toNanos(overlay.roundTripMicros(relay));
+        // A stretch whose round trip is unknown is taken to be as long as the direct route.
+        long stretch = direct < 0 ? ASSUMED_ROUND_TRIP_NANOS : direct;
+        long guess = stretch + (toRelay < 0 ? stretch : toRelay);
+        long predicted = relay == null ? guess : sums.getOrDefault(relay, guess);
+        long measured = ranking.roundTripNanos(id, route, Transport.TCP);
+        long nanos = measured < 0 ? predicted : Math.min(measured, predicted); // a transfer's queue lengthens pings
+        long limit = relay == null ? 0 : overlay.relayRate(relay);
+        return new ThroughputTrials.Candidate(route, nanos / 1e9, limit == 0 ? Double.POSITIVE_INFINITY : limit);
+    }
+
     /**
      * Returns whether a direct connection to that node has worked before. If so, a refused connection means that the
      * node has stopped.
@@ -252,7 +308,7 @@ final class RouteSelector implements CircuitPool.Listener {
         failedNanos.put(route, overlay.nanos());
         Exit exit = exits.get(id);
         if (exit != null) {
-            report(id, exit, exit.choice.failed(route, overlay.nanos()));
+            exit.interactive.failed(route, overlay.nanos());
         }
     }
 
@@ -260,20 +316,7 @@ final class RouteSelector implements CircuitPool.Listener {
     public void measured(GlobalId id, Way route, long roundTripNanos) {
         Exit exit = exits.get(id);
         if (exit != null && isAllowed(id, route)) {
-            long now = overlay.nanos();
-            ranking.recordRoundTrip(id, route, Transport.TCP, roundTripNanos, now);
-            WayChoice.Outcome outcome = exit.choice.measured(route, roundTripNanos, now);
-            if (outcome == WayChoice.Outcome.BROKEN_PROMISE && route.relay() != null) {
-                exit.longer.pause(route.relay(), RelayPauses.Cause.LONGER_THAN_PROMISED, now);
-            }
-            report(id, exit, outcome);
-        }
-    }
-
-    private void report(GlobalId id, Exit exit, WayChoice.Outcome outcome) {
-        Way route = exit.choice.current();
-        if (outcome == WayChoice.Outcome.CHANGED && !(route.isDirect() && overlay.needsRelay(id))) {
-            overlay.routeChanged(id, route, exit.choice.roundTripNanos(route), exit.choice.roundTripNanos(Way.DIRECT));
+            exit.interactive.measured(route, roundTripNanos, overlay.nanos());
         }
     }
 
@@ -285,6 +328,7 @@ final class RouteSelector implements CircuitPool.Listener {
         new TreeMap<>(exits).forEach((id, exit) -> {
             if (now - exit.usedNanos > IN_USE_NANOS) {
                 exits.remove(id);
+                ranking.recordChoice(id, TrafficClass.INTERACTIVE, null);
                 pool.closeIdle(id);
                 return;
             }
@@ -295,12 +339,14 @@ final class RouteSelector implements CircuitPool.Listener {
             if (needsRelay) {
                 chooseRelay(id, exit, now);
             } else {
-                askRoundTrips(id, exit, now);
+                predictRoundTrips(id, exit, now);
             }
-            GlobalId candidate = exit.choice.candidate(
-                    relay -> !exit.longer.isPaused(relay, now) && isPreferable(id, new Way(relay), now));
-            long interval = exit.choice.isProving() ? TRIAL_PING_NANOS : PING_NANOS;
-            for (Way route : List.of(Way.DIRECT, exit.choice.current(), new Way(candidate))) {
+            exit.searching = false;
+            GlobalId candidate = exit.interactive.candidate(relay -> isPreferable(id, new Way(relay), now), now);
+            Way loaded = exit.interactive.loadedRoute(now).orElse(Way.DIRECT);
+            List<Way> compared = List.of(Way.DIRECT, exit.choice.current(), new Way(candidate));
+            for (Way route : List.of(Way.DIRECT, exit.choice.current(), new Way(candidate), loaded)) {
+                long interval = exit.choice.isProving() && compared.contains(route) ? TRIAL_PING_NANOS : PING_NANOS;
                 Long before = exit.pingedNanos.get(route);
                 if ((before == null || now - before >= interval) && !(needsRelay && route.isDirect())) {
                     exit.pingedNanos.put(route, now);
@@ -318,7 +364,7 @@ final class RouteSelector implements CircuitPool.Listener {
                         .toList(),
                 now);
         Map<GlobalId, Long> sums = exit.sums.nanos();
-        exit.choice.promise(sums);
+        exit.interactive.promise(sums);
         if (!exit.choice.current().isDirect() || exit.sums.isWaiting(now)) {
             return;
         }
@@ -326,43 +372,18 @@ final class RouteSelector implements CircuitPool.Listener {
                 .filter(route -> !isPaused(route, now))
                 .findFirst()
                 .ifPresent(best -> {
-                    exit.choice.failed(Way.DIRECT, now); // discards a measurement from before the nodes were hidden
-                    exit.choice.adopt(best, now);
-                    overlay.routeChanged(id, best, sums.getOrDefault(best.relay(), -1L), -1);
+                    exit.interactive.adopt(best, sums.getOrDefault(best.relay(), -1L), now);
                     adopted.accept(id, best);
                 });
     }
 
-    /**
-     * Asks a destination for its round-trip times to the relays that are nearer to this node than the destination is.
-     */
-    private void askRoundTrips(GlobalId id, Exit exit, long now) {
-        if (now - exit.askedNanos < (exit.answered ? exit.askIntervalNanos : ASK_AGAIN_NANOS)) {
-            return;
-        }
-        if (exit.answered) {
-            exit.askIntervalNanos = Math.min(2 * exit.askIntervalNanos, MAX_ASK_NANOS);
-        }
-        exit.askedNanos = now;
-        long direct = overlay.roundTripMicros(id);
-        List<GlobalId> nearer = relaysByDistance(id).stream()
-                .filter(relay -> {
-                    long micros = overlay.roundTripMicros(relay);
-                    return micros >= 0 && (direct < 0 || micros < direct);
-                })
-                .limit(MAX_ASKED)
-                .toList();
-        overlay.askRoundTrips(id, nearer, answer -> {
-            Map<GlobalId, Long> sums = new HashMap<>();
-            answer.forEach((relay, micros) -> {
-                long own = overlay.roundTripMicros(relay);
-                if (own >= 0) {
-                    sums.put(relay, TimeUnit.MICROSECONDS.toNanos(own + micros));
-                }
-            });
-            exit.answered = true;
-            exit.choice.promise(sums);
-        });
+    /** Relays that cannot shorten the route are measured only while the route in use loses packets. */
+    private void predictRoundTrips(GlobalId id, Exit exit, long now) {
+        boolean lossy = ranking.isLossy(id, exit.choice.current(), Transport.TCP);
+        exit.roundTrips.ask(() -> relaysByDistance(id), lossy || exit.searching, now);
+        Map<GlobalId, Long> sums = new HashMap<>(exit.roundTrips.nanos());
+        sums.keySet().removeIf(relay -> !lossy && !exit.roundTrips.isNearer(relay));
+        exit.interactive.promise(sums);
     }
 
     Map<GlobalId, WayChoice> choices() {

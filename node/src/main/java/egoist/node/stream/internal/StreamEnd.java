@@ -38,6 +38,8 @@ public abstract class StreamEnd {
      */
     final List<Attachment> attachments = new ArrayList<>();
 
+    final TransferGauge gauge = new TransferGauge();
+
     private final Application application;
     private final ReplayBuffer replay;
     /** The circuit on which this end sends; null while the stream has no route. */
@@ -102,6 +104,9 @@ public abstract class StreamEnd {
     /** Sends data of the application, and takes ownership of the array. */
     public void send(byte[] bytes, int length) {
         if (isSending()) {
+            if (open && gauge.beginsTransfer(length)) {
+                sendAck();
+            }
             replay.append(bytes, length);
             sentBytes = replay.end();
             trimReplay();
@@ -197,6 +202,9 @@ public abstract class StreamEnd {
         }
         if (type == FrameType.ACK) {
             acknowledge(body.getLong());
+            if (from == current) {
+                gauge.read(body, overlay.nanos());
+            }
             return Input.CONSUMED;
         }
         if (from.inPosition == Attachment.UNUSED) {
@@ -231,6 +239,7 @@ public abstract class StreamEnd {
         received = from.inPosition;
         receivedBytes = end ? receivedBytes : received;
         endReceived = end;
+        gauge.received(length);
         delivering = true;
         if (received - ackSent >= ACK_BYTES) {
             sendAck();
@@ -295,13 +304,23 @@ public abstract class StreamEnd {
         if (resumable && current != null && !current.circuit.hasSentLast()) {
             ackSent = received;
             ackSentNanos = overlay.nanos();
-            current.circuit.sendAck(received);
+            current.circuit.sendAck(gauge.acknowledgement(received, ackSentNanos));
         }
     }
 
     void acknowledge(long position) {
         acknowledged = Math.max(acknowledged, Math.min(position, replay.end() + (ended ? 1 : 0)));
         trimReplay();
+    }
+
+    /** Returns the position up to which the other end has acknowledged this end's data. */
+    long acknowledged() {
+        return acknowledged;
+    }
+
+    /** Returns whether the application still expects data. */
+    boolean isReceiving() {
+        return !endReceived && !discarding;
     }
 
     long received() {
@@ -357,6 +376,7 @@ public abstract class StreamEnd {
         route = next.circuit.route();
         resumable = next.circuit.isResumable();
         heardNanos = overlay.nanos();
+        gauge.routeChanged(heardNanos);
     }
 
     /** Continues sending on another circuit. */
@@ -440,7 +460,10 @@ public abstract class StreamEnd {
             // of the other node.
             heardNanos = now;
         }
-        if (received > ackSent && now - ackSentNanos >= ACK_DELAY_NANOS) {
+        boolean reportDue = gauge.tick(replay.end(), current != null && current.circuit.isInWrite(), delivering);
+        if (reportDue
+                || received - ackSent >= TransferGauge.TRANSFER_BYTES
+                || (received > ackSent && now - ackSentNanos >= ACK_DELAY_NANOS)) {
             sendAck();
         }
         trimReplay();

@@ -5,8 +5,8 @@
  *   <li>Data path: {@code StreamEnd} with its {@code ReplayBuffer}, and {@code CircuitEnd}. An {@code Attachment} joins the two.
  *       {@code StreamMemory} holds the node's budget.
  *   <li>Entry: {@code EntryStreams} owns the {@code EntryStream}s. A stream's {@code RouteSearch} gets routes from {@code
- *       RouteSelector}, their timing from {@code RouteAttempts}, and circuits from {@code CircuitPool}. {@code RateLimitWatch}
- *       moves bulk streams.
+ *       RouteSelector}, their timing from {@code RouteAttempts}, and circuits from {@code CircuitPool}. {@code StreamSteering}
+ *       moves open streams to better routes, from what {@code TransferGauge} and {@code StreamActivity} observe.
  *   <li>Exit: {@code ExitStreams} owns the {@code ExitStream}s and limits idle circuits.
  *   <li>Ports to the outside: {@code Overlay}, {@code Application} and {@code CircuitEnd.Io}.
  * </ul>

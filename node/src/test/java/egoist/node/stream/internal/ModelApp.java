@@ -45,7 +45,22 @@ final class ModelApp {
             long bytes,
             Ending ending,
             Map<Integer, Integer> writePauses,
-            Map<Integer, Integer> readPauses) {
+            Map<Integer, Integer> readPauses,
+            Pace pace) {
+        Plan(
+                Start start,
+                long bytes,
+                Ending ending,
+                Map<Integer, Integer> writePauses,
+                Map<Integer, Integer> readPauses) {
+            this(start, bytes, ending, writePauses, readPauses, new Pace(PIECE, 0, 0));
+        }
+
+        Plan paced(int pieceBytes, int writeMillis, int readMillis) {
+            return new Plan(
+                    start, bytes, ending, writePauses, readPauses, new Pace(pieceBytes, writeMillis, readMillis));
+        }
+
         static Plan sending(long bytes) {
             return new Plan(Start.AT_ONCE, bytes, Ending.END, Map.of(), Map.of());
         }
@@ -58,6 +73,9 @@ final class ModelApp {
             return new Plan(start, bytes, ending, writePauses, Map.of(piece, seconds));
         }
     }
+
+    /** The size of each write, and the pauses after every write and read. */
+    record Pace(int pieceBytes, int writeMillis, int readMillis) {}
 
     /** The number of bytes that an application has read, and how its input ended. */
     record Observed(long bytes, Ending ending) {}
@@ -105,7 +123,9 @@ final class ModelApp {
                     }
                 }
                 seen = packet.type() == FrameType.END ? Ending.END : seen;
-                readAfterNanos = now + pause(plan.readPauses, ++piecesRead);
+                readAfterNanos = now
+                        + pause(plan.readPauses, ++piecesRead)
+                        + TimeUnit.MILLISECONDS.toNanos(plan.pace.readMillis);
             }
         } catch (ModelTcp.Reset e) {
             seen = Ending.RESET;
@@ -135,13 +155,14 @@ final class ModelApp {
         if (socket.isFull()) {
             return false;
         }
-        byte[] piece = new byte[(int) Math.min(PIECE, plan.bytes - written)];
+        byte[] piece = new byte[(int) Math.min(plan.pace.pieceBytes, plan.bytes - written)];
         for (int i = 0; i < piece.length; i++) {
             piece[i] = at(written + i);
         }
         socket.write(new ModelTcp.Packet(FrameType.DATA, piece));
         written += piece.length;
-        writeAfterNanos = now + pause(plan.writePauses, ++piecesWritten);
+        writeAfterNanos =
+                now + pause(plan.writePauses, ++piecesWritten) + TimeUnit.MILLISECONDS.toNanos(plan.pace.writeMillis);
         return true;
     }
 

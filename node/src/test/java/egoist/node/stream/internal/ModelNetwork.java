@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.way.RelayPauses;
 import egoist.node.stream.way.Way;
+import egoist.node.stream.way.internal.Choice;
+import egoist.node.stream.way.internal.TrafficClass;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -36,9 +38,7 @@ final class ModelNetwork {
     private static final int STEPS_PER_TICK = 5;
     private static final int STEPS_PER_SECOND = 20;
     private static final int APP_BUFFER = 64_000;
-    private static final int CIRCUIT_BUFFER = 200_000;
-    /** The one-way delay of each route, in simulation steps. */
-    private static final Map<Way, Integer> DELAYS = Map.of(Way.DIRECT, 3, NEAR, 1, FAR, 2);
+    private static final long RETRANSMISSION_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     final Node entry;
     final Node exit;
@@ -53,6 +53,18 @@ final class ModelNetwork {
     final Set<Way> leaving = new HashSet<>();
     /** The rate limit of each limited route, in bytes per second. */
     final Map<Way, Integer> rates = new HashMap<>();
+    /** What one connection on a route achieves towards the entry, in bytes per second. No node is told. */
+    final Map<Way, Integer> downRates = new HashMap<>();
+    /** The same towards the exit. */
+    final Map<Way, Integer> upRates = new HashMap<>();
+    /** The share of frames towards the entry that arrive only after a retransmission. */
+    final Map<Way, Double> downLoss = new HashMap<>();
+    /** The same towards the exit. */
+    final Map<Way, Double> upLoss = new HashMap<>();
+    /** The one-way delay of each route's new connections, in simulation steps. */
+    final Map<Way, Integer> delays = new HashMap<>(Map.of(Way.DIRECT, 3, NEAR, 1, FAR, 2));
+    /** The routes that the entry has announced as its choice, in order. */
+    final List<Way> changes = new ArrayList<>();
 
     /**
      * If set, randomly makes the simulated reading threads skip steps, as real threads fall behind on a busy machine.
@@ -60,8 +72,15 @@ final class ModelNetwork {
     Random scheduler;
 
     boolean resumable = true;
+    /** Whether acknowledgements carry reports, which version 0.3 neither sends nor reads. */
+    boolean reports = true;
+    /** The size of the send buffer and of the receive buffer of new circuits. */
+    int circuitBuffer = 200_000;
     /** Whether entry and exit are both hidden. The relay nearest to the entry is then far from the exit. */
     boolean hidden;
+
+    /** Whether all streams go to the same service. Each must then have opened before the next one starts. */
+    boolean oneService;
 
     boolean outage;
     int connectSeconds;
@@ -78,6 +97,7 @@ final class ModelNetwork {
     private final List<Pair> pairs = new ArrayList<>();
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::dueNanos).thenComparingInt(Event::order));
+    private final Random losses = new Random(1);
     private int eventCount;
     private int dials;
     private long steps;
@@ -109,11 +129,15 @@ final class ModelNetwork {
         entry = new Node(new StreamMemory(heapBytes));
         exit = new Node(new StreamMemory(heapBytes));
         entries = new EntryStreams(entry, entry.memory);
-        exits = new ExitStreams(exit, exit.memory, (from, service) -> service(pairs.get(service)), () -> maxStreams);
+        exits = new ExitStreams(
+                exit,
+                exit.memory,
+                (from, service) -> service(pairs.get(oneService ? pairs.size() - 1 : service)),
+                () -> maxStreams);
     }
 
-    private static int delaySteps(Way route) {
-        return DELAYS.getOrDefault(route, DELAYS.get(FAR));
+    private int delaySteps(Way route) {
+        return delays.getOrDefault(route, delays.get(FAR));
     }
 
     // The methods below create the simulated applications.
@@ -141,16 +165,21 @@ final class ModelNetwork {
     }
 
     Pair forward(ModelApp.Plan client, ModelApp.Plan service) {
-        return forward(client, service, false);
+        return forward(client, service, null);
     }
 
     Pair forward(ModelApp.Plan client, ModelApp.Plan service, boolean directOnly) {
+        return forward(client, service, directOnly ? Way.DIRECT : null);
+    }
+
+    Pair forward(ModelApp.Plan client, ModelApp.Plan service, Way pinned) {
         Pair pair = pair(client, service);
         ModelTcp tcp = connection(0, APP_BUFFER, () -> true);
         pair.client.connect(tcp.left, now);
         pair.atEntry = new ModelSocket(tcp.right);
         int number = pairs.size() - 1;
-        pair.atEntry.stream = entries.open(new EntryStream.Request(EXIT, number, number, directOnly), pair.atEntry);
+        EntryStream.Request request = new EntryStream.Request(EXIT, oneService ? 0 : number, number, pinned);
+        pair.atEntry.stream = entries.open(request, pair.atEntry);
         sockets.add(pair.atEntry);
         return pair;
     }
@@ -272,15 +301,25 @@ final class ModelNetwork {
 
     /** Opens a simulated connection to the service's node, registers it there, and returns the connection. */
     ModelTcp connect(GlobalId from, Way route) {
-        ModelTcp tcp = connection(delaySteps(route), CIRCUIT_BUFFER, () -> isUp(route));
-        if (rates.containsKey(route)) {
-            tcp.limitRate(rates.get(route) / STEPS_PER_SECOND);
-        }
+        ModelTcp tcp = connection(delaySteps(route), circuitBuffer, () -> isUp(route));
+        tcp.left.shape(() -> rate(route, upRates), () -> retransmissionNanos(route, upLoss));
+        tcp.right.shape(() -> rate(route, downRates), () -> retransmissionNanos(route, downLoss));
         circuits.put(tcp, route);
-        ModelCircuit atExit = new ModelCircuit(tcp.right);
+        ModelCircuit atExit = new ModelCircuit(tcp.right, reports);
         atExit.end = exits.add(from, route, resumable, atExit);
         circuitEnds.add(atExit);
         return tcp;
+    }
+
+    private double rate(Way route, Map<Way, Integer> ofDirection) {
+        int rate = Math.min(
+                rates.getOrDefault(route, Integer.MAX_VALUE), ofDirection.getOrDefault(route, Integer.MAX_VALUE));
+        return rate == Integer.MAX_VALUE ? Double.POSITIVE_INFINITY : rate;
+    }
+
+    private long retransmissionNanos(Way route, Map<Way, Double> loss) {
+        boolean lost = loss.containsKey(route) && losses.nextDouble() < loss.get(route);
+        return lost ? 2 * delaySteps(route) * STEP_NANOS + RETRANSMISSION_NANOS : 0;
     }
 
     private void finishDial(Way route, Overlay.Dial callback) {
@@ -294,7 +333,7 @@ final class ModelNetwork {
                                 : leaving.contains(route) ? Overlay.DialFailure.Kind.REJECTED : null;
         if (failure == null) {
             dials--;
-            ModelCircuit atEntry = new ModelCircuit(connect(ENTRY, route).left);
+            ModelCircuit atEntry = new ModelCircuit(connect(ENTRY, route).left, reports);
             circuitEnds.add(atEntry);
             atEntry.end = callback.connected(atEntry, resumable);
         } else {
@@ -371,7 +410,14 @@ final class ModelNetwork {
         }
 
         @Override
-        public void routeChanged(GlobalId to, Way route, long roundTripNanos, long directNanos) {}
+        public void routeChanged(GlobalId to, Choice choice, long roundTripNanos, long directNanos) {
+            changes.add(choice.route());
+        }
+
+        @Override
+        public void bulkRouteChanged(GlobalId to, TrafficClass traffic, Way route, double rate, double previousRate) {
+            changes.add(route);
+        }
 
         @Override
         public void dial(GlobalId to, Way route, Dial callback) {

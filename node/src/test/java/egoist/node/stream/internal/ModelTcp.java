@@ -3,19 +3,22 @@ package egoist.node.stream.internal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * A TCP connection in virtual time, with bounded buffers, half-close and resets as on Linux. It carries whole packets. An outage
  * delays them and never ends the connection.
  */
 final class ModelTcp {
+    private static final int INITIAL_WINDOW = 14_600;
+
     final End left = new End();
     final End right = new End();
 
     private final long delayNanos;
     private final int bufferBytes;
     private final BooleanSupplier pathIsUp;
-    private int bytesPerStep = Integer.MAX_VALUE;
     private boolean blackHoled;
     private long now;
 
@@ -51,6 +54,27 @@ final class ModelTcp {
         private int unreadBytes;
         private boolean closed;
         private boolean reset;
+        private DoubleSupplier rate = () -> Double.POSITIVE_INFINITY;
+        private LongSupplier retransmission = () -> 0;
+        private double credit = Double.POSITIVE_INFINITY;
+        private long transmitted;
+
+        /**
+         * Sets how the path treats what this end sends.
+         *
+         * @param bytesPerSecond supplies the rate, which a new connection reaches by slow start unless it is infinite
+         * @param extraNanos supplies the time by which loss delays the next packet
+         */
+        void shape(DoubleSupplier bytesPerSecond, LongSupplier extraNanos) {
+            rate = bytesPerSecond;
+            retransmission = extraNanos;
+        }
+
+        private void refill(double seconds) {
+            double limit = rate.getAsDouble();
+            double slowStart = (INITIAL_WINDOW + transmitted) / (2 * delayNanos / 1e9);
+            credit = Double.isInfinite(limit) ? limit : Math.min(0, credit) + seconds * Math.min(limit, slowStart);
+        }
 
         /** Returns false if the buffer is full. */
         boolean write(Packet packet) throws Reset {
@@ -60,7 +84,7 @@ final class ModelTcp {
             if (isFull() && packet.type != FrameType.END) {
                 return false;
             }
-            unsent.add(new InFlight(packet, now + delayNanos));
+            unsent.add(new InFlight(packet, now + delayNanos + retransmission.getAsLong()));
             unsentBytes += packet.bytes.length;
             if (delayNanos == 0) { // loopback delivers within the system call
                 transmitTo(this == left ? right : left);
@@ -107,14 +131,14 @@ final class ModelTcp {
         }
 
         private void transmitTo(End other) {
-            long budget = bytesPerStep;
             while (!unsent.isEmpty()
                     && unsent.peek().dueNanos <= now
                     && other.unreadBytes < bufferBytes
-                    && budget > 0) {
+                    && credit > 0) {
                 Packet packet = unsent.remove().packet;
                 unsentBytes -= packet.bytes.length;
-                budget -= packet.bytes.length;
+                credit -= packet.bytes.length;
+                transmitted += packet.bytes.length;
                 if (other.closed && packet.bytes.length > 0) {
                     other.abort();
                 }
@@ -126,6 +150,8 @@ final class ModelTcp {
     }
 
     void step(long nowNanos) {
+        left.refill((nowNanos - now) / 1e9);
+        right.refill((nowNanos - now) / 1e9);
         now = nowNanos;
         if (!blackHoled && pathIsUp.getAsBoolean()) {
             left.transmitTo(right);
@@ -144,10 +170,6 @@ final class ModelTcp {
     /** Drops all packets from now on, as after a change of address. */
     void blackHole() {
         blackHoled = true;
-    }
-
-    void limitRate(int bytes) {
-        bytesPerStep = bytes;
     }
 
     boolean isClosed() {

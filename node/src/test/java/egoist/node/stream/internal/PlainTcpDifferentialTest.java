@@ -9,6 +9,7 @@ import egoist.node.stream.internal.ModelApp.Plan;
 import egoist.node.stream.internal.ModelApp.Start;
 import egoist.node.stream.internal.ModelNetwork.Pair;
 import egoist.node.stream.way.Way;
+import egoist.node.stream.way.internal.Choice;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,14 +42,22 @@ class PlainTcpDifferentialTest {
          */
         NO_BUFFERS_ALL_FAULTS,
         /** The other node uses version 1 of the stream protocol, and the network has outages. */
-        VERSION_1
+        VERSION_1,
+        /** All faults happen while transfers try routes whose throughput keeps changing. */
+        TRIALS,
+        /** Trials and the other planned route changes need no buffers for retransmission. */
+        TRIALS_NO_BUFFERS;
+
+        boolean hasTrials() {
+            return this == TRIALS || this == TRIALS_NO_BUFFERS;
+        }
     }
 
     @ParameterizedTest
     @EnumSource
     void aForwardIsNeverWorseThanPlainTcp(Conditions conditions) {
         Integer only = Integer.getInteger("egoist.streams.seed");
-        compare(conditions, only == null ? 0 : only, only == null ? 12 : 1);
+        compare(conditions, only == null ? 0 : only, only != null ? 1 : conditions.hasTrials() ? 4 : 12);
     }
 
     @Tag("live")
@@ -59,24 +68,33 @@ class PlainTcpDifferentialTest {
     }
 
     private static void compare(Conditions conditions, int firstSeed, int seeds) {
+        int secondsOnTrial = 0;
         for (int seed = firstSeed; seed < firstSeed + seeds; seed++) {
             try {
-                compare(conditions, new Random(seed * 0x9E3779B97F4A7C15L));
+                secondsOnTrial += compare(conditions, new Random(seed * 0x9E3779B97F4A7C15L));
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(conditions + ", seed " + seed + ": " + e.getMessage(), e);
             }
         }
+        assertTrue(!conditions.hasTrials() || seeds == 1 || secondsOnTrial > 10 * seeds, "trials took place");
     }
 
     private record Trial(Plan client, Plan service, Pair plain, Pair forwarded) {}
 
-    private static void compare(Conditions conditions, Random random) {
-        boolean buffers = conditions == Conditions.ALL_FAULTS || conditions == Conditions.VERSION_1;
+    /** Returns the number of seconds in which a route was on trial. */
+    private static int compare(Conditions conditions, Random random) {
+        boolean buffers = Set.of(Conditions.ALL_FAULTS, Conditions.VERSION_1, Conditions.TRIALS)
+                .contains(conditions);
         ModelNetwork network = new ModelNetwork(buffers ? ModelNetwork.AMPLE_HEAP : ModelNetwork.NO_HEAP);
         network.resumable = conditions != Conditions.VERSION_1;
         network.scheduler = new Random(random.nextLong());
         network.connectSeconds = random.nextInt(4) == 0 ? random.nextInt(4) : 0;
         List<Trial> trials = new ArrayList<>();
+        int[] secondsOnTrial = {0};
+        if (conditions.hasTrials()) {
+            network.reports = random.nextInt(4) > 0;
+            varyRates(network, random, secondsOnTrial);
+        }
         double at = 0;
         for (int i = 0; i < STREAMS; i++) {
             Plan[] plans = plans(random);
@@ -89,7 +107,9 @@ class PlainTcpDifferentialTest {
                             network.forward(plans[0], plans[1]))));
             // Faults are placed near the starts of streams, where data are in flight and circuits are being chosen.
             for (int fault = random.nextInt(2 * FAULTS / STREAMS + 1); fault > 0; fault--) {
-                network.after(at + 6 * random.nextDouble() * random.nextDouble(), fault(network, conditions, random));
+                network.after(
+                        at + (conditions.hasTrials() ? 30 : 6) * random.nextDouble() * random.nextDouble(),
+                        fault(network, conditions, random));
             }
             at += random.nextBoolean() ? 2 * random.nextDouble() : 18;
         }
@@ -107,6 +127,23 @@ class PlainTcpDifferentialTest {
                         .allMatch(pair ->
                                 pair.atEntry.outcome != null && (pair.atExit == null || pair.atExit.outcome != null)));
         assertEquals(0, network.entry.memory.replayBytes() + network.exit.memory.replayBytes(), "leaked buffers");
+        return secondsOnTrial[0];
+    }
+
+    /** Makes every route slow enough to limit the larger transfers, and changes each rate now and then. */
+    private static void varyRates(ModelNetwork network, Random random, int[] secondsOnTrial) {
+        for (Way route : List.of(Way.DIRECT, ModelNetwork.NEAR, ModelNetwork.FAR)) {
+            for (Map<Way, Integer> rates : List.of(network.downRates, network.upRates)) {
+                if (!rates.containsKey(route) || random.nextInt(15) == 0) {
+                    rates.put(route, 10_000 << random.nextInt(5));
+                }
+            }
+        }
+        boolean onTrial = network.entries.ranking().report(network.now).values().stream()
+                .flatMap(report -> report.choices().values().stream())
+                .anyMatch(choice -> choice.reason() == Choice.Reason.TRIAL);
+        secondsOnTrial[0] += onTrial ? 1 : 0;
+        network.after(1, () -> varyRates(network, random, secondsOnTrial));
     }
 
     private static void check(Trial trial, boolean mayBeLost) {
@@ -176,7 +213,8 @@ class PlainTcpDifferentialTest {
     private static Runnable fault(ModelNetwork network, Conditions conditions, Random random) {
         Way relay = random.nextInt(3) == 0 ? ModelNetwork.FAR : ModelNetwork.NEAR;
         double seconds = new double[] {0.3, 2, 10, 20, 40}[random.nextInt(5)];
-        int kinds = conditions == Conditions.VERSION_1 ? 1 : conditions == Conditions.NO_BUFFERS ? 4 : 8;
+        boolean planned = conditions == Conditions.NO_BUFFERS || conditions == Conditions.TRIALS_NO_BUFFERS;
+        int kinds = conditions == Conditions.VERSION_1 ? 1 : planned ? 4 : 8;
         return switch (random.nextInt(kinds)) {
             case 0 ->
                 () -> {

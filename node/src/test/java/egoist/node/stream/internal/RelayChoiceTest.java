@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.node.MeasuredDelays;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.way.Way;
+import egoist.node.stream.way.internal.Choice;
 import egoist.node.stream.way.internal.RouteRanking;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -116,7 +117,7 @@ class RelayChoiceTest {
         }
 
         @Override
-        public void routeChanged(GlobalId exit, Way route, long roundTripNanos, long directNanos) {}
+        public void routeChanged(GlobalId exit, Choice choice, long roundTripNanos, long directNanos) {}
 
         @Override
         public void dial(GlobalId exit, Way route, Dial callback) {

@@ -147,6 +147,15 @@ public final class RouteRanking {
                 find(exit, route).path(traffic.transport()).loss(0));
     }
 
+    /**
+     * Returns the delay of an interactive stream whose round trip is given, if chance has hidden or has exaggerated the
+     * route's loss as much as it plausibly can.
+     */
+    public synchronized long delayBoundNanos(GlobalId exit, Way route, long roundTripNanos, boolean upper) {
+        return delay(
+                TrafficClass.INTERACTIVE, roundTripNanos, find(exit, route).tcp.loss(upper ? CONFIDENCE : -CONFIDENCE));
+    }
+
     private static long delay(TrafficClass traffic, long roundTripNanos, double loss) {
         long perLoss = traffic == TrafficClass.DATAGRAMS ? DATAGRAM_LOSS_NANOS : roundTripNanos + RETRANSMISSION_NANOS;
         return roundTripNanos + (long) (loss * perLoss);
