@@ -31,7 +31,7 @@ class StoredFilesTest {
     @TempDir
     private Path folder;
 
-    private static String egoist(String... arguments) {
+    static String egoist(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int code = SimCli.commandLine()
@@ -43,6 +43,10 @@ class StoredFilesTest {
     }
 
     private Path copy(String sample) throws IOException {
+        return copy(sample, folder);
+    }
+
+    static Path copy(String sample, Path folder) throws IOException {
         Path from = SAMPLES.resolve(sample);
         Path to = folder.resolve("copy");
         try (Stream<Path> files = Files.walk(from)) {
