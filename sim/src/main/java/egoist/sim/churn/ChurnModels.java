@@ -5,6 +5,7 @@ import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
 import egoist.sim.churn.OnOffChurn.Lengths;
 import egoist.sim.data.FileSummary;
+import egoist.sim.network.internal.TableSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ public final class ChurnModels {
             CRASHES,
             BEGIN);
 
-    private static final List<Parameter> TRACE = List.of(
+    private static final List<Parameter> TRACE = TableSettings.after(List.of(
             Parameter.file(
                     "file",
                     null,
@@ -42,7 +43,16 @@ public final class ChurnModels {
             Parameter.duration("from", "0s", "0s", "100000d", "time of the trace at which the run begins"),
             COMPRESSION,
             CRASHES,
-            BEGIN);
+            BEGIN,
+            Parameter.choice(
+                    "assign",
+                    "auto",
+                    List.of("auto", "by-name", "random"),
+                    "by-name: a peer follows the sessions of its node; random: each seed draws a node of the trace for"
+                            + " each peer; auto: by name if the trace is about the network's nodes"),
+            TableSettings.column("name", "nodes"),
+            TableSettings.column("up", "the times at which sessions begin"),
+            TableSettings.column("down", "the times at which sessions end")));
 
     private ChurnModels() {}
 
@@ -95,9 +105,16 @@ public final class ChurnModels {
     }
 
     private static ChurnModel trace(Parameters parameters) {
-        SessionTrace trace = TraceFile.read(file(parameters));
+        SessionTrace trace = TraceFile.read(
+                file(parameters),
+                TableSettings.selection(
+                        parameters,
+                        TableSettings.given(parameters, "up"),
+                        TableSettings.given(parameters, "down"),
+                        TableSettings.given(parameters, "name")));
         return new TraceChurn(
                 trace,
+                new TraceNames(trace, parameters.choice("assign")),
                 parameters.choice("nodes").equals("changing"),
                 trace.since(parameters.micros("from")),
                 parameters.number("compression"),

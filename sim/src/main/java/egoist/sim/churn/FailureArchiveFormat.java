@@ -33,8 +33,8 @@ final class FailureArchiveFormat {
         int node = header.column(NODE);
         int component = header.column("component_id");
         int type = header.column(TYPE);
-        TimeColumn start = new TimeColumn(header, header.column(START));
-        TimeColumn stop = new TimeColumn(header, header.column(STOP));
+        TimeColumn start = new TimeColumn(header.cells(), header.column(START));
+        TimeColumn stop = new TimeColumn(header.cells(), header.column(STOP));
         Map<List<String>, List<Event>> nodes = new LinkedHashMap<>();
         long earliest = Long.MAX_VALUE;
         long count = 0;
@@ -55,10 +55,10 @@ final class FailureArchiveFormat {
         }
         long begin = TimeColumn.beginning(earliest);
         List<SessionTrace.Node> read = new ArrayList<>();
-        for (List<Event> events : nodes.values()) {
+        nodes.forEach((key, events) -> {
             events.sort(Comparator.comparingLong(Event::start).thenComparingLong(Event::stop));
-            node(events, begin, read);
-        }
+            node(key.get(0), events, begin, read);
+        });
         return new SessionTrace(file, "Failure Trace Archive", read, begin, true);
     }
 
@@ -66,7 +66,7 @@ final class FailureArchiveFormat {
      * Adds a node whose observation period repeats throughout the trace. The sessions are shifted cyclically within
      * the period, so that each still occurs at the time at which it was recorded.
      */
-    private static void node(List<Event> events, long begin, List<SessionTrace.Node> into) {
+    private static void node(String name, List<Event> events, long begin, List<SessionTrace.Node> into) {
         long first = events.get(0).start;
         long span = events.stream().mapToLong(Event::stop).max().orElse(first) - first;
         long offset = span == 0 ? 0 : (first - begin) % span;
@@ -88,6 +88,7 @@ final class FailureArchiveFormat {
         }
         sessions.sort(Comparator.comparingLong(session -> session[0]));
         into.add(new SessionTrace.Node(
+                name,
                 sessions.stream().mapToLong(session -> session[0]).toArray(),
                 sessions.stream().mapToLong(session -> session[1]).toArray(),
                 span));

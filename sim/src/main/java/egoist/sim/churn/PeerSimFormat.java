@@ -62,7 +62,8 @@ final class PeerSimFormat {
                 up = !up;
             }
             if (at > 0) {
-                nodes.add(new SessionTrace.Node(Arrays.copyOf(ups, count), Arrays.copyOf(downs, count), at));
+                nodes.add(
+                        new SessionTrace.Node(row.text(0), Arrays.copyOf(ups, count), Arrays.copyOf(downs, count), at));
             }
         }
         return nodes;

@@ -1,6 +1,9 @@
 package egoist.sim.churn;
 
 import egoist.sim.data.DataException;
+import egoist.sim.data.DataFile;
+import egoist.sim.data.Records;
+import egoist.sim.data.Selection;
 import egoist.sim.data.Table;
 import egoist.sim.data.internal.HeapLimit;
 import java.nio.file.Path;
@@ -27,56 +30,96 @@ final class SessionFormat {
 
     private record Session(long up, long down, int line) {}
 
-    private SessionFormat() {}
+    private final Path file;
+    private final Records table;
+    private final int name;
+    private final int start;
+    private final int end;
+    private final TimeColumn up;
+    private final TimeColumn down;
+    private final Map<String, List<Session>> nodes = new LinkedHashMap<>();
+    private long earliest = Long.MAX_VALUE;
+    private long latest;
+    private long count;
 
-    static boolean isHeader(Table.Row row) {
-        return row.column(NODE) >= 0 && row.column(UP) >= 0 && row.column(DOWN) >= 0;
+    private SessionFormat(Path file, Records table, Selection selection) {
+        this.file = file;
+        this.table = table;
+        this.name = table.column("name", selection.value(), NODE);
+        this.start = table.column("up", selection.from(), UP);
+        this.end = table.column("down", selection.to(), DOWN);
+        if (name < 0 || start < 0 || end < 0) {
+            throw new DataException(file + ":1: a trace of sessions begins with the header node,up_s,down_s or"
+                    + " user,start_s,first_online,tz_hours, or is one of the Failure Trace Archive or of PeerSim;"
+                    + " select other columns with 'name', 'up' and 'down'");
+        }
+        if (name == start || name == end || start == end) {
+            throw DataException.in(file, "'name', 'up' and 'down' must be three different columns");
+        }
+        this.up = new TimeColumn(table.titles(), start);
+        this.down = new TimeColumn(table.titles(), end);
     }
 
-    static SessionTrace read(Path file, Table table, Table.Row header) {
-        int name = header.column(NODE);
-        int start = header.column(UP);
-        int end = header.column(DOWN);
-        TimeColumn up = new TimeColumn(header, start);
-        TimeColumn down = new TimeColumn(header, end);
-        Map<String, List<Session>> nodes = new LinkedHashMap<>();
-        long earliest = Long.MAX_VALUE;
-        long latest = 0;
-        long count = 0;
-        for (Table.Row row = table.next(); row != null; row = table.next()) {
-            if (row.isRemark(name)) {
-                continue;
-            }
-            if (row.size() <= Math.max(name, start)) {
-                throw row.wrong("a row must have node,up_s,down_s, not '" + String.join(",", row.cells()) + "'");
-            }
-            long from = up.of(row);
-            boolean open = row.text(end).isEmpty() || row.text(end).equalsIgnoreCase("null");
-            long to = open ? Long.MAX_VALUE : down.of(row);
-            if (to < from) {
-                throw row.wrong("a session ends before it begins");
-            }
-            nodes.computeIfAbsent(row.text(name), ignored -> new ArrayList<>()).add(new Session(from, to, row.line()));
-            HeapLimit.require(file, TraceFile.BYTES_PER_SESSION * ++count + TraceFile.BYTES_PER_NODE * nodes.size());
-            earliest = Math.min(earliest, from);
-            latest = Math.max(latest, open ? from : to);
-        }
+    static boolean isHeader(List<String> cells, Selection selection) {
+        return Records.hasHeading(cells, selection.value(), NODE)
+                && Records.hasHeading(cells, selection.from(), UP)
+                && Records.hasHeading(cells, selection.to(), DOWN);
+    }
+
+    /** @param selection its {@code value} is the column of nodes, and {@code from} and {@code to} are those of the times */
+    static SessionTrace read(DataFile file, Selection selection) {
+        return Records.read(
+                file,
+                selection,
+                cells -> isHeader(cells, selection),
+                table -> new SessionFormat(file.path(), table, selection).read());
+    }
+
+    private SessionTrace read() {
+        table.forEach(name, up::isIn, this::add);
         if (nodes.isEmpty()) {
             throw DataException.in(file, "holds no session");
         }
         long begin = TimeColumn.beginning(earliest);
         List<SessionTrace.Node> read = new ArrayList<>();
-        for (List<Session> sessions : nodes.values()) {
+        nodes.forEach((node, sessions) -> {
             sessions.sort(Comparator.comparingLong(Session::up).thenComparingLong(Session::down));
-            node(file, sessions, begin, latest, read);
-        }
-        return new SessionTrace(file, "trace of sessions", read, begin, false);
+            node(node, sessions, begin, read);
+        });
+        Records source = table;
+        int[] used = {name, start, end};
+        return new SessionTrace(
+                file, "trace of sessions", read, begin, false, summary -> source.described(summary, used));
     }
 
-    private static void node(Path file, List<Session> sessions, long begin, long latest, List<SessionTrace.Node> into) {
-        long[] up = new long[sessions.size()];
-        long[] down = new long[sessions.size()];
-        int count = 0;
+    private void add(Table.Row row) {
+        if (row.isRemark(name)) {
+            table.leaveOut("without a session");
+            return;
+        }
+        if (row.size() <= Math.max(name, start)) {
+            throw row.wrong("a row must have node,up_s,down_s, not '" + String.join(",", row.cells()) + "'");
+        }
+        // A surplus number shows that decimal commas have shifted the columns. Surplus words are only a remark.
+        if (row.amount(table.titles().size()).isNumber()) {
+            table.requireWidth(row);
+        }
+        long from = up.of(row);
+        boolean open = row.text(end).isEmpty() || row.text(end).equalsIgnoreCase("null");
+        long to = open ? Long.MAX_VALUE : down.of(row);
+        if (to < from) {
+            throw row.wrong("a session ends before it begins");
+        }
+        nodes.computeIfAbsent(row.text(name), ignored -> new ArrayList<>()).add(new Session(from, to, row.line()));
+        HeapLimit.require(file, TraceFile.BYTES_PER_SESSION * ++count + TraceFile.BYTES_PER_NODE * nodes.size());
+        earliest = Math.min(earliest, from);
+        latest = Math.max(latest, open ? from : to);
+    }
+
+    private void node(String node, List<Session> sessions, long begin, List<SessionTrace.Node> into) {
+        long[] ups = new long[sessions.size()];
+        long[] downs = new long[sessions.size()];
+        int kept = 0;
         long before = 0;
         for (Session session : sessions) {
             if (session.up < before) {
@@ -85,12 +128,12 @@ final class SessionFormat {
             }
             before = Math.min(session.down, latest);
             if (before > session.up) {
-                up[count] = session.up - begin;
-                down[count++] = before - begin;
+                ups[kept] = session.up - begin;
+                downs[kept++] = before - begin;
             }
         }
-        if (count > 0) {
-            into.add(new SessionTrace.Node(Arrays.copyOf(up, count), Arrays.copyOf(down, count), latest - begin));
+        if (kept > 0) {
+            into.add(new SessionTrace.Node(node, Arrays.copyOf(ups, kept), Arrays.copyOf(downs, kept), latest - begin));
         }
     }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 
 /**
  * The periods during which measured nodes were up.
@@ -16,8 +17,19 @@ import java.util.Locale;
  * @param beginMicros the Unix time at which the trace starts; 0 if its times are relative
  * @param joinsEnds whether the summary counts the last and the first session of a node as one if they touch the ends
  *     of the trace
+ * @param choices adds the reader's choices to a summary
  */
-record SessionTrace(Path file, String form, List<Node> nodes, long beginMicros, boolean joinsEnds) {
+record SessionTrace(
+        Path file,
+        String form,
+        List<Node> nodes,
+        long beginMicros,
+        boolean joinsEnds,
+        UnaryOperator<Understood> choices) {
+    SessionTrace(Path file, String form, List<Node> nodes, long beginMicros, boolean joinsEnds) {
+        this(file, form, nodes, beginMicros, joinsEnds, UnaryOperator.identity());
+    }
+
     /**
      * Converts a scenario's time, which is either relative or in Unix time, to the time since the start of the trace.
      */
@@ -39,8 +51,8 @@ record SessionTrace(Path file, String form, List<Node> nodes, long beginMicros, 
         String present = String.format(Locale.ROOT, "a node is present %.0f %% of the time", 100 * up / all);
         return new FileSummary(
                 file,
-                Understood.ofNodes(
-                        form, nodes.size(), "column of nodes", "sessions", Spread.of(seconds, "s"), List.of(present)));
+                choices.apply(Understood.ofNodes(
+                        form, nodes.size(), "column of nodes", "sessions", Spread.of(seconds, "s"), List.of(present))));
     }
 
     /**
@@ -50,7 +62,7 @@ record SessionTrace(Path file, String form, List<Node> nodes, long beginMicros, 
      * @param downMicros the end of each session, no later than the start of the next
      * @param spanMicros how long the node was observed; at least the end of its last session
      */
-    record Node(long[] upMicros, long[] downMicros, long spanMicros) {
+    record Node(String name, long[] upMicros, long[] downMicros, long spanMicros) {
         /**
          * Returns the lengths of this node's sessions in microseconds. If {@code joinEnds} is true, a session that
          * lasts until the end of the trace and another that begins at its start count as one session.

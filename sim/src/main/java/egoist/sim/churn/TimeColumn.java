@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -44,15 +45,20 @@ final class TimeColumn {
     /**
      * Creates the parser for one column.
      *
-     * @param header the table's header row; the column's heading in it may end in a unit, as in {@code up_s} or
+     * @param header the table's headings; that of the column may end in a unit, as in {@code up_s} or
      *     {@code start_ms}
      */
-    TimeColumn(Table.Row header, int column) {
+    TimeColumn(List<String> header, int column) {
         this.column = column;
-        String name = header.text(column);
+        String name = header.get(column);
         Unit unit = Unit.of(name.substring(name.lastIndexOf('_') + 1));
         this.unitInHeading = unit != null && unit.quantity() == Quantity.LATENCY;
         this.micros = unitInHeading && unit != null ? unit.factor() : Unit.SECONDS.factor();
+    }
+
+    /** Returns whether a row's cell looks like a time. */
+    boolean isIn(Table.Row row) {
+        return row.amount(column).isNumber() || DATE.matcher(row.text(column)).matches();
     }
 
     /** Returns a row's time in microseconds. */

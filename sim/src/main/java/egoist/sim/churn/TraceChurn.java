@@ -1,16 +1,22 @@
 package egoist.sim.churn;
 
 import egoist.protocol.random.SplitMix64;
+import egoist.sim.churn.internal.NodeChurn;
 import egoist.sim.data.FileSummary;
+import egoist.sim.network.Place;
+import egoist.sim.network.internal.PeerResolver;
 import egoist.sim.random.SeedStreams;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Replays the sessions of measured nodes, with time compressed to raise the churn as in the paper (EGOIST, CoNEXT
- * 2008, section 4.4). Each replication draws its own nodes from those that are up at some time during the run. The
- * trace repeats when it ends.
+ * 2008, section 4.4). Unless the trace is about the network's own nodes, each replication draws its nodes from those
+ * that are up at some time during the run. The trace repeats when it ends.
  *
  * @param changingOnly whether nodes that were always up are left out
  * @param fromMicros the trace time at which the run starts
@@ -19,33 +25,82 @@ import java.util.List;
  * @param beginMicros the virtual time at which the replay starts; until then, all peers keep their initial state
  */
 record TraceChurn(
-        SessionTrace trace, boolean changingOnly, long fromMicros, double compression, double crashes, long beginMicros)
-        implements ChurnModel {
+        SessionTrace trace,
+        TraceNames names,
+        boolean changingOnly,
+        long fromMicros,
+        double compression,
+        double crashes,
+        long beginMicros)
+        implements NodeChurn {
     /** The shortest session or absence that is replayed, in microseconds. Shorter ones are skipped. */
     private static final long MIN_PERIOD_MICROS = 1_000;
 
+    /** How long after the end of a run a peer joins whose node is never up. Only a late join marks a peer as absent. */
+    private static final long NEVER_MICROS = 10_000L * 86_400 * 1_000_000;
+
     @Override
     public List<ChurnEvent> events(int peers, long untilMicros, SeedStreams seeds) {
+        BitSet all = new BitSet();
+        all.set(0, peers);
+        return on(PeerResolver.of(peers, peer -> Place.UNKNOWN), all).events(peers, untilMicros, seeds);
+    }
+
+    @Override
+    public ChurnModel on(PeerResolver resolver, BitSet members) {
+        return (peers, untilMicros, seeds) -> {
+            List<ChurnEvent> events = names.isByName(resolver, members)
+                    ? named(names.entries(resolver, members), members, untilMicros, seeds)
+                    : drawn(peers, members, untilMicros, seeds);
+            events.sort(Comparator.comparingLong(ChurnEvent::atMicros).thenComparingInt(ChurnEvent::peer));
+            return events;
+        };
+    }
+
+    @Override
+    public Optional<String> note(PeerResolver resolver, BitSet members) {
+        return names.note(resolver, members);
+    }
+
+    private List<ChurnEvent> named(int[] entries, BitSet members, long untilMicros, SeedStreams seeds) {
+        List<ChurnEvent> events = new ArrayList<>();
+        members.stream().filter(peer -> entries[peer] >= 0).forEach(peer -> {
+            SessionTrace.Node node = trace.nodes().get(entries[peer]);
+            if (isUpInRun(node, untilMicros)) {
+                addEvents(peer, node, untilMicros, seeds.random("churn", peer), events);
+            } else {
+                events.add(new ChurnEvent(untilMicros + NEVER_MICROS, peer, ChurnEvent.Kind.JOIN));
+            }
+        });
+        return events;
+    }
+
+    private boolean isUpInRun(SessionTrace.Node node, long untilMicros) {
+        return node.upMicros().length > 0 && firstSession(node) < traceTime(untilMicros);
+    }
+
+    private List<ChurnEvent> drawn(int peers, BitSet members, long untilMicros, SeedStreams seeds) {
         List<SessionTrace.Node> pool = new ArrayList<>();
         for (SessionTrace.Node node : trace.nodes()) {
-            boolean everUp = node.upMicros().length > 0;
-            if (everUp && (node.changes() || !changingOnly) && firstSession(node) < traceTime(untilMicros)) {
+            if (isUpInRun(node, untilMicros) && (node.changes() || !changingOnly)) {
                 pool.add(node);
             }
         }
-        if (pool.size() < peers) {
+        // Drawing for all peers, where the trace allows it, keeps a peer's sessions independent of its group's size.
+        int[] followers = (pool.size() < peers ? members.stream() : IntStream.range(0, peers)).toArray();
+        if (pool.size() < followers.length) {
             throw new IllegalArgumentException(trace.file() + ": " + pool.size()
-                    + " nodes are up at some time of the run; that is too few for " + peers + " peers");
+                    + " nodes are up at some time of the run; that is too few for " + followers.length + " peers");
         }
         List<ChurnEvent> events = new ArrayList<>();
         SplitMix64 draw = seeds.random("churn-nodes");
-        for (int peer = 0; peer < peers; peer++) {
-            int chosen = peer + draw.nextInt(pool.size() - peer);
+        for (int turn = 0; turn < followers.length; turn++) {
+            int peer = followers[turn];
+            int chosen = turn + draw.nextInt(pool.size() - turn);
             SessionTrace.Node node = pool.get(chosen);
-            pool.set(chosen, pool.get(peer));
+            pool.set(chosen, pool.get(turn));
             addEvents(peer, node, untilMicros, seeds.random("churn", peer), events);
         }
-        events.sort(Comparator.comparingLong(ChurnEvent::atMicros).thenComparingInt(ChurnEvent::peer));
         return events;
     }
 

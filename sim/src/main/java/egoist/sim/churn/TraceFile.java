@@ -2,9 +2,14 @@ package egoist.sim.churn;
 
 import egoist.sim.data.DataException;
 import egoist.sim.data.DataFile;
+import egoist.sim.data.Records;
+import egoist.sim.data.Selection;
 import egoist.sim.data.Table;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads measured sessions from a table in one of these formats:
@@ -33,13 +38,24 @@ final class TraceFile {
      * @throws DataException if the file is not a valid trace
      */
     static SessionTrace read(Path file) {
-        DataFile data = DataFile.of(file);
-        if (data.isFolder()) {
-            throw DataException.in(file, "is a directory, not a file");
-        }
+        return read(file, Selection.AUTO);
+    }
+
+    /** Reads the selected format, columns and rows; see {@link SessionFormat#read}. */
+    static SessionTrace read(Path file, Selection selection) {
+        DataFile data = Records.open(file, selection);
+        boolean selected = selection.format() != null
+                || !selection.where().isEmpty()
+                || Stream.of(selection.from(), selection.to(), selection.value())
+                        .anyMatch(Objects::nonNull);
+        SessionTrace archive = selected || Records.isJson(data) ? null : archive(file, data);
+        return archive != null ? archive : SessionFormat.read(data, selection);
+    }
+
+    /** Reads the formats whose columns are fixed; returns null for any other. */
+    private static @Nullable SessionTrace archive(Path file, DataFile data) {
         try (Table table = Table.ofUnevenLines(data)) {
-            Table.Row first = table.next();
-            Table.Row row = first;
+            Table.Row row = table.next();
             for (int title = 0; row != null && title < MAX_TITLE_ROWS; title++) {
                 if (FailureArchiveFormat.isHeader(row)) {
                     return FailureArchiveFormat.read(file, table, row);
@@ -50,14 +66,9 @@ final class TraceFile {
                 if (PeerSimFormat.isNode(row)) {
                     return trace(file, PeerSimFormat.read(file, table, row));
                 }
-                if (SessionFormat.isHeader(row)) {
-                    return SessionFormat.read(file, table, row);
-                }
-                row = table.next();
+                row = SessionFormat.isHeader(row.cells(), Selection.AUTO) ? null : table.next();
             }
-            String what = "a trace of sessions begins with the header node,up_s,down_s or"
-                    + " user,start_s,first_online,tz_hours, or is one of the Failure Trace Archive or of PeerSim";
-            throw new DataException(file + ":" + (first == null ? 1 : first.line()) + ": " + what);
+            return null;
         }
     }
 

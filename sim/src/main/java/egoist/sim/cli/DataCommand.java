@@ -2,7 +2,6 @@ package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
 import egoist.cli.UserError;
-import egoist.sim.churn.ChurnModels;
 import egoist.sim.data.DataException;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.FileSummary;
@@ -13,8 +12,11 @@ import egoist.sim.data.OtherTable;
 import egoist.sim.data.PlainForm;
 import egoist.sim.data.Quantity;
 import egoist.sim.network.DataSettings;
+import egoist.sim.network.internal.Stakes;
 import egoist.sim.run.RunFolder;
 import egoist.sim.scenario.ScenarioCodes;
+import egoist.sim.scenario.ScenarioRegistries;
+import egoist.sim.wiring.FixedWirings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
@@ -34,8 +36,9 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim data}: shows how a file of measurements is read, and optionally converts it. */
 @Command(
         name = "data",
-        description = "Shows how a file of measured delays, bandwidths or sessions is read, and warns about suspicious"
-                + " values. The subcommands list and download public data sets.",
+        description =
+                "Shows how a file of delays, bandwidths, stakes, links or sessions is read, and warns about suspicious"
+                        + " values. The subcommands list and download public data sets.",
         mixinStandardHelpOptions = true,
         subcommands = {DataListCommand.class, DataGetCommand.class},
         footerHeading = "%nExamples:%n",
@@ -43,12 +46,19 @@ import picocli.CommandLine.Spec;
             "  egoist sim data rtt.csv",
             "  egoist sim data pings.json --set statistic=minimum --out rtt.csv",
             "  egoist sim data probes.csv --set value=duration_s --set where=phase=rtt",
-            "  egoist sim data iperf.csv --bandwidth --set unit=gbps"
+            "  egoist sim data iperf.csv --bandwidth --set unit=gbps",
+            "  egoist sim data validators.json --holds stakes --set value=tokens"
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:understood", "1:a bug in Egoist", "2:the file cannot be used, or --out cannot be written"})
 final class DataCommand implements Callable<Integer> {
     private static final int MAX_ROWS = 100;
+
+    private enum Holds {
+        stakes,
+        links,
+        sessions
+    }
 
     @Parameters(
             index = "0",
@@ -70,6 +80,12 @@ final class DataCommand implements Callable<Integer> {
     private boolean bandwidth;
 
     @Option(
+            names = "--holds",
+            paramLabel = "WHAT",
+            description = "the file contains stakes, links or sessions; --set then takes the settings of that model")
+    private @Nullable Holds holds;
+
+    @Option(
             names = "--out",
             paramLabel = "FILE",
             description = "write the network in the plain format: round trips in ms (or Mbit/s), nan for what was not"
@@ -89,8 +105,10 @@ final class DataCommand implements Callable<Integer> {
         Measurements network;
         try {
             DataFile data = DataFile.of(file);
-            if (settings.isEmpty() && OtherTable.of(data) == OtherTable.SESSIONS && out == null) {
-                print.println(ChurnModels.summary(file).line());
+            if (holds != null || (settings.isEmpty() && OtherTable.of(data) == OtherTable.SESSIONS && out == null)) {
+                FileSummary summary = records(holds == null ? Holds.sessions : holds);
+                print.println(summary.line());
+                summary.understood().warnings().forEach(warning -> print.println("warning: " + warning));
                 print.flush();
                 return ExitCodes.OK;
             }
@@ -111,6 +129,21 @@ final class DataCommand implements Callable<Integer> {
         }
         print.flush();
         return ExitCodes.OK;
+    }
+
+    private FileSummary records(Holds what) {
+        if (out != null || bandwidth) {
+            throw new ParameterException(spec.commandLine(), "--holds cannot be combined with --out or --bandwidth");
+        }
+        Map<String, String> values = new LinkedHashMap<>(settings);
+        values.put("file", file.toString());
+        ScenarioRegistries registries = ScenarioRegistries.standard();
+        return switch (what) {
+            case stakes -> ((Stakes) registries.preferences().get("stake").create(values)).summary();
+            case links -> ((FixedWirings) registries.policies().get("wirings").create(values)).summary();
+            case sessions ->
+                registries.churns().get("trace").create(values).data().get(0);
+        };
     }
 
     private static void odd(Measurements network, PrintWriter print) {

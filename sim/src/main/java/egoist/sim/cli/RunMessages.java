@@ -76,7 +76,7 @@ final class RunMessages {
                         Unused.notes(sweep),
                         Repeats.notes(scenario),
                         Engines.notes(scenario),
-                        OtherWorlds.notes(scenario),
+                        OtherWorlds.notes(sweep),
                         GroupNotes.of(sweep))
                 .flatMap(List::stream)
                 .map(note -> "note: " + note)

@@ -51,7 +51,17 @@ final class CellReader implements Closeable {
     private int index = -1;
     private double plain;
 
+    /** The number of cells with which a line that starts with {@code #} is a row; 0 if all such lines are comments. */
+    private final int hashWidth;
+
+    private boolean mayBeComment;
+
     CellReader(DataFile file, TableDialect dialect) {
+        this(file, dialect, 0);
+    }
+
+    CellReader(DataFile file, TableDialect dialect, int hashWidth) {
+        this.hashWidth = hashWidth;
         this.file = file;
         this.separator = dialect.separator();
         this.decimal = dialect.decimal();
@@ -81,9 +91,10 @@ final class CellReader implements Closeable {
             }
             if (next == '\n' || next == '\r') {
                 endLine();
-            } else if (next == '#' && isComment()) {
+            } else if (next == '#' && isComment() && !isHashRow()) {
                 skipLine();
             } else {
+                mayBeComment = next == '#' && isComment();
                 rowDone = false;
                 index = -1;
                 return true;
@@ -286,6 +297,20 @@ final class CellReader implements Closeable {
     private boolean isComment() {
         character(MAX_ERROR_VALUE_LENGTH);
         return MissingValues.isComment(new String(characters, at, Math.min(end - at, MAX_ERROR_VALUE_LENGTH)));
+    }
+
+    private boolean isHashRow() {
+        int length = 0;
+        while (hashWidth > 0 && length < MAX_CELL_LENGTH && "\r\n\uffff".indexOf(character(length)) < 0) {
+            length++;
+        }
+        return length < MAX_CELL_LENGTH
+                && TableDialect.isHashRow(new String(characters, at, length), separator, hashWidth);
+    }
+
+    /** Returns whether the current row starts with an unquoted {@code #}. */
+    boolean mayBeComment() {
+        return mayBeComment;
     }
 
     private static boolean isBlank(char character) {

@@ -1,5 +1,6 @@
 package egoist.sim.data;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashSet;
@@ -75,6 +76,20 @@ final class Column {
         this.cellUnit = unit;
         this.textCells = texts;
         this.dateCells = dates;
+    }
+
+    /** Returns the columns of a table, with the cells of the given rows as their samples. Totals are left out. */
+    static List<Column> of(List<String> titles, List<Table.Row> rows, char decimal) {
+        List<Table.Row> sample =
+                rows.stream().filter(row -> !Table.isTotal(row.text(0))).toList();
+        List<Column> columns = new ArrayList<>();
+        for (int index = 0; index < titles.size(); index++) {
+            int at = index;
+            String title = titles.get(index);
+            List<String> cells = sample.stream().map(row -> row.text(at)).toList();
+            columns.add(new Column(index, title, titles.indexOf(title) == titles.lastIndexOf(title), cells, decimal));
+        }
+        return columns;
     }
 
     /**

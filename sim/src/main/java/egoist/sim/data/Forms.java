@@ -83,7 +83,7 @@ public final class Forms {
                 .findFirst()
                 .orElse(MATRIX);
         if (form.equals(MATRIX) || form.equals(PAIRS)) {
-            rejectMarkup(file);
+            rejectMarkup(file, "a list of pairs such as from,to,rtt_ms");
         }
         return form.equals(MATRIX) && selection.namesColumns() ? PAIRS : form;
     }
@@ -92,12 +92,11 @@ public final class Forms {
      * Rejects text such as YAML or HTML with an error that names the real format. Such a file would otherwise be
      * reported as a malformed table.
      */
-    private static void rejectMarkup(DataFile file) {
+    static void rejectMarkup(DataFile file, String expected) {
         String beginning = file.beginning();
         if (YAML.matcher(beginning).find()) {
             throw DataException.in(
-                    file.path(),
-                    "is YAML, which is not a format for measurements; convert it to a list of pairs such as from,to,rtt_ms");
+                    file.path(), "is YAML, which is not a format for measurements; convert it to " + expected);
         }
         if (WRAPPED_JSON.matcher(beginning).lookingAt()) {
             throw DataException.in(
@@ -126,10 +125,11 @@ public final class Forms {
         return read(file, wanted, true);
     }
 
-    private static List<Measurements> read(DataFile given, Wanted wanted, boolean series) {
-        Selection selection = wanted.selection();
-        String sheet = selection.sheet();
+    private static List<Measurements> read(DataFile given, Wanted settings, boolean series) {
+        String sheet = settings.selection().sheet();
         DataFile file = sheet == null ? given : given.withSheet(sheet);
+        Wanted wanted = PlainForm.settings(file, settings);
+        Selection selection = wanted.selection();
         Form form = of(file, selection);
         requireSupported(file, wanted, "the format '" + form.id() + "'", form.settings());
         List<Measurements> all = series ? form.readSeries(file, wanted) : List.of(form.read(file, wanted));

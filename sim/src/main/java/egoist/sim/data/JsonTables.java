@@ -61,6 +61,13 @@ final class JsonTables {
                 addRecord(row, element instanceof Map<?, ?> ? element : Map.of(key, element), table)));
     }
 
+    /** Returns a record as one row, without its arrays. */
+    static Map<String, String> flat(Object record) {
+        Map<String, String> row = new LinkedHashMap<>();
+        flatten("", record, row, new LinkedHashMap<>());
+        return row;
+    }
+
     /**
      * Adds the members of a record to a row. Members of nested objects become columns with dotted names, such as
      * {@code rtt.avg}.

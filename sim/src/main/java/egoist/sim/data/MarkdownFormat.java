@@ -60,10 +60,7 @@ final class MarkdownFormat implements Form {
     public Measurements read(DataFile file, Wanted wanted) {
         List<MarkdownTable> parts = parts(file);
         if (!parts.isEmpty()) {
-            TableBuilder first = new TableBuilder(file);
-            first.add(parts.get(0).receivers());
-            parts.get(0).lines().forEach(first::add);
-            DataFile table = first.build();
+            DataFile table = table(file, parts.get(0));
             if (wanted.selection().namesColumns()
                     || (EndRole.namesBothEnds(parts.get(0).receivers(), 0) && new PairListFormat().recognises(table))) {
                 Measurements network = PairListFormat.read(table, wanted, name());
@@ -105,6 +102,22 @@ final class MarkdownFormat implements Form {
         }
         return pairs.measurements(name(), "first row and column of each table", scale)
                 .withChoices(choices -> choices.withColumns("rows", "columns", ""));
+    }
+
+    /** Converts the table of a page that has only one. */
+    static DataFile onlyTable(DataFile file) {
+        List<MarkdownTable> parts = parts(file);
+        if (parts.size() != 1) {
+            throw DataException.in(file.path(), "is Markdown with " + parts.size() + " tables; exactly one is needed");
+        }
+        return table(file, parts.get(0));
+    }
+
+    private static DataFile table(DataFile file, MarkdownTable part) {
+        TableBuilder table = new TableBuilder(file);
+        table.add(part.receivers());
+        part.lines().forEach(table::add);
+        return table.build();
     }
 
     private static List<MarkdownTable> parts(DataFile file) {

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * {@code a-b.nodes.csv} or {@code a.nodes.csv}, which is used if it has a row for every node.
  */
 final class NodeLabels {
+    /** Matches the end of a matrix's file name that the name of its labels leaves out. */
+    static final String EXTENSION = "(?i)(\\.(csv|tsv|txt))?(\\.gz)?$";
+
     private static final Node NONE = Node.named("");
     private static final String INDEX = "index";
 
@@ -30,7 +33,7 @@ final class NodeLabels {
      */
     static Measurements apply(DataFile file, Measurements read) {
         Path name = file.path().getFileName();
-        String stem = name == null ? "" : name.toString().replaceFirst("(?i)(\\.(csv|tsv|txt))?(\\.gz)?$", "");
+        String stem = name == null ? "" : name.toString().replaceFirst(EXTENSION, "");
         boolean own = true;
         while (!stem.isEmpty()) {
             Path labels = file.path().resolveSibling(stem + ".nodes.csv");

@@ -15,21 +15,24 @@ final class NodeLinkJson {
      */
     static Measurements read(JsonInput input, Map<String, Object> outline, Wanted wanted) {
         Forms.requireSupported(input.file(), wanted, "a node-link graph", GraphReader.SETTINGS);
-        return new GraphReader(input.file(), wanted, false).read("node-link JSON", visitor -> {
-            visitor.directed("true".equals(outline.get("directed")));
-            input.at("nodes").forEach((index, node) -> {
-                Map<String, String> attributes = attributes(node);
-                visitor.node(node instanceof String name ? name : attributes.getOrDefault("id", index), attributes);
-            });
-            input.at(outline.containsKey("links") ? "links" : "edges").forEach((index, link) -> {
-                Map<String, String> attributes = attributes(link);
-                String source = attributes.remove("source");
-                String target = attributes.remove("target");
-                if (source == null || target == null) {
-                    throw DataException.in(input.file().path(), "link " + index + " has no 'source' or no 'target'");
-                }
-                visitor.edge(source, target, null, attributes);
-            });
+        return new GraphReader(input.file(), wanted, false)
+                .read("node-link JSON", visitor -> parse(input, outline, visitor));
+    }
+
+    static void parse(JsonInput input, Map<String, Object> outline, GraphVisitor visitor) {
+        visitor.directed("true".equals(outline.get("directed")));
+        input.at("nodes").forEach((index, node) -> {
+            Map<String, String> attributes = attributes(node);
+            visitor.node(node instanceof String name ? name : attributes.getOrDefault("id", index), attributes);
+        });
+        input.at(outline.containsKey("links") ? "links" : "edges").forEach((index, link) -> {
+            Map<String, String> attributes = attributes(link);
+            String source = attributes.remove("source");
+            String target = attributes.remove("target");
+            if (source == null || target == null) {
+                throw DataException.in(input.file().path(), "link " + index + " has no 'source' or no 'target'");
+            }
+            visitor.edge(source, target, null, attributes);
         });
     }
 

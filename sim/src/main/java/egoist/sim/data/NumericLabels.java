@@ -1,6 +1,8 @@
 package egoist.sim.data;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Decides whether the first row and column of a table of numbers are node ids. A symmetric matrix of whole numbers
@@ -22,13 +24,14 @@ final class NumericLabels {
         }
         long before = -1;
         boolean counts = true;
+        Set<Long> seen = new HashSet<>();
         for (int i = 1; i < size; i++) {
             if (!across.get(i).equals(below.get(i)) || !across.get(i).matches("[0-9]{1,18}")) {
                 return false;
             }
             long number = Long.parseLong(across.get(i));
             counts &= i == 1 || number == before + 1;
-            if (i > 1 && number <= before) {
+            if (!seen.add(number)) {
                 return false;
             }
             before = number;

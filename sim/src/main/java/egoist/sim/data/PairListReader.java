@@ -118,7 +118,7 @@ final class PairListReader {
     }
 
     private void add(Table.Row row) {
-        requireWidth(row);
+        table.header.requireWidth(row);
         String from = name(row, ends.from());
         String to = name(row, ends.to());
         senderName = from.isEmpty() && fillDown ? senderName : from;
@@ -153,20 +153,6 @@ final class PairListReader {
     }
 
     /**
-     * Rejects a row that has more fields than the table has columns. A surplus field means that a name or a number
-     * contains the separator, which shifts the columns.
-     */
-    private void requireWidth(Table.Row row) {
-        int width = table.header.titles().size();
-        for (int column = width; column < row.size(); column++) {
-            if (!row.text(column).isEmpty() && !row.text(column).startsWith("#")) {
-                throw row.wrong("has " + row.size() + " fields, but the table has " + width
-                        + " columns; quote fields that contain the separator");
-            }
-        }
-    }
-
-    /**
      * Recognizes the summary rows that pivot tables add, such as "Grand Total" and "north Total", or "All" in pandas.
      */
     private static boolean isTotal(String from, String to) {
@@ -179,7 +165,7 @@ final class PairListReader {
      * Returns the name of a row's sender or receiver: the cells of the columns that name it, joined by colons. The
      * name is empty if one of those cells is empty.
      */
-    private static String name(Table.Row row, List<Column> columns) {
+    static String name(Table.Row row, List<Column> columns) {
         if (columns.size() == 1) {
             return row.text(columns.get(0).index);
         }
@@ -188,7 +174,7 @@ final class PairListReader {
         return parts.contains("") ? "" : String.join(":", parts);
     }
 
-    private static String displayName(List<Column> columns) {
+    static String displayName(List<Column> columns) {
         return columns.stream().map(Column::displayName).collect(Collectors.joining("+"));
     }
 

@@ -102,18 +102,7 @@ final class PairTable {
     }
 
     private List<Column> columns(List<Table.Row> rows) {
-        List<String> titles = header.titles();
-        List<Table.Row> sample =
-                rows.stream().filter(row -> !Table.isTotal(row.text(0))).toList();
-        List<Column> columns = new ArrayList<>();
-        for (int index = 0; index < titles.size(); index++) {
-            int at = index;
-            String title = titles.get(index);
-            List<String> cells = sample.stream().map(row -> row.text(at)).toList();
-            columns.add(new Column(
-                    index, title, titles.indexOf(title) == titles.lastIndexOf(title), cells, dialect.decimal()));
-        }
-        return columns;
+        return Column.of(header.titles(), rows, dialect.decimal());
     }
 
     /** Returns whether the table is a list of pairs rather than a matrix. It may still be ambiguous which columns to read. */

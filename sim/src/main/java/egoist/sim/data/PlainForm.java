@@ -7,9 +7,12 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Writes a measured network in the plain format: n lines of n comma-separated numbers, which are round trips in ms or
@@ -19,12 +22,15 @@ import java.util.List;
  */
 @Internal
 public final class PlainForm {
+    /** The first line of a file whose numbers the reader would otherwise take for placeholders, names or another unit. */
+    private static final String EXACT = "# Egoist plain format: every number is a measurement\n";
+
     private PlainForm() {}
 
     /** Returns the path of the file in which the reader looks for the node names and locations of a matrix file. */
     public static Path labels(Path file) {
         Path name = file.getFileName();
-        return file.resolveSibling(String.valueOf(name).replaceFirst("(?i)\\.csv$", "") + ".nodes.csv");
+        return file.resolveSibling(String.valueOf(name).replaceFirst(NodeLabels.EXTENSION, "") + ".nodes.csv");
     }
 
     /**
@@ -51,9 +57,10 @@ public final class PlainForm {
                 }
             }
         }
-        try (Writer out = Files.newBufferedWriter(file, StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW)) {
-            for (int row = 0; row < network.size(); row++) {
-                line(network.values()[row], row, quantity, out);
+        try {
+            matrix(network, quantity, file, "", StandardOpenOption.CREATE_NEW);
+            if (!readsBack(network, quantity, file)) {
+                matrix(network, quantity, file, EXACT, StandardOpenOption.TRUNCATE_EXISTING);
             }
         } catch (IOException e) {
             if (named) {
@@ -64,11 +71,50 @@ public final class PlainForm {
         return named ? List.of(file, labels) : List.of(file);
     }
 
-    private static void line(int[] values, int row, Quantity quantity, Writer out) throws IOException {
+    private static void matrix(Measurements network, Quantity quantity, Path file, String comment, OpenOption option)
+            throws IOException {
+        try (Writer out = Files.newBufferedWriter(file, StandardCharsets.UTF_8, option)) {
+            out.write(comment);
+            for (int row = 0; row < network.size(); row++) {
+                line(network, row, quantity, out);
+            }
+        }
+    }
+
+    private static boolean readsBack(Measurements network, Quantity quantity, Path file) {
+        try {
+            Measurements read =
+                    Forms.read(DataFile.of(file), new Wanted(quantity, null, null, Statistic.MEDIAN, null, null));
+            return Arrays.deepEquals(read.values(), network.values())
+                    && Arrays.equals(read.diagonal(), network.diagonal());
+        } catch (DataException e) {
+            return false;
+        }
+    }
+
+    /** Returns the settings for a file: if it starts with {@link #EXACT}, nothing is left to detection. */
+    static Wanted settings(DataFile file, Wanted given) {
+        if (!file.beginning().startsWith(EXACT)) {
+            return given;
+        }
+        Selection selection = given.selection();
+        return new Wanted(
+                given.quantity(),
+                Objects.requireNonNullElse(
+                        given.unit(), given.quantity() == Quantity.BANDWIDTH ? Unit.MEGABITS : Unit.MILLISECONDS),
+                given.kind(),
+                given.statistic(),
+                Objects.requireNonNullElse(given.missing(), Double.NaN),
+                Objects.requireNonNullElse(given.named(), false),
+                selection.equals(Selection.AUTO) ? selection.withFormat("matrix") : selection);
+    }
+
+    private static void line(Measurements network, int row, Quantity quantity, Writer out) throws IOException {
+        int[] values = network.values()[row];
         for (int column = 0; column < values.length; column++) {
             out.write(column == 0 ? "" : ",");
-            int value = values[column];
-            out.write(column == row ? "0" : value < 0 ? "nan" : number(value, quantity));
+            int value = column == row ? network.diagonal()[row] : values[column];
+            out.write(value < 0 ? "nan" : number(value, quantity));
         }
         out.write('\n');
     }

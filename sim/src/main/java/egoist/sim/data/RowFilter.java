@@ -41,9 +41,18 @@ final class RowFilter {
     private final List<Condition> conditions = new ArrayList<>();
     private final List<LossMarker> lossMarkers = new ArrayList<>();
 
+    private RowFilter() {}
+
+    /** Returns a filter that applies only the setting, without the rules for measurements. */
+    static RowFilter only(DataFile file, List<Column> columns, Map<String, String> where) {
+        RowFilter filter = new RowFilter();
+        where.forEach((name, value) ->
+                filter.conditions.add(new Condition(Column.require(file, columns, "where", name), value)));
+        return filter;
+    }
+
     RowFilter(DataFile file, List<Column> columns, Map<String, String> where) {
-        where.forEach(
-                (name, value) -> conditions.add(new Condition(Column.require(file, columns, "where", name), value)));
+        conditions.addAll(only(file, columns, where).conditions);
         for (Column column : columns) {
             if (covers(column)) {
                 continue;

@@ -70,6 +70,15 @@ public record Selection(
         return from != null || to != null || value != null || !where.isEmpty();
     }
 
+    Selection withFormat(String id) {
+        return new Selection(id, from, to, value, where, sheet, transpose, shortestPaths);
+    }
+
+    /** Returns a copy that selects the columns of names and of values. */
+    Selection withColumns(@Nullable String names, @Nullable String values) {
+        return new Selection(format, names, to, values, where, sheet, transpose, shortestPaths);
+    }
+
     /** Returns a copy that uses these columns for senders and receivers unless the user chose others. */
     Selection withDefaultEnds(String sender, String receiver) {
         return new Selection(

@@ -3,6 +3,7 @@ package egoist.sim.data;
 import egoist.protocol.annotation.Internal;
 import java.io.Closeable;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -28,19 +29,26 @@ public final class Table implements Closeable {
     private final List<Integer> columns = new ArrayList<>();
 
     public Table(DataFile file) {
-        this(file, file.dialect());
+        this(file, file.dialect(), 0);
+    }
+
+    /** Opens a table in which a line that starts with {@code #} is a row if it has the shape of one. */
+    static Table ofRecords(DataFile file) {
+        TableDialect dialect = file.dialect();
+        int width = dialect.width(file);
+        return new Table(file, dialect.withTitlesAboveHashRow(file, width), width);
     }
 
     /** Opens a table whose rows differ in length, so that a short first row is not mistaken for a title. */
     public static Table ofUnevenLines(DataFile file) {
         TableDialect even = file.dialect();
-        return new Table(file, even.withoutTitles());
+        return new Table(file, even.withoutTitles(), 0);
     }
 
-    private Table(DataFile file, TableDialect dialect) {
+    private Table(DataFile file, TableDialect dialect, int hashWidth) {
         this.file = file;
         this.dialect = dialect;
-        this.reader = new CellReader(file, dialect);
+        this.reader = new CellReader(file, dialect, hashWidth);
     }
 
     /** Returns the titles and comments above the table and its corner cell; empty if there are none. */
@@ -80,7 +88,7 @@ public final class Table implements Closeable {
             columns.add(reader.column());
             line = reader.line();
         }
-        return new Row(line, cells);
+        return new Row(line, cells, reader.mayBeComment());
     }
 
     /**
@@ -88,6 +96,20 @@ public final class Table implements Closeable {
      */
     static boolean isTotal(String name) {
         return name.length() < 12 && TOTALS.contains(name.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns the index of the heading that is the first of the names, ignoring case and punctuation; -1 if there is none. */
+    static int column(List<String> headings, String... names) {
+        List<String> plain = headings.stream()
+                .map(cell -> cell.toLowerCase(Locale.ROOT)
+                        .replaceAll("[\\s()\\[\\]_-]+", "_")
+                        .replaceAll("^_|_$", ""))
+                .toList();
+        return Arrays.stream(names)
+                .mapToInt(plain::indexOf)
+                .filter(index -> index >= 0)
+                .findFirst()
+                .orElse(-1);
     }
 
     /** Returns an error about the whole file. */
@@ -110,7 +132,10 @@ public final class Table implements Closeable {
         private final int line;
         private final List<String> cells;
 
-        private Row(int line, List<String> cells) {
+        private final boolean mayBeComment;
+
+        private Row(int line, List<String> cells, boolean mayBeComment) {
+            this.mayBeComment = mayBeComment;
             this.line = line;
             this.cells = cells;
         }
@@ -118,6 +143,11 @@ public final class Table implements Closeable {
         /** Returns the row's line number in the file, from 1. */
         public int line() {
             return line;
+        }
+
+        /** Returns whether the line starts with an unquoted {@code #}. */
+        boolean mayBeComment() {
+            return mayBeComment;
         }
 
         public int size() {
@@ -185,15 +215,7 @@ public final class Table implements Closeable {
          * case and punctuation; -1 if there is no such column.
          */
         public int column(String... names) {
-            for (String name : names) {
-                for (int i = 0; i < cells.size(); i++) {
-                    String cell = cells.get(i).toLowerCase(Locale.ROOT).replaceAll("[\\s()\\[\\]_-]+", "_");
-                    if (cell.replaceAll("^_|_$", "").equals(name)) {
-                        return i;
-                    }
-                }
-            }
-            return -1;
+            return Table.column(cells, names);
         }
 
         /** Returns an error about a cell of the latest row: {@code file:line:column: field 5: ...}. */

@@ -90,6 +90,34 @@ record TableDialect(
         return new TableDialect(separator, decimal, 0, "", "", sample, cellUnit, numberedRows);
     }
 
+    /** Returns the usual number of cells in a row of the file. */
+    int width(DataFile file) {
+        return width(lines(file.beginning()).stream()
+                .filter(TableDialect::isData)
+                .map(line -> split(line, separator))
+                .toList());
+    }
+
+    /** Returns a copy in which the titles end at a line that starts with {@code #} and has the shape of a row. */
+    TableDialect withTitlesAboveHashRow(DataFile file, int width) {
+        List<String> lines = lines(file.beginning());
+        int first = titles;
+        for (int line = titles - 1; line >= 0 && !isData(lines.get(line)); line--) {
+            first = isHashRow(lines.get(line), separator, width) ? line : first;
+        }
+        return new TableDialect(separator, decimal, first, titleText, above, sample, cellUnit, numberedRows);
+    }
+
+    /** Returns whether a line such as {@code #1 Pool,500} has the shape of a row. A comment has a space after its sign. */
+    static boolean isHashRow(String line, char separator, int width) {
+        return width > 1
+                && line.length() > 1
+                && line.startsWith("#")
+                && (line.charAt(1) == separator ? separator != ' ' : !Character.isWhitespace(line.charAt(1)))
+                && line.chars().filter(character -> character == '"').count() % 2 == 0
+                && split(line, separator).size() == width;
+    }
+
     private static char separator(List<String> lines) {
         char best = ',';
         double bestShare = 0;

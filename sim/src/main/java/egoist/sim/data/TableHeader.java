@@ -5,11 +5,12 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The header of a list of pairs. It may follow title lines, span several rows (pandas, a row of units), be commented out (NumPy), lack
+ * The header of a list of pairs or of other records. It may follow title lines, span several rows (pandas, a row of units), be commented out (NumPy), lack
  * the cell above the row names (R), or be absent.
  *
  * @param titles one for each column; all empty if there is no header
@@ -20,9 +21,51 @@ record TableHeader(List<String> titles, int lastLine, List<String> firstRow) {
     /** The number of rows at the top of a table that are searched for the start of its header. */
     static final int MAX_ROWS_ABOVE = 12;
 
+    private static final int MAX_ROWS_ABOVE_RECORDS = 100;
+
     /** @param rows the first rows of the table, at least one */
     static TableHeader of(List<Table.Row> rows, String textAbove, char separator, Selection selection) {
-        int main = mainRow(rows, selection);
+        return at(mainRow(rows, selection), rows, textAbove, separator);
+    }
+
+    /**
+     * Returns the header of a table of records: the fullest row that has the expected headings, or else the fullest row
+     * of words above the first number.
+     */
+    static TableHeader ofRecords(
+            List<Table.Row> rows, TableDialect dialect, int usualWidth, Predicate<List<String>> expected) {
+        long width = rows.stream().mapToLong(TableHeader::filled).max().orElse(0);
+        int known = -1;
+        int words = -1;
+        boolean numbers = false;
+        for (int at = 0; at < Math.min(rows.size(), MAX_ROWS_ABOVE_RECORDS); at++) {
+            Table.Row row = rows.get(at);
+            boolean possible = filled(row) >= Math.min(2, width) || row.text(0).isEmpty();
+            if (possible && (row.isHeader() || (!numbers && filled(row) > 2)) && expected.test(row.cells())) {
+                known = known < 0 || filled(row) > filled(rows.get(known)) ? at : known;
+            }
+            if (!row.mayBeComment()) {
+                numbers |= IntStream.range(0, row.size())
+                        .anyMatch(cell -> row.amount(cell).isNumber());
+                if (!numbers && row.isHeader() && (words < 0 || filled(row) > filled(rows.get(words)))) {
+                    words = at;
+                }
+            }
+        }
+        boolean headed = numbers && words >= 0 && !recurs(rows.get(words), rows.subList(words + 1, rows.size()));
+        int main = known >= 0 ? known : headed ? words : -1;
+        if (main >= 0
+                && (filled(rows.get(main)) >= Math.min(2, width)
+                        || rows.get(main).text(0).isEmpty())) {
+            return at(main, rows, dialect.above(), dialect.separator());
+        }
+        // A single cell above a wider table is a title.
+        int title = main < 0 ? 0 : rows.get(main).line();
+        return new TableHeader(commentedOut(dialect.above(), dialect.separator(), usualWidth), title, List.of());
+    }
+
+    /** @param main the index of the row that names the columns, or -1 */
+    private static TableHeader at(int main, List<Table.Row> rows, String textAbove, char separator) {
         if (main < 0) {
             int width = rows.stream().mapToInt(Table.Row::size).max().orElse(0);
             return new TableHeader(commentedOut(textAbove, separator, width), 0, List.of());
@@ -41,6 +84,19 @@ record TableHeader(List<String> titles, int lastLine, List<String> firstRow) {
             titles.add(0, "");
         }
         return new TableHeader(titles, rows.get(last).line(), written);
+    }
+
+    /**
+     * Rejects a row that has more fields than the table has columns. A surplus field means that a name or a number
+     * contains the separator, which shifts the columns.
+     */
+    void requireWidth(Table.Row row) {
+        for (int column = titles.size(); column < row.size(); column++) {
+            if (!row.text(column).isEmpty() && !row.text(column).startsWith("#")) {
+                throw row.wrong("has " + row.size() + " fields, but the table has " + titles.size()
+                        + " columns; quote fields that contain the separator");
+            }
+        }
     }
 
     boolean isPresent() {

@@ -66,12 +66,23 @@ public record Understood(
         return new Understood(form, nodes, names, unit, spread, missing, all, warnings, choices);
     }
 
+    Understood warned(String warning) {
+        List<String> all = new ArrayList<>(warnings);
+        all.add(warning);
+        return new Understood(form, nodes, names, unit, spread, missing, notes, all, choices);
+    }
+
     /** Returns the summary as one line, without the warnings. */
     public String line() {
         StringBuilder line = new StringBuilder();
         line.append(form).append(", ").append(nodes).append(" nodes");
         line.append(names.isEmpty() ? " without names" : ", names from the " + names);
-        line.append(", ").append(unit).append(", ").append(spread.text());
+        // The spread of delays is always that of round trips, so that files of both kinds can be compared.
+        boolean doubled = unit.contains(ValueScale.ONE_WAY) && !Double.isNaN(spread.median());
+        line.append(", ")
+                .append(unit)
+                .append(doubled ? ", as round trips " : ", ")
+                .append(spread.text());
         if (!Double.isNaN(missing)) {
             line.append(
                     missing == 0

@@ -27,6 +27,9 @@ record ValueScale(Wanted wanted, Unit unit, Kind kind, String origin, char decim
     /** The text that summaries show as the source of the unit when neither the file nor a setting specifies one. */
     static final String DEFAULT = "the default";
 
+    /** The words with which a summary marks a file of one-way delays. */
+    static final String ONE_WAY = "one-way delays";
+
     /** The largest plausible median round trip of a network, in ms. */
     static final double MAX_MEDIAN_MILLIS = 3_000;
 
@@ -153,6 +156,6 @@ record ValueScale(Wanted wanted, Unit unit, Kind kind, String origin, char decim
     String text() {
         return wanted.quantity() != Quantity.LATENCY
                 ? unit.toString()
-                : (kind == Kind.ROUND_TRIP ? "round trips in " : "one-way delays in ") + unit;
+                : (kind == Kind.ROUND_TRIP ? "round trips in " : ONE_WAY + " in ") + unit;
     }
 }

@@ -21,8 +21,9 @@
  *       from values. {@code MatrixCleaner} then handles placeholders and omitted halves, for lists of pairs too.
  *   <li>Graphs: {@code GmlParser}, {@code GraphMlParser} and {@code NodeLinkJson} feed {@code GraphReader}.
  *       {@code Topology} turns the links of every graph format into a matrix.
- *   <li>Other files: {@code NodeLabels} and {@code ServerNames} name nodes, {@code LinkFile} reads fixed wirings,
- *       {@code StakeFile} reads stakes, and {@code PlainForm} writes a matrix.
+ *   <li>Records: {@code Records} reads stakes ({@code StakeFile}, {@code StakeColumns}), links ({@code LinkFile},
+ *       {@code LinkTable}, {@code LinkGraph}) and sessions with the parts for lists of pairs.
+ *   <li>Other files: {@code NodeLabels} and {@code ServerNames} name nodes, and {@code PlainForm} writes a matrix.
  * </ul>
  *
  * <h2>Invariants</h2>

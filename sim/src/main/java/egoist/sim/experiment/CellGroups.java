@@ -32,7 +32,8 @@ final class CellGroups {
                                     programs.fresh(new Scenario.Chosen<>(policy.selection(), policy.made())),
                                     cell,
                                     group.degree(cell.degree()),
-                                    () -> shared.world));
+                                    other -> other.name().equals(group.name()),
+                                    () -> shared));
         }
         Scenario.Chosen<WiringPolicy> first = own.get(membership.of(0));
         boolean alike = IntStream.range(0, own.size())

@@ -17,6 +17,7 @@ import egoist.sim.engine.LiveOverlay;
 import egoist.sim.engine.Setting;
 import egoist.sim.engine.Simulator;
 import egoist.sim.engine.SimulatorOptions;
+import egoist.sim.fault.FaultModels;
 import egoist.sim.game.EpochSample;
 import egoist.sim.game.GameWatch;
 import egoist.sim.game.RewiringLog;
@@ -31,6 +32,7 @@ import egoist.sim.measure.SampledCosts;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.network.World;
+import egoist.sim.network.internal.PeerResolver;
 import egoist.sim.network.internal.PeerWeights;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.RunSamples;
@@ -139,7 +141,7 @@ public final class Experiment implements CellRun {
     private @Nullable Outcome outcome(Cell cell, BooleanSupplier stopped) {
         try (CellPolicies policies = new CellPolicies()) {
             Scenario own = policies.in(grid.scenario(cell));
-            Scenario placed = WorldWirings.in(own, cell, () -> worlds.of(cell).world);
+            Scenario placed = WorldWirings.in(own, cell, () -> worlds.of(cell));
             Scenario grouped = own.groups().isEmpty() ? placed : CellGroups.in(placed, cell, worlds.of(cell), policies);
             Scenario scenario = CellBaselines.in(grouped, cell, () -> worlds.of(cell));
             if (scenario.floods()) {
@@ -162,7 +164,7 @@ public final class Experiment implements CellRun {
      */
     public double[] popularity(Cell cell) {
         Scenario scenario = grid.scenario(cell);
-        Preference preference = WorldWirings.preference(scenario, cell, () -> worlds.of(cell).world);
+        Preference preference = WorldWirings.preference(scenario, () -> worlds.of(cell));
         int[][] weights =
                 Worlds.weights(scenario.with(scenario.policies(), groups(cell).weighted(preference)), cell.peers());
         return weights == null ? new double[0] : Popularity.of(weights);
@@ -284,15 +286,15 @@ public final class Experiment implements CellRun {
         WiringPolicy policy = choice.made().withAllCosts((from, to) -> costs.cost(from, to, 0));
         PeerConfig config = PeerConfig.from(scenario.protocol(), degree, policy, metric, scenario.preference());
         Scenario.Timing timing = scenario.timing();
-        List<ChurnEvent> churn =
-                shared.groups.churn(scenario.churn(), cell.peers(), timing.durationMicros(), shared.seeds);
+        PeerResolver peers = shared.world.resolver();
+        List<ChurnEvent> churn = shared.groups.churn(scenario.churn(), peers, timing.durationMicros(), shared.seeds);
         SimulatorOptions options = SimulatorOptions.DEFAULT
                 .withJoinOver(timing.joinOverMicros())
                 .withDecision(timing.decisionMicros())
                 .withThreads(threadsEach())
                 .withChurn(churn)
                 .withFaults(scenario.faults().stream()
-                        .map(fault -> fault.among(cell.peers()))
+                        .map(fault -> FaultModels.on(fault, peers))
                         .toList())
                 .withQuick(scenario.quick());
         Claims claims = shared.groups.claims(scenario.misbehaviour(), cell.peers(), shared.seeds);

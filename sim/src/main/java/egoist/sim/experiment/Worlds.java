@@ -51,7 +51,7 @@ final class Worlds {
             this.everyone = everyone;
             this.world = everyone.first(members);
             this.seeds = seeds;
-            this.groups = groups.assign(members, world::place, seeds);
+            this.groups = groups.assign(world.resolver(), seeds);
         }
 
         synchronized CostTable costs(Metric metric) {

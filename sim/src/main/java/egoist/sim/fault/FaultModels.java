@@ -5,8 +5,11 @@ import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
+import egoist.sim.network.internal.PeerList;
+import egoist.sim.network.internal.PeerResolver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * The registry of faults that a scenario can use.
@@ -89,6 +92,40 @@ public final class FaultModels {
                         p -> new Hidden(Window.of(p), set(p, "peers")));
     }
 
+    /** Returns a fault as it affects the peers of one network. */
+    public static Fault on(Fault fault, PeerResolver peers) {
+        return (fault instanceof Timed timed ? timed.with(set -> set.on(peers)) : fault).among(peers.count());
+    }
+
+    /** Returns whether the value of a parameter such as {@code peers} lists its peers, unlike {@code all} or a share. */
+    public static boolean isList(String text) {
+        return PeerSet.withNames(text).isListed();
+    }
+
+    /** Returns the values of a fault's parameters that list their peers. */
+    public static List<String> lists(Fault fault) {
+        List<String> lists = new ArrayList<>();
+        if (fault instanceof Timed timed) {
+            timed.with(set -> {
+                if (set.isListed()) {
+                    lists.add(set.toString());
+                }
+                return set;
+            });
+        }
+        return lists;
+    }
+
+    /** Returns the nodes and peers that the value of such a parameter lists. */
+    public static PeerList listed(String text, PeerResolver peers) {
+        return new PeerList(PeerSet.withNames(text).entries(peers), peers);
+    }
+
+    /** Returns the regions that the value of such a parameter lists. */
+    public static List<String> regions(String text, PeerResolver peers) {
+        return PeerSet.withNames(text).regions(peers);
+    }
+
     private static List<Parameter> parameters(Parameter... own) {
         List<Parameter> parameters = new ArrayList<>();
         parameters.add(Parameter.duration("from", "0s", "0s", LATEST, "when the fault starts"));
@@ -98,12 +135,19 @@ public final class FaultModels {
     }
 
     private static Parameter peers(String name, String description) {
-        return Parameter.text(name, "all", description + ": all, ids and ranges like 3,7,20-29, or a share like 10%");
+        return new Parameter(
+                name,
+                Parameter.Kind.TEXT,
+                "all",
+                0,
+                Integer.MAX_VALUE,
+                List.of(),
+                description + ": all, a share like 10%, or nodes, regions and ranges like Paris,asia,20-29");
     }
 
     private static PeerSet set(Parameters parameters, String name) {
         try {
-            return PeerSet.of(parameters.text(name));
+            return PeerSet.withNames(parameters.text(name));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("'" + name + "': " + e.getMessage(), e);
         }
@@ -130,6 +174,9 @@ public final class FaultModels {
     private interface Timed extends Fault {
         Window window();
 
+        /** Returns a copy with each set of peers replaced. */
+        Fault with(UnaryOperator<PeerSet> change);
+
         @Override
         default long fromMicros() {
             return window().fromMicros();
@@ -143,12 +190,22 @@ public final class FaultModels {
 
     private record None(Window window) implements Timed {
         @Override
+        public Fault with(UnaryOperator<PeerSet> change) {
+            return this;
+        }
+
+        @Override
         public String describe() {
             return "none";
         }
     }
 
     private record Loss(Window window, PeerSet peers, PeerSet to, double probability) implements Timed {
+        @Override
+        public Fault with(UnaryOperator<PeerSet> change) {
+            return new Loss(window, change.apply(peers), change.apply(to), probability);
+        }
+
         @Override
         public void onMessage(Transit transit) {
             if (peers.contains(transit.from()) && to.contains(transit.to()) && transit.chance(probability)) {
@@ -164,6 +221,11 @@ public final class FaultModels {
 
     private record Partition(Window window, PeerSet peers) implements Timed {
         @Override
+        public Fault with(UnaryOperator<PeerSet> change) {
+            return new Partition(window, change.apply(peers));
+        }
+
+        @Override
         public void onMessage(Transit transit) {
             if (peers.contains(transit.from()) != peers.contains(transit.to())) {
                 transit.lose();
@@ -177,6 +239,11 @@ public final class FaultModels {
     }
 
     private record Cut(Window window, PeerSet peers, PeerSet to) implements Timed {
+        @Override
+        public Fault with(UnaryOperator<PeerSet> change) {
+            return new Cut(window, change.apply(peers), change.apply(to));
+        }
+
         @Override
         public void onMessage(Transit transit) {
             if (peers.contains(transit.from()) && to.contains(transit.to())) {
@@ -192,6 +259,11 @@ public final class FaultModels {
 
     /** An open peer reaches a hidden one by asking it to call back. The time that this takes is not modelled. */
     private record Hidden(Window window, PeerSet peers) implements Timed {
+        @Override
+        public Fault with(UnaryOperator<PeerSet> change) {
+            return new Hidden(window, change.apply(peers));
+        }
+
         @Override
         public void onMessage(Transit transit) {
             if (hides(transit.from()) && hides(transit.to())) {
@@ -218,6 +290,11 @@ public final class FaultModels {
 
     private record Slow(Window window, PeerSet peers, long byMicros) implements Timed {
         @Override
+        public Fault with(UnaryOperator<PeerSet> change) {
+            return new Slow(window, change.apply(peers), byMicros);
+        }
+
+        @Override
         public void onMessage(Transit transit) {
             if (peers.contains(transit.from()) || peers.contains(transit.to())) {
                 transit.delayBy(byMicros);
@@ -231,6 +308,11 @@ public final class FaultModels {
     }
 
     private record Reorder(Window window, PeerSet peers, double probability, long byMicros) implements Timed {
+        @Override
+        public Fault with(UnaryOperator<PeerSet> change) {
+            return new Reorder(window, change.apply(peers), probability, byMicros);
+        }
+
         @Override
         public void onMessage(Transit transit) {
             if (peers.contains(transit.from()) && transit.chance(probability)) {
@@ -248,6 +330,11 @@ public final class FaultModels {
 
     private record Duplicate(Window window, PeerSet peers, double probability, long byMicros) implements Timed {
         @Override
+        public Fault with(UnaryOperator<PeerSet> change) {
+            return new Duplicate(window, change.apply(peers), probability, byMicros);
+        }
+
+        @Override
         public void onMessage(Transit transit) {
             if (peers.contains(transit.from()) && transit.chance(probability)) {
                 transit.repeatAfter(transit.upTo(byMicros));
@@ -264,6 +351,11 @@ public final class FaultModels {
 
     private record Pause(Window window, PeerSet peers) implements Timed {
         @Override
+        public Fault with(UnaryOperator<PeerSet> change) {
+            return new Pause(window, change.apply(peers));
+        }
+
+        @Override
         public boolean pauses(int peer) {
             return peers.contains(peer);
         }
@@ -275,6 +367,11 @@ public final class FaultModels {
     }
 
     private record Drift(Window window, PeerSet peers, int ppm) implements Timed {
+        @Override
+        public Fault with(UnaryOperator<PeerSet> change) {
+            return new Drift(window, change.apply(peers), ppm);
+        }
+
         @Override
         public int driftPpm(int peer) {
             return peers.contains(peer) ? ppm : 0;

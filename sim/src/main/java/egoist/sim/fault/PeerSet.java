@@ -2,8 +2,12 @@ package egoist.sim.fault;
 
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.random.SplitMix64;
+import egoist.sim.network.internal.PeerList;
+import egoist.sim.network.internal.PeerResolver;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -20,6 +24,8 @@ public final class PeerSet {
     private static final Pattern SHARE = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,6})?)%(?:/(\\d{1,9}))?");
     private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
 
+    private static final int MAX_NAME_PARTS = 4;
+
     private final String text;
     private final BitSet ids = new BitSet();
     /** The selected fraction of all peers, from 0 to 1; 0 if the text lists ids. */
@@ -27,7 +33,10 @@ public final class PeerSet {
 
     private final long draw;
 
-    private PeerSet(String text) {
+    /** Whether the text has names, which mean nothing until the set is {@linkplain #on placed}. */
+    private boolean needsNetwork;
+
+    private PeerSet(String text, boolean namesAllowed) {
         this.text = text;
         Matcher matcher = SHARE.matcher(text);
         if (text.equals("all")) {
@@ -46,7 +55,14 @@ public final class PeerSet {
         share = 0;
         draw = 0;
         for (String part : text.split(",", -1)) {
-            addRange(part.strip());
+            if (namesAllowed
+                    && !part.isBlank()
+                    && !part.contains("%")
+                    && !RANGE.matcher(part.strip()).matches()) {
+                needsNetwork = true;
+            } else {
+                addRange(part.strip());
+            }
         }
     }
 
@@ -60,8 +76,8 @@ public final class PeerSet {
     private void addRange(String part) {
         Matcher matcher = RANGE.matcher(part);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' names no peers: write all, ids and ranges like 3,7,20-29, or a share like 10%");
+            throw new IllegalArgumentException("'" + text
+                    + "' names no peers: write all, names, numbers and ranges like 3,7,20-29, or a share like 10%");
         }
         int first = Integer.parseInt(matcher.group(1));
         int last = matcher.group(2) == null ? first : Integer.parseInt(matcher.group(2));
@@ -77,7 +93,62 @@ public final class PeerSet {
      * @throws IllegalArgumentException if the text is invalid; the message lists the allowed formats
      */
     public static PeerSet of(String text) {
-        return new PeerSet(text);
+        return new PeerSet(text, false);
+    }
+
+    /** Parses a set of peers that may also list the names of nodes and regions. */
+    static PeerSet withNames(String text) {
+        return new PeerSet(text, true);
+    }
+
+    /** Returns the entries that the text lists, other than regions; empty for {@code all} or a percentage. */
+    List<String> entries(PeerResolver peers) {
+        return parts(peers).stream()
+                .filter(part -> peers.isName(part) || !PeerResolver.isRegion(part))
+                .toList();
+    }
+
+    List<String> regions(PeerResolver peers) {
+        return parts(peers).stream()
+                .filter(part -> !peers.isName(part) && PeerResolver.isRegion(part))
+                .map(PeerResolver::key)
+                .toList();
+    }
+
+    private List<String> parts(PeerResolver peers) {
+        if (!isListed()) {
+            return List.of();
+        }
+        // The name of a node may contain commas, so the longest run of parts that is a name counts as one.
+        List<String> pieces = List.of(text.split(",", -1));
+        List<String> parts = new ArrayList<>();
+        for (int from = 0; from < pieces.size(); ) {
+            int to = Math.min(pieces.size(), from + MAX_NAME_PARTS);
+            while (to > from + 1 && !peers.isName(String.join(",", pieces.subList(from, to)))) {
+                to--;
+            }
+            parts.add(String.join(",", pieces.subList(from, to)).strip());
+            from = to;
+        }
+        return parts;
+    }
+
+    boolean isListed() {
+        return needsNetwork || !ids.isEmpty();
+    }
+
+    /** Returns the peers of one network that the text lists. */
+    PeerSet on(PeerResolver peers) {
+        if (!isListed()) {
+            return this;
+        }
+        List<String> wanted = regions(peers);
+        List<String> own = wanted.isEmpty() ? List.of() : peers.regions();
+        return new PeerSet(
+                text,
+                IntStream.concat(
+                        new PeerList(entries(peers), peers).ids().stream(),
+                        IntStream.range(0, own.size()).filter(peer -> wanted.contains(own.get(peer)))));
     }
 
     /**
@@ -85,6 +156,9 @@ public final class PeerSet {
      * in the set {@code all}.
      */
     public boolean contains(int peer) {
+        if (needsNetwork) {
+            throw new IllegalStateException("the names in '" + text + "' need a network, but none was given");
+        }
         if (share == 0 || peer < 0) {
             return share == 1 || (peer >= 0 && ids.get(peer));
         }

@@ -1,18 +1,18 @@
 package egoist.sim.network;
 
 import egoist.protocol.metric.PathAlgebra;
-import java.util.List;
+import egoist.sim.network.internal.Nodes;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Places peers at coordinates. The delay between two peers is their Euclidean distance plus both access delays, so
  * memory is linear in n.
  */
-final class CoordinatePlacement implements Placement, Proximity.Indexed {
+final class CoordinatePlacement implements Placement, Proximity.Indexed, Nodes.Source {
     private final double[][] axes;
     private final int[] accessMicros;
     private final int @Nullable [] rows;
-    private final List<String> notes;
+    private final Nodes nodes;
 
     /**
      * Creates a placement.
@@ -21,11 +21,11 @@ final class CoordinatePlacement implements Placement, Proximity.Indexed {
      * @param accessMicros the one-way delay between each peer and its point
      * @param rows the row of the data file for each peer; null to use the peer's id
      */
-    CoordinatePlacement(double[][] axes, int[] accessMicros, int @Nullable [] rows, List<String> notes) {
+    CoordinatePlacement(double[][] axes, int[] accessMicros, int @Nullable [] rows, Nodes nodes) {
         this.axes = axes;
         this.accessMicros = accessMicros;
         this.rows = rows;
-        this.notes = notes;
+        this.nodes = nodes;
     }
 
     @Override
@@ -59,7 +59,7 @@ final class CoordinatePlacement implements Placement, Proximity.Indexed {
     }
 
     @Override
-    public List<String> notes() {
-        return notes;
+    public Nodes nodes() {
+        return nodes;
     }
 }

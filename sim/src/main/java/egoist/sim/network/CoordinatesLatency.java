@@ -6,9 +6,11 @@ import egoist.protocol.random.SplitMix64;
 import egoist.sim.data.DataException;
 import egoist.sim.data.DataFile;
 import egoist.sim.data.Table;
+import egoist.sim.network.internal.Nodes;
 import egoist.sim.random.SeedStreams;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -122,6 +124,7 @@ final class CoordinatesLatency implements LatencyModel {
         int[] access = accessMicros == 0
                 ? new int[peers]
                 : Quantiles.accessMicros(accessMicros, Quantiles.ACCESS_SPREAD, peers, draws);
-        return new CoordinatePlacement(axes, access, order, List.of());
+        Nodes nodes = new Nodes(Collections.nCopies(rows.length, Place.UNKNOWN), true, peers < rows.length);
+        return new CoordinatePlacement(axes, access, order, nodes);
     }
 }

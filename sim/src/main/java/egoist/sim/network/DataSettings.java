@@ -11,8 +11,8 @@ import egoist.sim.data.Selection;
 import egoist.sim.data.Statistic;
 import egoist.sim.data.Unit;
 import egoist.sim.data.Wanted;
+import egoist.sim.network.internal.TableSettings;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -182,7 +182,7 @@ public final class DataSettings {
                 given(parameters, "from"),
                 given(parameters, "to"),
                 given(parameters, "value"),
-                conditions(given(parameters, "where")),
+                TableSettings.conditions(given(parameters, "where")),
                 given(parameters, "sheet"),
                 transpose.equals(AUTO) ? null : transpose.matches("true|yes"),
                 paths.equals(AUTO) ? null : paths.equals("best"));
@@ -191,23 +191,6 @@ public final class DataSettings {
     private static @Nullable String given(Parameters parameters, String key) {
         String text = parameters.text(key).strip();
         return text.equals(AUTO) ? null : text;
-    }
-
-    /**
-     * Parses a list of conditions such as {@code a=1,b=2}. A comma separates two conditions only if another condition
-     * follows; any other comma is part of a value.
-     */
-    private static Map<String, String> conditions(@Nullable String where) {
-        Map<String, String> conditions = new LinkedHashMap<>();
-        for (String condition : where == null ? new String[0] : where.split(",(?=[^,=]+=)", -1)) {
-            String[] sides = condition.split("==?", 2);
-            if (sides.length != 2 || sides[0].isBlank() || conditions.put(sides[0].strip(), sides[1].strip()) != null) {
-                throw new IllegalArgumentException(
-                        "'where' must be COLUMN=VALUE, or several such conditions for different columns separated by commas, not '"
-                                + where + "'");
-            }
-        }
-        return conditions;
     }
 
     private static @Nullable Double missing(String text) {

@@ -3,6 +3,7 @@ package egoist.sim.network;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.random.SplitMix64;
+import egoist.sim.network.internal.Nodes;
 import egoist.sim.random.SeedStreams;
 import java.util.List;
 
@@ -37,6 +38,6 @@ final class EuclideanLatency implements LatencyModel {
                 axis[peer] = random.nextDouble() * sideMicros;
             }
         }
-        return new CoordinatePlacement(axes, new int[peers], null, List.of());
+        return new CoordinatePlacement(axes, new int[peers], null, Nodes.NONE);
     }
 }

@@ -5,6 +5,7 @@ import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.data.GreatCircle;
+import egoist.sim.network.internal.Nodes;
 import egoist.sim.random.SeedStreams;
 import java.util.List;
 
@@ -141,7 +142,12 @@ final class GeographicLatency implements LatencyModel {
 
     /** The assignment of peers to cities in one world (the network of one seed). */
     private record CityPlacement(GeographicLatency model, int[] city, int[] access, long seed, int[] routes)
-            implements Placement, Prefetching, Proximity.Indexed {
+            implements Placement, Prefetching, Proximity.Indexed, Nodes.Source {
+        @Override
+        public Nodes nodes() {
+            return new Nodes(model.cities.stream().map(City::place).toList(), false, true);
+        }
+
         @Override
         public Proximity proximity(int peers) {
             int cities = model.cities.size();

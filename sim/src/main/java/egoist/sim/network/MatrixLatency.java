@@ -4,8 +4,10 @@ import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.data.FileSummary;
+import egoist.sim.data.StakeFile;
 import egoist.sim.dataset.DataSet;
 import egoist.sim.network.MatrixPlacement.Series;
+import egoist.sim.network.internal.Nodes;
 import egoist.sim.random.SeedStreams;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,22 +47,25 @@ final class MatrixLatency implements LatencyModel {
                     null,
                     "measured delays in any supported format; 'egoist sim data FILE' shows how the file is read")),
             DataSettings.LATENCY,
-            List.of(
-                    Parameter.choice(
-                            "choose",
-                            "random",
-                            List.of("random", "first", "virtual"),
-                            "which rows peers are placed on: random ones (different for each seed), the first"
-                                    + " ones in order, or several virtual peers per row, each with an access delay;"
-                                    + " the diagonal is the delay within a row"),
-                    COVERAGE,
-                    APART,
-                    Parameter.duration(
-                            "access",
-                            "500us",
-                            "1us",
-                            "250ms",
-                            "median one-way access delay of a virtual peer (heavy-tailed); only for choose: virtual")));
+            DataSettings.join(
+                    List.of(
+                            Parameter.choice(
+                                    "choose",
+                                    "random",
+                                    List.of("random", "first", "virtual"),
+                                    "which rows peers are placed on: random ones (different for each seed), the first"
+                                            + " ones in order, or several virtual peers per row, each with an access delay;"
+                                            + " the diagonal is the delay within a row"),
+                            COVERAGE,
+                            APART,
+                            Parameter.duration(
+                                    "access",
+                                    "500us",
+                                    "1us",
+                                    "250ms",
+                                    "median one-way access delay of a virtual peer (heavy-tailed); only for choose: virtual")),
+                    NodeCounts.PARAMETERS,
+                    List.of()));
 
     /** Settings of the model {@code snapshots}. */
     static final List<Parameter> SNAPSHOT_PARAMETERS = DataSettings.join(
@@ -103,6 +108,8 @@ final class MatrixLatency implements LatencyModel {
     private final RowChoice rows;
     private final List<Place> places;
     private final List<String> notes;
+    private final @Nullable StakeFile countsFile;
+    private final @Nullable NodeCounts counts;
 
     /**
      * Creates the model.
@@ -113,6 +120,7 @@ final class MatrixLatency implements LatencyModel {
             Parameters parameters,
             Series series,
             long accessMicros,
+            @Nullable StakeFile countsFile,
             List<String> notes,
             Set<Integer> withoutBandwidth) {
         this.parameters = parameters;
@@ -124,6 +132,8 @@ final class MatrixLatency implements LatencyModel {
         this.rows = new RowChoice(series.matrices(), coverage, apartMicros, withoutBandwidth);
         this.places = PlaceNames.of(first());
         this.notes = notes;
+        this.countsFile = countsFile;
+        this.counts = countsFile == null ? null : new NodeCounts(countsFile, places, rows.eligible());
         if (first().missing() == (long) first().size() * (first().size() - 1)) {
             throw new NetworkDataException(first().file() + ": holds no measurement at all, only nan");
         }
@@ -132,7 +142,13 @@ final class MatrixLatency implements LatencyModel {
     /** Creates the model {@code matrix}. */
     static MatrixLatency matrix(Parameters parameters, MatrixFiles files) {
         Matrix matrix = files.matrix(parameters, "latency model 'matrix'");
-        return new MatrixLatency(parameters, Series.of(matrix), parameters.micros("access"), List.of(), Set.of());
+        return new MatrixLatency(
+                parameters,
+                Series.of(matrix),
+                parameters.micros("access"),
+                NodeCounts.read(parameters),
+                List.of(),
+                Set.of());
     }
 
     /** Creates the model {@code snapshots}. */
@@ -151,7 +167,7 @@ final class MatrixLatency implements LatencyModel {
                 matrices,
                 parameters.micros("period"),
                 parameters.choice("after").equals("repeat"));
-        return new MatrixLatency(parameters, series, 0, notes, Set.of());
+        return new MatrixLatency(parameters, series, 0, null, notes, Set.of());
     }
 
     /**
@@ -166,7 +182,7 @@ final class MatrixLatency implements LatencyModel {
                 .collect(Collectors.toSet());
         return others.isEmpty() || others.size() == places.size()
                 ? this
-                : new MatrixLatency(parameters, series, accessMicros, notes, others);
+                : new MatrixLatency(parameters, series, accessMicros, countsFile, notes, others);
     }
 
     private Matrix first() {
@@ -180,9 +196,13 @@ final class MatrixLatency implements LatencyModel {
 
     @Override
     public List<FileSummary> data() {
-        return FileSummary.series(series.matrices().stream()
+        List<FileSummary> data = new ArrayList<>(FileSummary.series(series.matrices().stream()
                 .flatMap(matrix -> matrix.summary().stream())
-                .toList());
+                .toList()));
+        if (counts != null) {
+            data.add(counts.summary());
+        }
+        return List.copyOf(data);
     }
 
     @Override
@@ -210,14 +230,18 @@ final class MatrixLatency implements LatencyModel {
         SplitMix64 random = seeds.random("latency");
         int[] chosen = switch (choose) {
             case "first" -> IntStream.range(0, peers).toArray();
-            default -> rows.draw(peers, random);
+            default -> counts == null ? rows.draw(peers, random) : counts.draw(peers, random);
         };
         List<String> allNotes = new ArrayList<>(notes);
         allNotes.addAll(rows.notes(chosen, !choose.equals("first")));
         if (!leftOut().isEmpty()) {
             allNotes.add("left out: " + leftOut());
         }
-        return new MatrixPlacement(series, chosen, access(peers, random), places, List.copyOf(allNotes));
+        if (counts != null) {
+            allNotes.addAll(counts.notes());
+        }
+        Nodes nodes = new Nodes(places, true, counts != null || peers != rows.count());
+        return new MatrixPlacement(series, chosen, access(peers, random), nodes, List.copyOf(allNotes));
     }
 
     private int @Nullable [] access(int peers, SplitMix64 random) {

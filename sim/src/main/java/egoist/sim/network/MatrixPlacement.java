@@ -1,6 +1,7 @@
 package egoist.sim.network;
 
 import egoist.protocol.metric.PathAlgebra;
+import egoist.sim.network.internal.Nodes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Places each peer on a node (a row) of a delay matrix, or of a time series of such matrices, without copying the
  * matrices.
  */
-final class MatrixPlacement implements Placement, Proximity.Indexed {
+final class MatrixPlacement implements Placement, Proximity.Indexed, Nodes.Source {
     /** A time series of matrices: how long each applies, and whether the series repeats after the last. */
     record Series(List<Matrix> matrices, long periodMicros, boolean repeats) {
         /** Returns a series with a single matrix that never changes. */
@@ -29,7 +30,7 @@ final class MatrixPlacement implements Placement, Proximity.Indexed {
     private final Series series;
     private final int[] rows;
     private final int @Nullable [] accessMicros;
-    private final List<Place> places;
+    private final Nodes nodes;
     private final List<String> notes;
 
     /**
@@ -37,13 +38,12 @@ final class MatrixPlacement implements Placement, Proximity.Indexed {
      *
      * @param rows the row of each peer
      * @param accessMicros the one-way delay between each peer and its row's node, added at both ends; null for none
-     * @param places the place of each row; may be shorter than the matrix
      */
-    MatrixPlacement(Series series, int[] rows, int @Nullable [] accessMicros, List<Place> places, List<String> notes) {
+    MatrixPlacement(Series series, int[] rows, int @Nullable [] accessMicros, Nodes nodes, List<String> notes) {
         this.series = series;
         this.rows = rows;
         this.accessMicros = accessMicros;
-        this.places = places;
+        this.nodes = nodes;
         this.notes = notes;
     }
 
@@ -64,7 +64,12 @@ final class MatrixPlacement implements Placement, Proximity.Indexed {
 
     @Override
     public Place place(int peer) {
-        return rows[peer] < places.size() ? places.get(rows[peer]) : Place.UNKNOWN;
+        return rows[peer] < nodes.places().size() ? nodes.places().get(rows[peer]) : Place.UNKNOWN;
+    }
+
+    @Override
+    public Nodes nodes() {
+        return nodes;
     }
 
     @Override

@@ -30,8 +30,9 @@ public record Place(String name, double latitudeDegrees, double longitudeDegrees
     }
 
     /**
-     * Returns the region of the built-in city with this name, or else of the nearest one; empty if the location is
-     * unknown.
+     * Returns the region of the built-in city with this name, or else of the nearest one. A place without coordinates
+     * may also be a city in another spelling, a place of a named data set or a cloud region. The result is empty if
+     * the location is unknown.
      */
     public String region() {
         return Cities.WORLD
@@ -40,7 +41,7 @@ public record Place(String name, double latitudeDegrees, double longitudeDegrees
                         ? Cities.WORLD.all().stream().min(Comparator.comparingDouble(this::kilometresTo))
                         : Optional.empty())
                 .map(City::region)
-                .orElse("");
+                .orElseGet(() -> Regions.of(name));
     }
 
     private double kilometresTo(City city) {

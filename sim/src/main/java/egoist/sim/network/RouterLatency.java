@@ -2,6 +2,7 @@ package egoist.sim.network;
 
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.network.MatrixPlacement.Series;
+import egoist.sim.network.internal.Nodes;
 import egoist.sim.random.SeedStreams;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,7 +62,7 @@ final class RouterLatency implements LatencyModel {
         }
         int[] access = Quantiles.accessMicros(accessMicros, Quantiles.ACCESS_SPREAD, peers, random);
         return new OwnRows(
-                new MatrixPlacement(Series.of(Matrix.of(Path.of(name), delays)), rows, access, List.of(), List.of()));
+                new MatrixPlacement(Series.of(Matrix.of(Path.of(name), delays)), rows, access, Nodes.NONE, List.of()));
     }
 
     /**

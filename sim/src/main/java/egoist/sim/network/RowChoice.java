@@ -48,6 +48,11 @@ final class RowChoice {
         return eligible.length;
     }
 
+    /** Returns the rows on which peers may be placed, ascending. */
+    int[] eligible() {
+        return eligible.clone();
+    }
+
     /**
      * Describes which rows are left out and why, such as {@code row 3 (Oslo) is measured with 82 % of the others, less
      * than 'coverage: 0.9'}; empty if none is.

@@ -5,6 +5,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.sim.network.BandwidthModel.Bandwidths;
 import egoist.sim.network.JitterModel.Jitter;
 import egoist.sim.network.LoadModel.Loads;
+import egoist.sim.network.internal.PeerResolver;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,11 @@ public final class World {
             rows[peer] = placement.row(peer);
         }
         return rows;
+    }
+
+    /** Returns the resolver of names and numbers for the peers of this world. */
+    public PeerResolver resolver() {
+        return PeerResolver.of(placement instanceof FirstPeers first ? first.all() : placement, peers());
     }
 
     /** Returns a peer's location, as far as it is known. */

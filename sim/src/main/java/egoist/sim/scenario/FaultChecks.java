@@ -5,15 +5,10 @@ import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.config.Selection;
 import egoist.protocol.parameter.Durations;
-import egoist.sim.fault.PeerSet;
-import java.util.Collections;
 import java.util.List;
 
-/** Checks the {@code faults:} of a scenario against its mode, duration and number of peers. */
+/** Checks the {@code faults:} of a scenario against its mode and duration. */
 final class FaultChecks {
-    /** The fault parameters whose values are sets of peers. */
-    private static final List<String> PEER_SETS = List.of("peers", "to");
-
     private final Section scenario;
     private final List<Problem> problems;
 
@@ -41,9 +36,6 @@ final class FaultChecks {
         }
         for (int i = 0; i < faults.size(); i++) {
             happens(faults.get(i), i);
-            for (String key : PEER_SETS) {
-                peersExist(faults.get(i), i, key);
-            }
         }
     }
 
@@ -58,21 +50,6 @@ final class FaultChecks {
                     position,
                     "from",
                     "a fault that starts at " + from + " never happens in a run of " + Durations.text(duration));
-        }
-    }
-
-    private void peersExist(Selection fault, int position, String key) {
-        Object text = fault.values().get(key);
-        if (text == null || !scenario.sound("peers")) {
-            return;
-        }
-        int peers = Collections.min(scenario.sweep("peers"));
-        int largest = PeerSet.of(text.toString()).largestId();
-        if (largest >= peers) {
-            add(
-                    position,
-                    key,
-                    "there is no peer " + largest + " among " + peers + ", whose ids are 0 to " + (peers - 1));
         }
     }
 

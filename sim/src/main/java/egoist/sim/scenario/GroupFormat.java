@@ -46,7 +46,7 @@ final class GroupFormat {
                 optional(
                         "names",
                         new Shape.Several(new Shape.Scalar(name), "names"),
-                        "the group's peers, by the names of their nodes or by ids like 7 or 0-9"),
+                        "the group's peers, by the names or numbers of their nodes, like Paris, 7 or 0-9"),
                 optional(
                         "places",
                         new Shape.Several(new Shape.Scalar(Parameter.text("places", null, "")), "places"),

@@ -5,7 +5,7 @@ import egoist.sim.data.FileSummary;
 import egoist.sim.data.Spread;
 import egoist.sim.data.Table;
 import egoist.sim.data.Understood;
-import egoist.sim.network.internal.NodePreference;
+import egoist.sim.network.internal.PeerResolver;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,17 +42,23 @@ record NumberRows(Path file, List<double[]> rows, List<String> names) {
         List<String> header = List.of();
         List<String> rowNames = new ArrayList<>();
         long numbers = 0;
-        try (Table table = new Table(DataFile.of(file))) {
+        DataFile data = DataFile.of(file);
+        Numbered numbered = numbered(data);
+        try (Table table = new Table(data)) {
             for (Table.Row row = table.next(); row != null; row = table.next()) {
                 numbers += row.size();
                 if (numbers > MAX_NUMBERS) {
                     throw table.wrong("contains more than " + MAX_NUMBERS + " numbers");
                 }
-                if (rows.isEmpty() && row.isHeader()) {
+                if (rows.isEmpty()
+                        && (row.isHeader()
+                                || (numbered == Numbered.BOTH && !row.amount(0).isNumber()))) {
                     header = row.cells();
                     continue;
                 }
-                boolean named = !row.text(0).isEmpty() && !row.amount(0).isNumber() && row.size() > 1;
+                boolean named = !row.text(0).isEmpty()
+                        && (numbered != Numbered.NONE || !row.amount(0).isNumber())
+                        && row.size() > 1;
                 double[] weights = weights(row, named ? 1 : 0);
                 if (!rows.isEmpty() && weights.length != rows.get(0).length) {
                     throw row.wrong(weights.length + " numbers, but the first row has " + rows.get(0).length);
@@ -65,11 +71,50 @@ record NumberRows(Path file, List<double[]> rows, List<String> names) {
             NumberRows read = arranged(file, rows, header, rowNames.size() == rows.size() ? rowNames : List.of());
             Set<String> seen = new HashSet<>();
             for (String name : read.names) {
-                if (!seen.add(NodePreference.key(name))) {
+                if (!seen.add(PeerResolver.key(name))) {
                     throw table.wrong("names '" + name + "' twice");
                 }
             }
             return read;
+        }
+    }
+
+    /** Where a table has numbers as the names of nodes. */
+    private enum Numbered {
+        NONE,
+        ROWS,
+        BOTH
+    }
+
+    /**
+     * Recognizes numbers as names where they cannot be weights: in a first row and column that list the same numbers
+     * around a corner without one, or in the first of two columns if the table is not square or that column is headed
+     * as names.
+     */
+    private static Numbered numbered(DataFile file) {
+        try (Table table = new Table(file)) {
+            Table.Row first = table.next();
+            if (first == null || first.size() < 2) {
+                return Numbered.NONE;
+            }
+            List<String> column = new ArrayList<>();
+            boolean corner = !first.isHeader() && !first.amount(0).isNumber();
+            if (!corner && first.size() > 2) {
+                return Numbered.NONE;
+            }
+            for (Table.Row row = table.next(); row != null; row = table.next()) {
+                column.add(row.text(0));
+            }
+            if (corner
+                    && column.size() > 1
+                    && column.size() == first.size() - 1
+                    && Set.copyOf(column).equals(Set.copyOf(first.cells().subList(1, first.size())))) {
+                return Numbered.BOTH;
+            }
+            int rows = column.size() + (first.isHeader() ? 0 : 1);
+            return first.size() == 2 && (rows > 2 || first.column("name", "node", "peer", "id") == 0)
+                    ? Numbered.ROWS
+                    : Numbered.NONE;
         }
     }
 

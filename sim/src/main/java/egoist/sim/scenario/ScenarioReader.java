@@ -14,10 +14,13 @@ import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.Preference;
 import egoist.protocol.policy.TablePreference;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.check.Assertion;
 import egoist.sim.churn.ChurnModel;
 import egoist.sim.data.FileSummary;
 import egoist.sim.game.GameConfig;
+import egoist.sim.group.internal.Group;
+import egoist.sim.group.internal.Groups;
 import egoist.sim.misbehaviour.Misbehaviour;
 import egoist.sim.network.BandwidthModel;
 import egoist.sim.network.JitterModel;
@@ -28,12 +31,14 @@ import egoist.sim.network.internal.Stakes;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.sweep.Condition;
 import egoist.sim.sweep.Point;
+import egoist.sim.wiring.FixedWirings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Reads a scenario file and returns either a runnable {@link Scenario} or all errors in the file.
@@ -170,7 +175,8 @@ public final class ScenarioReader {
             return Checked.failed(section.problems());
         }
         Scenario scenario = scenario(section.value(), stem(file), source.text());
-        List<Problem> problems = new WorldChecks(scenario).problems(section.value(), registries);
+        List<Problem> problems = ListChecks.problems(scenario, section.value());
+        problems.addAll(new WorldChecks(scenario, point).problems(section.value(), registries));
         problems.addAll(GroupWorldChecks.problems(scenario, section.value(), point));
         problems.addAll(ApplicationChecks.problems(scenario, section.value()));
         checkAssertedPolicies(scenario, section.value(), problems);
@@ -197,7 +203,9 @@ public final class ScenarioReader {
     private Scenario scenario(Section section, String fileName, String text) {
         Parameters top = section.parameters();
         Network network = network(section.section("network"));
-        Preference preference = preference(section, network);
+        Preference preference = preference(section);
+        List<Scenario.Chosen<WiringPolicy>> policies = chosen(section, "policies", registries.policies());
+        Groups groups = GroupFormat.read(section, registries);
         return new Scenario(
                 top.text("name").isBlank() ? fileName : top.text("name"),
                 top.text("description").strip(),
@@ -207,7 +215,7 @@ public final class ScenarioReader {
                 section.sweep("peers"),
                 section.sweep("k"),
                 chosen(section, "metric", registries.metrics()),
-                chosen(section, "policies", registries.policies()),
+                policies,
                 preference,
                 Math.round(top.number("penalty") * 1000),
                 top.integer("seeds"),
@@ -229,21 +237,19 @@ public final class ScenarioReader {
                 section.axes("sweep"),
                 Condition.parse(top.text("where")),
                 files(section),
-                data(section, network, preference),
+                Stream.concat(data(section, network, preference).stream(), linkFiles(policies, groups))
+                        .toList(),
                 text,
                 section.settings(),
-                GroupFormat.read(section, registries));
+                groups);
     }
 
-    private Preference preference(Section section, Network network) {
+    private Preference preference(Section section) {
         Preference preference = section.made("preferences", registries.preferences(), Preference.class);
-        List<FileSummary> measured = network.latency().data();
-        if (!measured.isEmpty()
-                && preference instanceof TablePreference table
+        if (preference instanceof TablePreference table
                 && section.selection("preferences").values().get("file") instanceof Path file) {
             NumberRows read = NumberRows.read(file);
-            int nodes = measured.get(0).understood().nodes();
-            return new NodePreference(String.valueOf(file.getFileName()), table, read.names(), read.entries(), nodes);
+            return new NodePreference(String.valueOf(file.getFileName()), table, read.names(), read.entries());
         }
         return preference;
     }
@@ -276,6 +282,14 @@ public final class ScenarioReader {
             data.add(NumberRows.read(file).summary());
         }
         return data;
+    }
+
+    private static Stream<FileSummary> linkFiles(List<Scenario.Chosen<WiringPolicy>> policies, Groups groups) {
+        return Stream.concat(
+                        policies.stream().map(Scenario.Chosen::made),
+                        groups.policies().stream().map(Group.Policy::made))
+                .filter(FixedWirings.class::isInstance)
+                .map(policy -> ((FixedWirings) policy).summary());
     }
 
     private static <T> List<Scenario.Chosen<T>> chosen(Section section, String key, Registry<T> registry) {

@@ -109,7 +109,7 @@ final class UnusedRules {
             unless(
                     is("network.latency.choose", "virtual"),
                     "this run",
-                    "network.latency.access",
+                    "network.latency.(access|counts-name|counts-value)",
                     "it needs 'choose: virtual'");
         }
         unless(!is("network.latency.choose", "first"), "'choose: first'", "network.latency.(coverage|apart)", "");

@@ -10,6 +10,8 @@ import egoist.protocol.policy.Preference;
 import egoist.sim.application.graph.Eclipse;
 import egoist.sim.application.propagation.Propagation;
 import egoist.sim.churn.ChurnModel;
+import egoist.sim.churn.internal.NodeChurn;
+import egoist.sim.group.internal.Group;
 import egoist.sim.network.Network;
 import egoist.sim.network.Place;
 import egoist.sim.network.Placement;
@@ -17,13 +19,17 @@ import egoist.sim.network.internal.NodePreference;
 import egoist.sim.network.internal.Stakes;
 import egoist.sim.random.SeedStreams;
 import egoist.sim.sweep.Condition;
+import egoist.sim.sweep.Point;
 import egoist.sim.wiring.FixedWirings;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -35,18 +41,12 @@ final class WorldChecks {
     private static final int MAX_LISTED = 12;
 
     private final Scenario scenario;
+    private final Point point;
     private final SeedStreams seeds;
 
-    /**
-     * Calls a model in the same way as a run with the given number of peers and seed would, to find out whether the
-     * model fails.
-     */
-    private interface Trial {
-        void of(int peers, SeedStreams replication);
-    }
-
-    WorldChecks(Scenario scenario) {
+    WorldChecks(Scenario scenario, Point point) {
         this.scenario = scenario;
+        this.point = point;
         this.seeds = new SeedStreams(scenario.seed());
     }
 
@@ -61,34 +61,38 @@ final class WorldChecks {
         boolean game = !scenario.simulated();
         int newcomers = game ? scenario.game().newcomers() : 0;
         if (!network.load().data().isEmpty()) {
-            check(section.section("network"), "load", problems, (peers, replication) -> {
-                Placement placement = network.latency().place(peers + newcomers, replication);
-                network.load().start(placement, replication);
+            check(section.section("network"), "load", problems, world -> {
+                Placement placement = network.latency().place(world.peers + newcomers, world.seeds);
+                network.load().start(placement, world.seeds);
             });
         }
         if (!network.bandwidth().data().isEmpty()) {
-            check(section.section("network"), "bandwidth", problems, (peers, replication) -> {
-                Placement placement = network.latency().place(peers + newcomers, replication);
-                network.bandwidth().start(placement, replication);
+            check(section.section("network"), "bandwidth", problems, world -> {
+                Placement placement = network.latency().place(world.peers + newcomers, world.seeds);
+                network.bandwidth().start(placement, world.seeds);
             });
         }
-        check(section, "preferences", problems, (peers, replication) -> {
+        check(section, "preferences", problems, world -> {
             Preference preference = scenario.preference();
             if (preference instanceof NodePreference table) {
-                Placement placement = network.latency().place(peers + newcomers, replication);
-                preference = Objects.requireNonNullElse(table.placed(peers, placement::row, placement::place), table);
+                preference = table.placed(world.resolver());
+            } else if (preference instanceof Stakes stakes) {
+                preference = stakes.placed(world.resolver(), world.seeds);
             }
-            if (preference instanceof Stakes stakes) {
-                Placement placement = network.latency().place(peers + newcomers, replication);
-                preference = stakes.placed(new Stakes.Peers(peers, placement::row, placement::place, replication));
-            }
+            int peers = world.peers;
             int[] members = IntStream.range(0, peers).toArray();
             preference.weights(peers - 1, members, peers);
         });
         ChurnModel churn = section.made("churn", registries.churns(), ChurnModel.class);
         if (!game && !churn.data().isEmpty()) {
             long untilMicros = scenario.timing().durationMicros();
-            check(section, "churn", problems, (peers, replication) -> churn.events(peers, untilMicros, replication));
+            check(
+                    section,
+                    "churn",
+                    problems,
+                    world -> followers(world, group -> group.churn() == null)
+                            .ifPresent(members -> NodeChurn.on(churn, world.resolver(), members)
+                                    .events(world.peers, untilMicros, world.seeds)));
         }
         for (int i = 0; i < scenario.applications().size(); i++) {
             if (scenario.applications().get(i) instanceof Propagation propagation) {
@@ -168,19 +172,15 @@ final class WorldChecks {
      */
     private void wirings(FixedWirings wirings, Section section, int policy, List<Problem> problems) {
         try {
-            for (int peers : scenario.peers()) {
-                for (int replication = 0; replication < scenario.seeds(); replication++) {
-                    Placement placement = scenario.network().latency().place(peers, seeds.replication(replication));
-                    List<String> names = IntStream.range(0, peers)
-                            .mapToObj(peer -> placement.place(peer).name())
-                            .toList();
-                    for (Scenario.Chosen<Metric> metric : scenario.metrics()) {
-                        for (int degree : scenario.degrees()) {
-                            wirings.in(new FixedWirings.Wanted(metric.name(), degree, replication, names));
-                        }
-                    }
-                }
-            }
+            SeedWorld.all(scenario)
+                    .forEach(world -> followers(world, group -> group.policy() == null)
+                            .ifPresent(members -> {
+                                for (Scenario.Chosen<Metric> metric : scenario.metrics()) {
+                                    for (int degree : scenario.degrees()) {
+                                        wirings.in(world.links(metric.name(), degree, point, members));
+                                    }
+                                }
+                            }));
         } catch (IllegalArgumentException e) {
             problems.add(Problem.of(
                     ConfigCodes.NOT_TOGETHER,
@@ -190,13 +190,19 @@ final class WorldChecks {
         }
     }
 
-    private void check(Section section, String key, List<Problem> problems, Trial trial) {
+    /** Returns the peers whose group passes a test; empty if the groups do not fit, which their own check reports. */
+    private static Optional<BitSet> followers(SeedWorld world, Predicate<Group> test) {
         try {
-            for (int peers : scenario.peers()) {
-                for (int replication = 0; replication < scenario.seeds(); replication++) {
-                    trial.of(peers, seeds.replication(replication));
-                }
-            }
+            return Optional.of(world.peersWith(test));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Calls a model in each world as a run would, to find out whether the model fails. */
+    private void check(Section section, String key, List<Problem> problems, Consumer<SeedWorld> trial) {
+        try {
+            SeedWorld.all(scenario).forEach(trial);
         } catch (IllegalArgumentException e) {
             problems.add(section.problem(ConfigCodes.NOT_TOGETHER, key, String.valueOf(e.getMessage())));
         }

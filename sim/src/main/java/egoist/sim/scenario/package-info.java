@@ -12,7 +12,7 @@
  *   <li>Errors: {@code ScenarioChecks} with {@code FaultChecks}, {@code FloodChecks}, {@code NetworkChecks} and
  *       {@code SweepChecks}, then {@code WorldChecks}; {@code ScenarioCodes} explains them.
  *   <li>Notes on valid but surprising settings: {@code Unused} with {@code UnusedRules}, {@code Repeats},
- *       {@code OtherWorlds}, {@code Engines}.
+ *       {@code OtherWorlds} with {@code PeerNotes}, {@code Engines}.
  *   <li>Inputs that depend on data files: {@code MeasuredPeers}, {@code NumberRows}.
  * </ul>
  *

@@ -1,6 +1,5 @@
 package egoist.sim.wiring;
 
-import egoist.config.Nearest;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.parameter.Parameter;
@@ -9,15 +8,22 @@ import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.sim.data.DataException;
+import egoist.sim.data.FileSummary;
 import egoist.sim.data.LinkFile;
 import egoist.sim.data.LinkFile.Ends;
+import egoist.sim.data.internal.Numbers;
+import egoist.sim.network.Place;
+import egoist.sim.network.internal.PeerResolver;
+import egoist.sim.network.internal.TableSettings;
+import egoist.sim.random.SeedStreams;
+import egoist.sim.wiring.internal.LinkRequest;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,22 +34,69 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class FixedWirings implements WiringPolicy {
-    private static final List<Parameter> PARAMETERS = List.of(
-            Parameter.file("file", null, "the links: wirings.csv of a run, any table with columns from,to, or GraphML"),
-            Parameter.text("of", "", "the policy whose links to use, if the file has several"));
+    private static final List<Parameter> PARAMETERS = TableSettings.after(
+            List.of(
+                    Parameter.file(
+                            "file",
+                            null,
+                            "the links: wirings.csv of a run, any table with columns from,to, or GraphML"),
+                    Parameter.text("of", "", "the policy whose links to use, if the file has several"),
+                    Parameter.choice(
+                            "links",
+                            "auto",
+                            List.of("auto", "one-way", "both-ways"),
+                            "the direction in which links carry traffic; auto: both ways only if wirings.csv says so"),
+                    Parameter.choice(
+                            "assign",
+                            "by-name",
+                            List.of("by-name", "random"),
+                            "by-name: the file names nodes of the network; random: each seed gives the file's nodes to"
+                                    + " random peers"),
+                    Parameter.choice(
+                            "numbers",
+                            "auto",
+                            List.of("auto", "nodes", "peers"),
+                            "whether numbers are nodes of the network's data or ids of peers; auto: nodes if they fit,"
+                                    + " and ids in a file that Egoist wrote"),
+                    TableSettings.column("from", "the peers that own the links"),
+                    TableSettings.column("to", "their neighbours")),
+            "graphml",
+            "gml");
 
-    private final LinkFile links;
-    private final String of;
+    /** The file and the settings that say how to use it. */
+    private record Source(LinkFile links, String of, String direction, boolean random, Numbers numbers) {
+        /** Returns whether a run wrote the file, which then has the links that its peers really had. */
+        boolean isOfRun() {
+            return links.numbers() == Numbers.PEERS && links.columns().contains("seed");
+        }
+
+        boolean isBothWays() {
+            return direction.equals("auto")
+                    ? links.links().entrySet().stream()
+                            .filter(entry ->
+                                    of.isEmpty() || entry.getKey().get(0).equalsIgnoreCase(of))
+                            .anyMatch(entry -> entry.getValue().stream().anyMatch(Ends::bothWays))
+                    : direction.equals("both-ways");
+        }
+    }
+
+    private final Source source;
     private final boolean bothWays;
     private final Wiring @Nullable [] wirings;
+    /** The most links of a peer if that is more than k allows, as with groups or a full mesh; otherwise 0. */
+    private final int mostOpened;
+    /** The peers whose links carry traffic in one direction although those of other peers carry it in both. */
+    private final BitSet oneWay;
 
-    private FixedWirings(LinkFile links, String of, Wiring @Nullable [] wirings) {
-        this.links = links;
-        this.of = of;
-        this.bothWays = links.links().entrySet().stream()
-                .filter(entry -> of.isEmpty() || entry.getKey().get(0).equalsIgnoreCase(of))
-                .anyMatch(entry -> entry.getValue().stream().anyMatch(Ends::bothWays));
+    private final FixedWirings asOneWay;
+
+    private FixedWirings(Source source, boolean bothWays, Wiring @Nullable [] wirings, int mostOpened, BitSet oneWay) {
+        this.source = source;
+        this.bothWays = bothWays;
         this.wirings = wirings;
+        this.mostOpened = mostOpened;
+        this.oneWay = oneWay;
+        this.asOneWay = oneWay.isEmpty() ? this : new FixedWirings(source, false, wirings, mostOpened, new BitSet());
     }
 
     /** Returns a new registry with the given policies and this one. */
@@ -59,7 +112,22 @@ public final class FixedWirings implements WiringPolicy {
         if (file == null) {
             throw new IllegalArgumentException("'file' must be given: the links, such as wirings.csv of a run");
         }
-        return new FixedWirings(LinkFile.read(Path.of(file)), parameters.text("of"), null);
+        String from = TableSettings.given(parameters, "from");
+        String to = TableSettings.given(parameters, "to");
+        LinkFile links = LinkFile.read(Path.of(file), TableSettings.selection(parameters, from, to, null));
+        Numbers numbers = Numbers.valueOf(parameters.choice("numbers").toUpperCase(Locale.ROOT));
+        Source source = new Source(
+                links,
+                parameters.text("of"),
+                parameters.choice("links"),
+                parameters.choice("assign").equals("random"),
+                numbers == Numbers.AUTO ? links.numbers() : numbers);
+        return new FixedWirings(source, source.isBothWays(), null, 0, new BitSet());
+    }
+
+    /** Describes how the file was read. */
+    public FileSummary summary() {
+        return source.links.summary();
     }
 
     /**
@@ -70,11 +138,20 @@ public final class FixedWirings implements WiringPolicy {
      * @hidden
      */
     @Internal
-    public record Wanted(String metric, int degree, int seed, List<String> names) {
-        /** Returns the values that the file's columns metric, n, k and seed must have. */
-        private List<String> values() {
-            return List.of(metric, Integer.toString(names.size()), Integer.toString(degree), Integer.toString(seed));
-        }
+    public record Wanted(String metric, int degree, int seed, List<String> names) {}
+
+    /**
+     * Returns a policy that keeps the file's links for a network with one peer on each of the named nodes.
+     *
+     * @throws DataException if the file has no links for that network, or has links that its peers cannot have
+     */
+    public FixedWirings in(Wanted wanted) {
+        PeerResolver peers =
+                PeerResolver.of(wanted.names.stream().map(Place::named).toList());
+        BitSet all = new BitSet();
+        all.set(0, peers.count());
+        return in(new LinkRequest(
+                wanted.metric, wanted.degree, wanted.seed, Map.of(), peers, all, new SeedStreams(wanted.seed)));
     }
 
     /**
@@ -82,43 +159,62 @@ public final class FixedWirings implements WiringPolicy {
      *
      * @throws DataException if the file has no links for that world, or has links that the world's peers cannot have
      */
-    public FixedWirings in(Wanted wanted) {
-        List<List<Integer>> targets = new ArrayList<>();
-        boolean[] known = new boolean[wanted.names.size()];
-        wanted.names.forEach(name -> targets.add(new ArrayList<>()));
-        for (Ends link : chosen(wanted)) {
-            int from = peer(link.from(), link, wanted.names);
-            int to = peer(link.to(), link, wanted.names);
-            known[from] = true;
-            known[to] = true;
-            if (from == to) {
-                throw new DataException(link.place() + ": peer " + link.from() + " has a link to itself");
-            }
-            if (!targets.get(from).contains(to)) {
-                targets.get(from).add(to);
-            }
-            if (targets.get(from).size() > degree(wanted.degree, known.length, from)) {
-                throw new DataException(link.place() + ": peer " + link.from() + " has more than k = " + wanted.degree
-                        + " links"
-                        + (bothWays ? ", each of which counts twice because it is used in both directions" : "")
-                        + (links.columns().contains("k") ? "" : "; increase k"));
+    public FixedWirings in(LinkRequest request) {
+        List<Ends> links = LinkChoice.of(source.links, source.of, request.columns());
+        LinkEnds ends = new LinkEnds(links, source.numbers, request.peers());
+        if (source.random) {
+            ends.shuffle(source.links.file(), request.seeds().random("wirings"));
+        }
+        int peers = request.peers().count();
+        PlacedLinks placed = new PlacedLinks(peers, request.members());
+        int most = 0;
+        for (Ends link : links) {
+            int owner = placed.add(link, ends);
+            if (owner >= 0 && placed.size(owner) > degree(request.degree(), peers, owner)) {
+                if (!source.isOfRun() || !source.links.columns().contains("k")) {
+                    throw new DataException(link.place() + ": peer " + link.from() + " has more than k = "
+                            + request.degree() + " links"
+                            + (bothWays ? ", each of which counts twice because it is used in both directions" : "")
+                            + (source.links.columns().contains("k") ? "" : "; increase k"));
+                }
+                most = Math.max(most, placed.size(owner));
             }
         }
-        Wiring[] all = new Wiring[known.length];
-        for (int peer = 0; peer < known.length; peer++) {
-            if (!known[peer]) {
-                String name = wanted.names.get(peer);
-                throw DataException.in(
-                        links.file(),
-                        "has no link of peer " + peer + (name.isEmpty() ? "" : " (" + name + ")") + ", of "
-                                + known.length + " peers");
-            }
-            all[peer] = Wiring.of(targets.get(peer).stream()
-                    .mapToInt(Integer::intValue)
-                    .sorted()
-                    .toArray());
+        int unlinked = placed.unlinked();
+        // A peer of a run may have been absent or isolated at its end.
+        if (unlinked >= 0 && !(source.isOfRun() && source.links.columns().contains("n"))) {
+            String name = request.peers().place(unlinked).name();
+            int row = request.peers().row(unlinked);
+            throw DataException.in(
+                    source.links.file(),
+                    "has no link of peer " + unlinked
+                            + (!name.isEmpty() ? " (" + name + ")" : row == unlinked ? "" : " (row " + row + ")")
+                            + ", of " + peers + " peers");
         }
-        return new FixedWirings(links, of, all);
+        Wiring[] all = placed.wirings();
+        int mostOpened =
+                most == 0 ? 0 : Arrays.stream(all).mapToInt(Wiring::size).max().orElse(0);
+        boolean recorded = bothWays && source.isOfRun() && source.direction.equals("auto");
+        BitSet single = recorded ? placed.oneWay() : new BitSet();
+        return single.isEmpty() || placed.hasTwoWay()
+                ? new FixedWirings(source, bothWays, all, mostOpened, single)
+                : new FixedWirings(source, false, all, mostOpened, new BitSet());
+    }
+
+    /** Says what the file's numbers are taken for in one world, if they could also stand for other peers. */
+    public Optional<String> ambiguity(LinkRequest request) {
+        return source.numbers != Numbers.AUTO || source.random
+                ? Optional.empty()
+                : anyEnds(request).ambiguity().map(text -> text + "; set 'numbers' to nodes or peers to choose");
+    }
+
+    /** Returns whether the file links the same peer ids with every seed. */
+    public boolean hasSameIds(LinkRequest request) {
+        return !source.random && sameNumbersForAllSeeds() && anyEnds(request).areIds();
+    }
+
+    private LinkEnds anyEnds(LinkRequest request) {
+        return new LinkEnds(source.links.links().values().iterator().next(), source.numbers, request.peers());
     }
 
     /**
@@ -126,72 +222,20 @@ public final class FixedWirings implements WiringPolicy {
      * apply to the network of every seed.
      */
     public boolean sameNumbersForAllSeeds() {
-        return !links.columns().contains("seed")
-                && links.links().values().stream()
+        return !source.links.columns().contains("seed")
+                && source.links.links().values().stream()
                         .flatMap(List::stream)
                         .allMatch(link -> link.from().matches("[0-9]+"));
     }
 
-    /** Returns the links of the file that belong to the requested setting. */
-    private List<Ends> chosen(Wanted wanted) {
-        Map<List<String>, List<Ends>> left = links.links();
-        List<String> values = wanted.values();
-        for (int column = 1; column < LinkFile.SETTING.size(); column++) {
-            String name = LinkFile.SETTING.get(column);
-            if (links.columns().contains(name)) {
-                left = where(left, column, values.get(column - 1), name + " = ");
-            }
-        }
-        if (!of.isEmpty()) {
-            left = where(left, 0, of, "policy ");
-        } else if (left.size() > 1) {
-            throw DataException.in(
-                    links.file(),
-                    "has links of several policies: select one with 'of' from " + String.join(", ", values(left, 0)));
-        }
-        return left.values().iterator().next();
+    @Override
+    public WiringPolicy forPeer(int peer) {
+        return oneWay.get(peer) ? asOneWay : this;
     }
 
-    private Map<List<String>, List<Ends>> where(
-            Map<List<String>, List<Ends>> all, int column, String value, String what) {
-        Map<List<String>, List<Ends>> found = all.entrySet().stream()
-                .filter(entry -> entry.getKey().get(column).equalsIgnoreCase(value))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        if (found.isEmpty()) {
-            throw DataException.in(
-                    links.file(),
-                    "has no links of " + what + value + ", only of " + String.join(", ", values(all, column)));
-        }
-        return found;
-    }
-
-    private static Set<String> values(Map<List<String>, List<Ends>> of, int column) {
-        return of.keySet().stream().map(key -> key.get(column)).collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    /** Returns the id of the peer with the given number or place name. */
-    private static int peer(String called, Ends link, List<String> names) {
-        if (called.matches("[0-9]{1,9}") && Integer.parseInt(called) < names.size()) {
-            return Integer.parseInt(called);
-        }
-        int found = -1;
-        for (int peer = 0; peer < names.size(); peer++) {
-            if (names.get(peer).equalsIgnoreCase(called)) {
-                if (found >= 0) {
-                    throw new DataException(link.place() + ": several peers are called '" + called
-                            + "'; use their numbers, from 0 to " + (names.size() - 1));
-                }
-                found = peer;
-            }
-        }
-        if (found < 0) {
-            throw new DataException(link.place() + ": there is no peer '" + called + "'; peers have numbers from 0 to "
-                    + (names.size() - 1)
-                    + Nearest.of(called, names)
-                            .map(near -> "; did you mean '" + near + "'?")
-                            .orElse(names.get(0).isEmpty() ? "" : " and names like '" + names.get(0) + "'"));
-        }
-        return found;
+    @Override
+    public int degree(int configured, int members) {
+        return Math.max(mostOpened, WiringPolicy.super.degree(configured, members));
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import egoist.sim.PublicData;
+import egoist.sim.data.Selection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +85,9 @@ class TraceFormatsTest {
     @ValueSource(
             strings = {
                 "node,up_s,down_s|a,0,10|a,20,30|",
+                "node,up_s,down_s|#a,0,10|#a,20,30|b,0,30|",
+                "node,up_s,down_s|a,0,10|#a,12,15|a,20,30|",
+                "[{\"node\":\"a\",\"start\":0,\"end\":10},{\"node\":\"a\",\"start\":20,\"end\":30}]",
                 "node, up_s, down_s\r|a, 0, 10\r|a, 20, 30\r|\r|",
                 "node;up_s;down_s|a;0,0;10,0|a;20,0;30,0|",
                 "node\tup_ms\tdown_ms|a\t20000\t30000|a\t0\t10000|",
@@ -96,6 +101,15 @@ class TraceFormatsTest {
         assertArrayEquals(new long[] {0, 20_000_000}, node.upMicros());
         assertArrayEquals(new long[] {10_000_000, 30_000_000}, node.downMicros());
         assertEquals(30_000_000, node.spanMicros());
+    }
+
+    @Test
+    void columnsAndRowsCanBeSelected() throws IOException {
+        Path file = Files.writeString(folder.resolve("own.csv"), "net,relay,seen,gone\ntor,a,5,9\ni2p,b,1,2\n");
+        SessionTrace trace =
+                TraceFile.read(file, new Selection(null, "seen", "4", "relay", Map.of("net", "tor"), null, null, null));
+        assertEquals(1, trace.nodes().size());
+        assertArrayEquals(new long[] {9_000_000}, trace.nodes().get(0).downMicros());
     }
 
     @Test

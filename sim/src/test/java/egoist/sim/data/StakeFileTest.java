@@ -20,7 +20,11 @@ class StakeFileTest {
     private Path folder;
 
     private StakeFile read(String text, String name, String value) throws IOException {
-        return StakeFile.read(Files.writeString(folder.resolve("stake.csv"), text.replace('/', '\n')), name, value);
+        return StakeFile.read(
+                Files.writeString(
+                        folder.resolve("stake.csv"), text.replace('/', '\n').replace('\'', '"')),
+                name,
+                value);
     }
 
     @ParameterizedTest
@@ -34,12 +38,33 @@ class StakeFileTest {
                 "Epoch report,/,/Details,Values/name,stake/a,1500.5/b,0/c,20",
                 "```csv/name,stake/a,1500.5/b,0/c,20/```",
                 "name;stake/a;1.500,5/b;0/c;20",
-                "a,b,c/1500.5,0,20"
+                "a,b,c/1500.5,0,20",
+                "name,stake/a,1000/b,0/c,20/A,500.5",
+                "name,stake/a,1500.5/b,0/c,20/,1520.5",
+                "name,stake/a,1500.5/#b,7/# c,3/b,0/c,20",
+                "#,Validator,Stake weight,Commission/1,a,1500.5,5%/2,b,0,7%/3,c,20,0%",
+                "Rank,Pool,Stake address,Amount/1,a,stake1u,1500.5/2,b,stake1v,0/3,c,stake1w,20",
+                "| name | stake |/| --- | --- |/| a | 1500.5 |/| b | 0 |/| c | 20 |",
+                "{'a':1500.5,'b':0,'c':'20'}",
+                "{'epoch':7,'stakes':{'a':1500.5,'b':0,'c':20}}",
+                "{'a':{'stake':1500.5,'fee':1},'b':{'stake':0,'fee':2},'c':{'stake':20,'fee':3}}",
+                "{'name':{'0':'a','1':'b','2':'c'},'stake':{'0':1500.5,'1':0,'2':20}}",
+                "{'name':'a','stake':1500.5,'blocks':[1,2]}/{'name':'b','stake':0}/{'name':'c','stake':20}",
+                "{'id':1,'result':{'late':[],'current':[['a',1500.5],['b',0],['c',20]]}}"
             })
     void usualLayoutsGiveTheSameStakes(String text) throws IOException {
         StakeFile read = read(text, "", "");
         assertEquals(List.of("a", "b", "c"), read.names());
         assertArrayEquals(new double[] {1500.5, 0, 20}, read.stakes());
+    }
+
+    @Test
+    void aNameMayStartWithAHash() throws IOException {
+        for (String header : List.of("", "name,stake/")) {
+            StakeFile read = read(header + "#1 Pool,5/# a comment,9/b,7/#2,1", "", "");
+            assertEquals(List.of("#1 Pool", "b", "#2"), read.names());
+            assertTrue(read.understood().warnings().get(0).contains("read as data (#1 Pool, #2)"));
+        }
     }
 
     @Test
@@ -54,14 +79,16 @@ class StakeFileTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "name,stake/a,1/A,2 | 'A' already has a stake in line 2",
                 "name,stake/a,1/b,-2 | is negative",
+                "name,commission/a,5/b,2 | unclear which column holds the numbers",
+                "name,bonded,blocks/a,5.2M,3/b,900K,8 | set 'value: bonded' or 'value: blocks'",
+                "{'on':[{'stake':1}],'off':[{'stake':2}]} | set 'sheet: on' or 'sheet: off'",
                 "name,stake/a,1/b, | the stake is missing",
-                "name,stake/a,many/b,1 | has no number as a stake: a, many",
+                "name,stake/a,many/b,1 | 'many' is not a number",
                 "name,stake/a,0/b,0 | has no stake above 0",
                 "name,stake | has no stakes",
-                "pool,pledge,blocks/a,1,2/b,3,4 | select one with 'value' from pool, pledge, blocks",
-                "ticker,city,stake/a,Rome,2/b,Oslo,4 | select one with 'name'"
+                "pool,pledge,blocks/a,1,2/b,3,4 | set 'value: pledge' or 'value: blocks'",
+                "ticker,city,stake/a,Rome,2/b,Oslo,4 | set 'name: ticker' or 'name: city'"
             })
     void unclearFilesAreRefusedWithTheCause(String text, String cause) {
         String message = String.valueOf(

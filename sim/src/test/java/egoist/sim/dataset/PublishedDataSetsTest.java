@@ -8,6 +8,9 @@ import egoist.sim.PublicData;
 import egoist.sim.cli.SimCli;
 import egoist.sim.data.Understood;
 import egoist.sim.dataset.DataSet.RemoteFile;
+import egoist.sim.network.LatencyModels;
+import egoist.sim.network.Place;
+import egoist.sim.network.Placement;
 import egoist.sim.random.SeedStreams;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.ScenarioReader;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,6 +71,26 @@ class PublishedDataSetsTest {
                 .read(Path.of("../scenarios", scenario + ".yaml"), List.of(overrides));
         assertEquals(List.of(), checked.problems());
         return Objects.requireNonNull(checked.value());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"wonderproxy, 217, Antwerp, europe", "aws, 21, ap-southeast-2, oceania", "clouds, 69, uaenorth, asia"})
+    void everyNamedNodeIsInARegion(String set, int nodes, String example, String region) {
+        Placement placement = LatencyModels.registry(server.sets(Catalogue.ALL, folder, Map.of()))
+                .get("matrix")
+                .create(Map.of("data", set, "choose", "first"))
+                .place(nodes, new SeedStreams(1));
+        List<Place> places =
+                IntStream.range(0, nodes).mapToObj(placement::place).toList();
+        assertEquals(
+                List.of(),
+                places.stream().filter(place -> place.region().isEmpty()).toList());
+        assertEquals(
+                List.of(region),
+                places.stream()
+                        .filter(place -> place.name().endsWith(example))
+                        .map(Place::region)
+                        .toList());
     }
 
     @Test

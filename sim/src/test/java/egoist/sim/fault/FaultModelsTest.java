@@ -108,6 +108,12 @@ class FaultModelsTest {
     @ValueSource(strings = {"", "x", "3-", "-3", "7-3", "3,,4", "101%", "5%%", "1 2", "999999"})
     void refusesTextThatNamesNoPeers(String text) {
         assertThrows(IllegalArgumentException.class, () -> PeerSet.of(text));
+    }
+
+    /** Any other text may be the name of a node, which is checked against the network. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "7-3", "3,,4", "101%", "5%%"})
+    void refusesTextThatCannotNameNodes(String text) {
         assertThrows(IllegalArgumentException.class, () -> fault("pause", Map.of("peers", text)));
     }
 

@@ -1,14 +1,13 @@
 package egoist.sim.group.internal;
 
 import egoist.protocol.overlay.RandomSample;
-import egoist.sim.network.Place;
+import egoist.sim.network.internal.PeerResolver;
 import egoist.sim.random.SeedStreams;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -70,17 +69,17 @@ public record Groups(List<Group> all, List<Integer> drawOrder) {
      * @param seeds the random streams of the replication
      * @throws IllegalArgumentException if the groups need more peers than there are
      */
-    public Membership assign(int peers, IntFunction<Place> places, SeedStreams seeds) {
+    public Membership assign(PeerResolver resolver, SeedStreams seeds) {
         if (isEmpty()) {
             return Membership.NONE;
         }
+        int peers = resolver.count();
         int others = all.size() - 1;
         int[] groupOf = new int[peers];
         Arrays.fill(groupOf, others);
-        ListedPeers listed = new ListedPeers(peers, places);
         for (int group = others - 1; group >= 0; group--) {
             int index = group;
-            listed.of(all.get(group).members()).forEach(peer -> groupOf[peer] = index);
+            ListedPeers.of(all.get(group).members(), resolver).forEach(peer -> groupOf[peer] = index);
         }
         int[] order = IntStream.range(0, peers).toArray();
         RandomSample.draw(order, 0, peers, peers, seeds.random("groups"));

@@ -3,14 +3,17 @@ package egoist.sim.group.internal;
 import egoist.protocol.policy.Preference;
 import egoist.sim.churn.ChurnEvent;
 import egoist.sim.churn.ChurnModel;
+import egoist.sim.churn.internal.NodeChurn;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.misbehaviour.Misbehaviour;
+import egoist.sim.network.internal.PeerResolver;
 import egoist.sim.network.internal.PeerWeights;
 import egoist.sim.random.SeedStreams;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The group of each peer of one network. It is the same for all policies, metrics and values of k. Immutable. */
@@ -62,6 +65,15 @@ public final class Membership {
         return peers;
     }
 
+    /** Returns the ids of the peers whose group passes a test; all {@code peers} if the scenario has no groups. */
+    public BitSet peersWith(Predicate<Group> test, int peers) {
+        BitSet found = new BitSet(peers);
+        IntStream.range(0, peers)
+                .filter(peer -> isEmpty() || test.test(group(peer)))
+                .forEach(found::set);
+        return found;
+    }
+
     /** Returns the ids of the peers of the group with the given index, ascending. */
     public int[] ids(int group) {
         return IntStream.range(0, groupOf.length)
@@ -89,14 +101,17 @@ public final class Membership {
      *
      * @param common the model for the peers whose group has none
      */
-    public List<ChurnEvent> churn(ChurnModel common, int peers, long untilMicros, SeedStreams seeds) {
-        List<ChurnEvent> events = new ArrayList<>(common.events(peers, untilMicros, seeds));
+    public List<ChurnEvent> churn(ChurnModel common, PeerResolver resolver, long untilMicros, SeedStreams seeds) {
+        int peers = resolver.count();
+        BitSet rest = peersWith(group -> group.churn() == null, peers);
+        List<ChurnEvent> events =
+                new ArrayList<>(NodeChurn.on(common, resolver, rest).events(peers, untilMicros, seeds));
         for (Group group : groups) {
             ChurnModel own = group.churn();
             if (own != null) {
                 BitSet members = peers(group.name());
                 events.removeIf(event -> members.get(event.peer()));
-                own.events(peers, untilMicros, seeds).stream()
+                NodeChurn.on(own, resolver, members).events(peers, untilMicros, seeds).stream()
                         .filter(event -> members.get(event.peer()))
                         .forEach(events::add);
                 events.sort(Comparator.comparingLong(ChurnEvent::atMicros));

@@ -3,29 +3,21 @@ package egoist.sim.network.internal;
 import egoist.config.Nearest;
 import egoist.protocol.policy.Preference;
 import egoist.protocol.policy.TablePreference;
-import egoist.sim.network.Place;
-import java.text.Normalizer;
-import java.util.HashMap;
+import egoist.sim.data.internal.Numbers;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.function.IntFunction;
-import java.util.function.IntUnaryOperator;
+import java.util.Optional;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A table of preference weights for a measured network. Each seed places the peers on different nodes, so a weight
- * must belong to a node and not to a peer id. Entries are matched to nodes by name if the table and the network have
- * names in common, or else by position if the table has an entry for every node. Any other table is indexed by peer
- * id.
+ * A table of preference weights. Each seed places the peers on different nodes, so a weight must belong to a node and
+ * not to a peer id. Entries are matched to nodes by name if the table and the network have names in common, or else by
+ * position if the table has an entry for every node. Any other table is indexed by peer id.
  *
  * @param file name of the table in messages
  * @param names names of the table's entries; empty if the table has no names
  * @param entries number of columns of the table
- * @param nodes number of nodes of the measured network
  */
-public record NodePreference(String file, TablePreference table, List<String> names, int entries, int nodes)
+public record NodePreference(String file, TablePreference table, List<String> names, int entries)
         implements Preference {
     /**
      * Returns the preference weights on the assumption that the table's entries are in order of peer id. Use
@@ -37,27 +29,22 @@ public record NodePreference(String file, TablePreference table, List<String> na
     }
 
     /**
-     * Returns the preferences of peers that sit on these nodes, or null if the table does not refer to nodes.
+     * Returns the preferences of the peers of one network.
      *
-     * @param rows the row of the measured network for each peer id
      * @throws IllegalArgumentException if the table names only some of the nodes
      */
-    public @Nullable Preference placed(int peers, IntUnaryOperator rows, IntFunction<Place> places) {
-        Map<String, Integer> byName = new HashMap<>();
-        IntStream.range(0, names.size()).forEach(entry -> byName.put(key(names.get(entry)), entry));
-        int[] named = IntStream.range(0, peers)
-                .map(peer -> byName.getOrDefault(key(places.apply(peer).name()), -1))
-                .toArray();
-        if (IntStream.of(named).allMatch(entry -> entry < 0)) {
-            return entries == nodes
-                    ? table.assigned(IntStream.range(0, peers).map(rows).toArray())
-                    : null;
+    public Preference placed(PeerResolver peers) {
+        if (!isByName(peers)) {
+            return isByRow(peers)
+                    ? table.assigned(
+                            IntStream.range(0, peers.count()).map(peers::row).toArray())
+                    : table;
         }
-        for (int peer = 0; peer < peers; peer++) {
+        int[] named = peers.entries(names, false);
+        for (int peer = 0; peer < named.length; peer++) {
             if (named[peer] < 0) {
-                String name = places.apply(peer).name();
-                throw new IllegalArgumentException(file + " has no weight for the node '" + name + "'"
-                        + Nearest.of(name, names)
+                throw new IllegalArgumentException(file + " has no weight for the node " + peers.describe(peer)
+                        + Nearest.of(peers.place(peer).name(), names)
                                 .map(near -> "; its nearest name is '" + near + "'")
                                 .orElse(""));
             }
@@ -65,8 +52,30 @@ public record NodePreference(String file, TablePreference table, List<String> na
         return table.assigned(named);
     }
 
-    /** Returns a node name in lower case and in normalized Unicode, the form in which names are compared. */
-    public static String key(String name) {
-        return Normalizer.normalize(name, Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
+    private boolean isByName(PeerResolver peers) {
+        return names.stream().anyMatch(name -> peers.exists(name, Numbers.NODES));
+    }
+
+    private boolean isByRow(PeerResolver peers) {
+        return peers.nodes().measured() && entries == peers.nodes().places().size();
+    }
+
+    /** Returns a note if the table's entries could stand for other peers than they are taken for. */
+    public Optional<String> note(PeerResolver peers) {
+        if (isByName(peers)) {
+            return peers.ambiguity(names, Numbers.NODES).map(text -> "the numbers in " + file + " " + text);
+        }
+        boolean inOrder = IntStream.range(0, peers.count()).allMatch(peer -> peers.row(peer) == peer);
+        if (!inOrder && !isByRow(peers)) {
+            return Optional.of("the weights in " + file
+                    + " refer to peer ids, but each seed places the peers differently; to assign them to nodes,"
+                    + " name the nodes in the file, list all "
+                    + peers.nodes().places().size()
+                    + ", or set 'network.latency.choose: first'");
+        }
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("no name in " + file + " ('" + names.get(0) + "', ...) is that of a node, so its weights"
+                        + " apply in the order of the " + (isByRow(peers) ? "network's rows" : "peer ids"));
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.network.Place;
+import egoist.sim.network.internal.PeerResolver;
 import egoist.sim.random.SeedStreams;
 import java.util.BitSet;
 import java.util.List;
@@ -21,7 +22,9 @@ class MembershipTest {
     private static List<Membership> memberships(int seed, String... overrides) {
         return GroupRuns.read(GAME + "network: {latency: geographic}", overrides).scenarios().values().stream()
                 .map(scenario -> scenario.groups()
-                        .assign(scenario.peers().get(0), peer -> PLACES.get(peer % 4), new SeedStreams(seed)))
+                        .assign(
+                                PeerResolver.of(scenario.peers().get(0), peer -> PLACES.get(peer % 4)),
+                                new SeedStreams(seed)))
                 .toList();
     }
 

@@ -1,0 +1,116 @@
+package egoist.sim.churn;
+
+import egoist.sim.data.DataException;
+import egoist.sim.data.internal.Numbers;
+import egoist.sim.network.internal.PeerResolver;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Decides whether a trace is about the nodes of the network, and matches its nodes to peers. Most published traces are
+ * about other machines, and their names or numbers mean nothing in the network.
+ */
+final class TraceNames {
+    private final SessionTrace trace;
+    private final String assign;
+    private final List<String> names;
+    private final Set<String> keys;
+
+    /** @param assign the value of the setting of that name */
+    TraceNames(SessionTrace trace, String assign) {
+        this.trace = trace;
+        this.assign = assign;
+        this.names = trace.nodes().stream().map(SessionTrace.Node::name).toList();
+        this.keys = names.stream().map(PeerResolver::key).collect(Collectors.toSet());
+        if (assign.equals("by-name") && keys.size() < names.size()) {
+            throw DataException.in(
+                    trace.file(), "has several nodes of the same name, so it cannot be assigned by name");
+        }
+    }
+
+    boolean isByName(PeerResolver peers, BitSet members) {
+        if (!assign.equals("auto") || keys.size() < names.size() || names.isEmpty()) {
+            return assign.equals("by-name");
+        }
+        boolean coversNetwork = peers.nodes().measured()
+                && peers.nodes().places().stream()
+                        .allMatch(node -> !node.name().isEmpty() && keys.contains(PeerResolver.key(node.name())));
+        return coversNetwork
+                || names.stream().allMatch(peers::isName)
+                || (peers.isOneToOne() && names.stream().allMatch(name -> peers.exists(name, Numbers.NODES)))
+                || isAbout(members, peers);
+    }
+
+    /** Returns whether the trace lists only members of a group. */
+    private boolean isAbout(BitSet members, PeerResolver peers) {
+        if (members.cardinality() == peers.count() || names.size() > members.cardinality()) {
+            return false;
+        }
+        Numbers numbers = peers.meaning(names, false);
+        return names.stream()
+                .map(name -> peers.peers(name, numbers))
+                .allMatch(ids -> ids.length > 0 && IntStream.of(ids).allMatch(members::get));
+    }
+
+    /** Returns for each peer the index of its node in the trace, or -1. */
+    int[] entries(PeerResolver peers, BitSet members) {
+        if (numbers(peers, members) == Numbers.NODES) {
+            if (names.stream().noneMatch(name -> peers.exists(name, Numbers.NODES))) {
+                throw DataException.in(
+                        trace.file(),
+                        "names no node of the network, which has nodes such as " + peers.describe(0)
+                                + "; set 'assign: random'");
+            }
+            return peers.entries(names, false);
+        }
+        int[] entries = new int[peers.count()];
+        Arrays.fill(entries, -1);
+        for (int entry = 0; entry < names.size(); entry++) {
+            for (int peer : peers.peers(names.get(entry), Numbers.PEERS)) {
+                entries[peer] = entry;
+            }
+        }
+        return entries;
+    }
+
+    /** The trace of a group uses its numbers as the group's own list does. */
+    private Numbers numbers(PeerResolver peers, BitSet members) {
+        return isAbout(members, peers) ? peers.meaning(names, false) : Numbers.NODES;
+    }
+
+    Optional<String> note(PeerResolver peers, BitSet members) {
+        String file = String.valueOf(trace.file().getFileName());
+        if (!isByName(peers, members)) {
+            long matches = names.stream()
+                    .filter(name -> peers.exists(name, Numbers.NODES))
+                    .count();
+            return assign.equals("auto")
+                            && (matches == names.size() || names.stream().anyMatch(peers::isName))
+                    ? Optional.of("each seed gives the sessions in " + file + " to random peers, although " + matches
+                            + " of its " + names.size() + " names or numbers are also those of nodes or peers;"
+                            + " set 'assign' to by-name or random to choose")
+                    : Optional.empty();
+        }
+        int[] entries = entries(peers, members);
+        long unlisted = members.stream().filter(peer -> entries[peer] < 0).count();
+        Numbers numbers = numbers(peers, members);
+        List<String> unknown =
+                names.stream().filter(name -> !peers.exists(name, numbers)).toList();
+        String details = peers.ambiguity(names, numbers)
+                        .map(text -> "; its numbers " + text)
+                        .orElse("")
+                + (unlisted == 0 ? "" : "; it does not list " + unlisted + " peers, which stay online")
+                + (unknown.isEmpty()
+                        ? ""
+                        : "; " + unknown.size() + " of its nodes are not in the network " + PeerResolver.some(unknown));
+        return details.isEmpty() && !assign.equals("auto")
+                ? Optional.empty()
+                : Optional.of("each peer follows the sessions that " + file + " lists for it" + details
+                        + "; 'assign: random' gives them to random peers");
+    }
+}

@@ -1,0 +1,63 @@
+package egoist.sim.network;
+
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.NamedCsvRecord;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.text.Normalizer;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the region of a node that has only a name. Besides the built-in cities, the resource {@code regions.csv} lists
+ * the places of the named data sets and the regions of cloud providers.
+ */
+final class Regions {
+    private static final Pattern IGNORED = Pattern.compile("[^\\p{L}\\p{N}]");
+    private static final Pattern PROVIDER = Pattern.compile("^(aws|azure|gcp):");
+
+    /** Matches a code such as eu-west-1 or europe-west1-b at the end of a name: its area, direction and number. */
+    private static final Pattern CLOUD_CODE = Pattern.compile("(?:^| )([a-z]+)-(?:gov-)?([a-z]+)-?(\\d+)(?:-?[a-z])?$");
+
+    private static final Map<String, String> BY_KEY = load();
+
+    private Regions() {}
+
+    /** Returns the region of a name, whatever its case, spaces and accents; empty if it is unknown. */
+    static String of(String name) {
+        String plain = PROVIDER.matcher(name.strip().toLowerCase(Locale.ROOT)).replaceFirst("");
+        Matcher code = CLOUD_CODE.matcher(plain);
+        if (code.find()) {
+            String area = BY_KEY.getOrDefault(code.group(1) + "-", "");
+            return BY_KEY.getOrDefault(key(code.group(1) + code.group(2) + code.group(3)), area);
+        }
+        return BY_KEY.getOrDefault(key(plain), "");
+    }
+
+    private static String key(String name) {
+        return IGNORED.matcher(Normalizer.normalize(name, Normalizer.Form.NFKD))
+                .replaceAll("")
+                .toLowerCase(Locale.ROOT);
+    }
+
+    private static Map<String, String> load() {
+        Map<String, String> regions = new HashMap<>();
+        Cities.WORLD.all().forEach(city -> regions.put(key(city.name()), city.region()));
+        try (InputStream resource = Objects.requireNonNull(Regions.class.getResourceAsStream("regions.csv"));
+                CsvReader<NamedCsvRecord> reader = CsvReader.builder().ofNamedCsvRecord(resource)) {
+            for (NamedCsvRecord line : reader) {
+                String name = line.getField("name");
+                // A name that ends in a hyphen is the area with which the codes of cloud regions begin.
+                regions.put(name.endsWith("-") ? name : key(name), line.getField("region"));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Map.copyOf(regions);
+    }
+}

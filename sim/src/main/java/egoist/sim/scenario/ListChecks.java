@@ -1,0 +1,170 @@
+package egoist.sim.scenario;
+
+import egoist.config.KeyPath;
+import egoist.config.Nearest;
+import egoist.config.Problem;
+import egoist.config.Section;
+import egoist.config.Selection;
+import egoist.sim.data.internal.Numbers;
+import egoist.sim.fault.FaultModels;
+import egoist.sim.group.internal.Group;
+import egoist.sim.network.Place;
+import egoist.sim.network.internal.PeerList;
+import egoist.sim.network.internal.PeerResolver;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/** Checks that the nodes, peers and regions which groups and faults list exist. */
+final class ListChecks {
+    /** The maximum number of places to list in a message; with more, none is listed. */
+    private static final int MAX_LISTED = 12;
+
+    /** The fault parameters whose values are sets of peers. */
+    private static final List<String> PEER_SETS = List.of("peers", "to");
+
+    private final Scenario scenario;
+    private final Section section;
+    private final List<Problem> problems = new ArrayList<>();
+    /** The places of the peers in all networks of the run; collected when the first list needs them. */
+    private final Set<Place> places = new HashSet<>();
+
+    private ListChecks(Scenario scenario, Section section) {
+        this.scenario = scenario;
+        this.section = section;
+    }
+
+    static List<Problem> problems(Scenario scenario, Section section) {
+        ListChecks checks = new ListChecks(scenario, section);
+        Map<String, Section> blocks = section.sections(GroupFormat.KEY);
+        for (Group group : scenario.groups().all()) {
+            if (group.members().listed()) {
+                checks.group(group.members(), Objects.requireNonNull(blocks.get(group.name())));
+            }
+        }
+        List<Selection> faults = section.selections("faults");
+        for (int i = 0; i < faults.size(); i++) {
+            for (String key : PEER_SETS) {
+                Object text = faults.get(i).values().get(key);
+                if (text != null && FaultModels.isList(text.toString())) {
+                    checks.fault(text.toString(), i, key);
+                }
+            }
+        }
+        return checks.problems;
+    }
+
+    private Set<Place> places() {
+        if (places.isEmpty()) {
+            SeedWorld.all(scenario)
+                    .forEach(world -> IntStream.range(0, world.peers)
+                            .mapToObj(world.resolver()::place)
+                            .forEach(places::add));
+        }
+        return places;
+    }
+
+    private boolean hasRegions() {
+        return places().stream().anyMatch(place -> !place.region().isEmpty());
+    }
+
+    /** Returns whether a name is that of a node which gets a peer with no seed. */
+    private boolean isNeverPlaced(String name, PeerResolver peers) {
+        String key = PeerResolver.key(name);
+        return PeerResolver.number(name) < 0
+                && peers.isName(name)
+                && peers.peers(name, Numbers.NODES).length == 0
+                && places().stream()
+                        .noneMatch(place -> PeerResolver.key(place.name()).equals(key));
+    }
+
+    /** Reports the names and places that match no peer in any network. A region may have none, as a sample can miss it. */
+    private void group(Group.Members members, Section block) {
+        boolean byName = !members.names().isEmpty();
+        PeerResolver peers = new SeedWorld(scenario, Collections.max(scenario.peers()), 0).resolver();
+        List<String> unknown = byName
+                ? new PeerList(members.names(), peers).unknown()
+                : members.places().stream()
+                        .filter(place -> !peers.isName(place) && !(PeerResolver.isRegion(place) && hasRegions()))
+                        .toList();
+        for (String entry : byName ? members.names() : members.places()) {
+            if (unknown.contains(entry) || isNeverPlaced(entry, peers)) {
+                List<String> help = help(entry, peers, !byName, byName);
+                problems.add(block.problem(
+                        ScenarioCodes.NO_SUCH_PLACE,
+                        byName ? "names" : "places",
+                        (byName ? "there is no peer '" : "no peer is located in '") + entry + "'",
+                        help.toArray(String[]::new)));
+            }
+        }
+    }
+
+    private void fault(String text, int position, String key) {
+        for (int count : scenario.peers()) {
+            PeerResolver peers = new SeedWorld(scenario, count, 0).resolver();
+            PeerList list = FaultModels.listed(text, peers);
+            List<String> wrong = new ArrayList<>(list.unknown());
+            list.vacant().stream().filter(name -> isNeverPlaced(name, peers)).forEach(wrong::add);
+            FaultModels.regions(text, peers).stream()
+                    .filter(region -> !hasRegions())
+                    .forEach(wrong::add);
+            if (!wrong.isEmpty()) {
+                problems.add(Problem.of(
+                        ScenarioCodes.IDLE_FAULT,
+                        section.origin("faults", position, key),
+                        KeyPath.ROOT.child("faults").child(position).child(key),
+                        "there is no peer '" + wrong.get(0) + "' among " + count,
+                        help(wrong.get(0), peers, true, true).toArray(String[]::new)));
+                return;
+            }
+        }
+    }
+
+    /**
+     * Returns hints for an entry that matches no peer.
+     *
+     * @param regions whether the list allows regions
+     * @param numbers whether it allows numbers
+     */
+    private List<String> help(String entry, PeerResolver peers, boolean regions, boolean numbers) {
+        if (peers.isName(entry)) {
+            return List.of("the network has this node, but no seed places a peer on it; use more peers");
+        }
+        Set<String> known = new TreeSet<>();
+        places().stream().map(Place::name).filter(name -> !name.isEmpty()).forEach(known::add);
+        String allowed = known.size() > MAX_LISTED
+                ? "the network's names, such as " + known.iterator().next()
+                : String.join(", ", known);
+        if (regions && hasRegions()) {
+            known.addAll(Place.REGIONS);
+            allowed = String.join(", ", Place.REGIONS) + ", and " + allowed;
+        }
+        List<String> help = new ArrayList<>();
+        Nearest.of(entry, known).ifPresent(near -> help.add("did you mean '" + near + "'?"));
+        if (PeerResolver.isRegion(entry)) {
+            help.add(
+                    regions
+                            ? "no node has a known location; give lat and lon in a file NAME.nodes.csv beside the delays"
+                            : "list a region under 'places'");
+        }
+        if (!numbers
+                || !entry.matches("[0-9 .-]+")
+                || known.stream().anyMatch(name -> PeerResolver.number(name) >= 0)) {
+            help.add(known.isEmpty() ? "this network has no names or places" : "allowed: " + allowed);
+        }
+        if (numbers) {
+            int rows = peers.nodes().places().size();
+            help.add("ids run from 0 to " + (peers.count() - 1)
+                    + (peers.nodes().measured() && rows > peers.count() && known.isEmpty()
+                            ? "; for one of the " + rows + " rows of the data, write 'node " + (rows - 1) + "'"
+                            : ""));
+        }
+        return help;
+    }
+}

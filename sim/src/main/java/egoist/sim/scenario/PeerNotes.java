@@ -1,0 +1,175 @@
+package egoist.sim.scenario;
+
+import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.application.propagation.Propagation;
+import egoist.sim.churn.ChurnModel;
+import egoist.sim.churn.internal.NodeChurn;
+import egoist.sim.data.internal.Numbers;
+import egoist.sim.fault.FaultModels;
+import egoist.sim.group.internal.Group;
+import egoist.sim.network.Placement;
+import egoist.sim.network.internal.NodePreference;
+import egoist.sim.network.internal.PeerList;
+import egoist.sim.network.internal.PeerResolver;
+import egoist.sim.network.internal.Stakes;
+import egoist.sim.sweep.Point;
+import egoist.sim.wiring.FixedWirings;
+import egoist.sim.wiring.internal.LinkRequest;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Says which peers the names and numbers of a scenario and its files were taken for, where that is not obvious. */
+final class PeerNotes {
+    /** One seed can agree with the ids or have a peer on every listed node by chance; a few hardly do. */
+    private static final int MAX_SEEDS = 5;
+
+    private final Scenario scenario;
+    private final Point point;
+    /** The first note on each subject. */
+    private final Map<String, String> notes = new LinkedHashMap<>();
+
+    private PeerNotes(Scenario scenario, Point point) {
+        this.scenario = scenario;
+        this.point = point;
+    }
+
+    static List<String> of(Scenario scenario, Point point) {
+        List<String> all = new ArrayList<>();
+        for (int peers : scenario.peers()) {
+            PeerNotes notes = new PeerNotes(scenario, point);
+            SeedWorld.of(scenario, peers).limit(MAX_SEEDS).forEach(notes::examine);
+            all.addAll(notes.notes.values());
+        }
+        return all.stream().distinct().toList();
+    }
+
+    private void add(String subject, Optional<String> note) {
+        note.ifPresent(text -> notes.putIfAbsent(subject, text));
+    }
+
+    private void examine(SeedWorld world) {
+        for (Scenario.Chosen<WiringPolicy> policy : scenario.policies()) {
+            links(policy.label(), policy.made(), group -> group.policy() == null, 0, world);
+        }
+        weights(world);
+        churn("", scenario.churn(), group -> group.churn() == null, world);
+        for (Group group : scenario.groups().all()) {
+            group(group, world);
+        }
+        for (int fault = 0; fault < scenario.faults().size(); fault++) {
+            String subject = "faults[" + fault + "]";
+            for (String text : FaultModels.lists(scenario.faults().get(fault))) {
+                list(subject, FaultModels.listed(text, world.resolver()), world);
+                regions(subject, FaultModels.regions(text, world.resolver()), world);
+            }
+        }
+        scenario.applications().stream()
+                .filter(Propagation.class::isInstance)
+                .map(application -> ((Propagation) application).uplinks().named())
+                .forEach(named -> regions("'uplinks'", List.copyOf(named.keySet()), world));
+    }
+
+    private void group(Group group, SeedWorld world) {
+        String subject = "group " + group.name();
+        if (!group.members().names().isEmpty()) {
+            list(subject, new PeerList(group.members().names(), world.resolver()), world);
+        }
+        List<String> places = group.members().places();
+        regions(subject, places, world);
+        if (places.stream().anyMatch(place -> PeerResolver.number(place) >= 0)) {
+            numbers(subject, world.resolver().ambiguity(places, Numbers.NODES));
+        }
+        Predicate<Group> own = other -> other.name().equals(group.name());
+        Group.Policy policy = group.policy();
+        if (policy != null) {
+            links("the policy of " + subject, policy.made(), own, group.degree(), world);
+        }
+        churn(subject + ": ", group.churn(), own, world);
+    }
+
+    private void list(String subject, PeerList list, SeedWorld world) {
+        numbers(subject, list.ambiguity());
+        List<String> vacant = list.vacant();
+        if (!vacant.isEmpty()) {
+            notes.putIfAbsent(
+                    "vacant in " + subject,
+                    "with " + world.peers + " peers and seed " + world.replication + ", " + vacant.size()
+                            + " of the nodes in " + subject + " have no peer " + PeerResolver.some(vacant));
+        }
+    }
+
+    private void numbers(String subject, Optional<String> ambiguity) {
+        add("numbers in " + subject, ambiguity.map(text -> "the numbers in " + subject + " " + text));
+    }
+
+    private void regions(String subject, List<String> names, SeedWorld world) {
+        if (names.stream()
+                .anyMatch(
+                        name -> PeerResolver.isRegion(name) && !world.resolver().isName(name))) {
+            add(
+                    "regions in " + subject,
+                    world.resolver()
+                            .unlocated("peers")
+                            .map(text -> "with seed " + world.replication + ", " + text + ", so no region in "
+                                    + subject + " includes them; list them by name, or give their nodes lat and lon"
+                                    + " in a file NAME.nodes.csv beside the delays"));
+        }
+    }
+
+    private void weights(SeedWorld world) {
+        if (scenario.preference() instanceof Stakes stakes) {
+            if (world.replication == 0) {
+                add("stakes", stakes.unused(world.resolver(), world.seeds));
+            }
+            numbers(stakes.file(), world.resolver().ambiguity(stakes.names(), Numbers.NODES));
+            regions(stakes.file(), stakes.names(), world);
+        } else if (scenario.preference() instanceof NodePreference table) {
+            add("preferences", table.note(world.resolver()));
+        }
+    }
+
+    private void churn(String prefix, @Nullable ChurnModel model, Predicate<Group> follows, SeedWorld world) {
+        if (scenario.simulated() && model instanceof NodeChurn trace) {
+            add(
+                    prefix + "churn",
+                    trace.note(world.resolver(), world.peersWith(follows)).map(text -> prefix + text));
+        }
+    }
+
+    /** @param degree k of the peers that follow the policy; 0 for that of the run */
+    private void links(String label, WiringPolicy policy, Predicate<Group> follows, int degree, SeedWorld world) {
+        if (!(policy instanceof FixedWirings wirings)) {
+            return;
+        }
+        BitSet members = world.peersWith(follows);
+        LinkRequest request = world.links(
+                scenario.metrics().get(0).name(),
+                degree == 0 ? scenario.degrees().get(0) : degree,
+                point,
+                members);
+        numbers(String.valueOf(wirings.summary().file().getFileName()), wirings.ambiguity(request));
+        if (world.replication == 1
+                && wirings.hasSameIds(request)
+                && !delays(world).equals(delays(new SeedWorld(scenario, world.peers, 0)))) {
+            notes.putIfAbsent(
+                    "seeds of " + label,
+                    label + " has the same links for all seeds, but each seed places the peers differently;"
+                            + " links made for one placement need that seed only");
+        }
+    }
+
+    /** Returns the delays from peer 0 to the other peers, which show whether two seeds place the peers differently. */
+    private List<Integer> delays(SeedWorld world) {
+        Placement placement = scenario.network().latency().place(world.peers, world.seeds);
+        return IntStream.range(0, world.peers)
+                .mapToObj(to -> placement.oneWayMicros(0, to, 0))
+                .toList();
+    }
+}
