@@ -2,6 +2,7 @@ package egoist.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.config.internal.YamlEditor;
 import java.util.Optional;
@@ -53,6 +54,12 @@ class YamlEditorTest {
             assertEquals(after.replace("/", lineBreak), editor.text());
             assertEquals(Optional.empty(), editor.get("a.b"));
         }
+    }
+
+    @Test
+    void aSyntaxErrorNamesItsLine() {
+        Exception error = assertThrows(IllegalArgumentException.class, () -> new YamlEditor("a:\n\tb: 1\n").get("a"));
+        assertTrue(String.valueOf(error.getMessage()).matches("line 2 is not valid YAML: .*TAB.*"), error.getMessage());
     }
 
     @Test

@@ -7,6 +7,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.CollectionNode;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -132,6 +133,12 @@ public final class YamlEditor {
             if (root == null || root instanceof MappingNode) {
                 return (MappingNode) root;
             }
+        } catch (MarkedYamlEngineException e) {
+            String line = e.getProblemMark()
+                    .map(mark -> "line " + (mark.getLine() + 1))
+                    .orElse("it");
+            throw new IllegalArgumentException(
+                    line + " is not valid YAML: " + e.getProblem().replaceAll("\\p{Cntrl}", " "), e);
         } catch (YamlEngineException e) {
             throw new IllegalArgumentException("it is not valid YAML", e);
         }
