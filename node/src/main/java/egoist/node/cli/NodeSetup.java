@@ -1,6 +1,7 @@
 package egoist.node.cli;
 
 import egoist.cli.ExitCodes;
+import egoist.cli.Signals;
 import egoist.cli.UserError;
 import egoist.config.GivenSetting;
 import egoist.config.Setting;
@@ -30,6 +31,8 @@ final class NodeSetup implements AutoCloseable {
     private static final Set<String> PATHS =
             Set.of("data-dir", "journal", "api.token-file", "http-proxy.credentials-file", SecretSetup.DENY_LIST);
 
+    private static final String DATA = "egoist-data";
+
     private final ConfigOptions options;
     private final PrintWriter err;
     private final PackageLayout layout;
@@ -46,6 +49,7 @@ final class NodeSetup implements AutoCloseable {
     private volatile @Nullable NodeConfig started;
     private volatile boolean stoppedPrevious;
     private boolean ended;
+    private Runnable restoreSignal = () -> {};
 
     /**
      * Begins with the existing configuration, if any, and the settings on the command line.
@@ -62,7 +66,7 @@ final class NodeSetup implements AutoCloseable {
         this.secrets = new SecretSetup(file, text, files, existed);
         options.warnings().forEach(warning -> err.println("note: " + warning));
         NodeConfig given = options.config(null);
-        String data = layout.owns(file) ? layout.dataDirectory().toString() : null;
+        String data = implicitDataDirectory();
         List<GivenSetting> fixed =
                 data == null ? List.of() : List.of(GivenSetting.flag("--data-dir", "data-dir", data));
         this.previous = existed ? options.reader().read(file, fixed).value() : null;
@@ -77,9 +81,20 @@ final class NodeSetup implements AutoCloseable {
         if (data != null) {
             text.set("data-dir", data);
         } else if (!existed || example) {
-            setIfAbsent("data-dir", "egoist-data");
+            setIfAbsent("data-dir", DATA);
         }
         Runtime.getRuntime().addShutdownHook(onInterrupt);
+    }
+
+    /** Returns the data directory that the node uses whatever its file says, or although the file names none. */
+    private @Nullable String implicitDataDirectory() {
+        if (layout.owns(file)) {
+            return layout.dataDirectory().toString();
+        }
+        // The default depends on the working directory, so a node that was started beside its file would lose its key.
+        Path beside = file.resolveSibling(DATA).toAbsolutePath();
+        boolean elsewhere = Files.isDirectory(beside) && !Files.isDirectory(Path.of(DATA));
+        return existed && elsewhere && !text.has("data-dir") && !isGiven("data-dir") ? beside.toString() : null;
     }
 
     private void applyCommandLine(NodeConfig given) {
@@ -163,7 +178,7 @@ final class NodeSetup implements AutoCloseable {
                 throw new UserError("a bootstrap node is running here: add --no-start, and restart it yourself");
             }
             // The terminal may be connected through this very node, and the command must finish without it.
-            new HangUps().listen();
+            restoreSignal = Signals.onHangUp(() -> {});
             err.println("restarting the node that runs here");
             err.flush();
             stoppedPrevious = true;
@@ -270,6 +285,7 @@ final class NodeSetup implements AutoCloseable {
     @Override
     public void close() {
         rollBack();
+        restoreSignal.run();
         try {
             Runtime.getRuntime().removeShutdownHook(onInterrupt);
         } catch (IllegalStateException e) {

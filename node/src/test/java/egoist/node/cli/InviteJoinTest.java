@@ -234,6 +234,17 @@ class InviteJoinTest {
     }
 
     @Test
+    void aNodeThatWasStartedBesideItsFileKeepsItsIdentityWhenJoinRunsElsewhere() throws IOException {
+        String token = invite("a");
+        join("b", token, "--name=b");
+        GlobalId id = Secrets.identity(config("b")).id();
+        Files.writeString(file("b"), Files.readString(file("b")).replace("data-dir: egoist-data\n", ""));
+        join("b", token);
+        assertEquals(directory.resolve("b/egoist-data"), config("b").dataDirectory());
+        assertEquals(id, Secrets.identity(config("b")).id());
+    }
+
+    @Test
     void aFailedJoinRestoresAConfiguredMachine() throws IOException {
         join("b", invite("a"), "--name=b");
         Files.writeString(file("b"), "k: many\n", StandardOpenOption.APPEND);
