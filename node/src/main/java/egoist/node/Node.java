@@ -23,6 +23,8 @@ import egoist.node.view.NodeEvent;
 import egoist.node.view.NodeListener;
 import egoist.node.view.NodeStatus;
 import egoist.node.view.NodeView;
+import egoist.node.view.RouteTestPlan;
+import egoist.node.view.RouteTestResult;
 import egoist.node.view.Traffic;
 import egoist.protocol.Environment;
 import egoist.protocol.PeerConfig;
@@ -32,6 +34,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -410,6 +413,11 @@ public final class Node implements NodeView, AutoCloseable {
     @Override
     public Carried carried() {
         return streams.now();
+    }
+
+    @Override
+    public CompletableFuture<RouteTestResult> testRoutes(String member, RouteTestPlan plan) throws IOException {
+        return streams.test(GlobalId.parse(member), plan);
     }
 
     @Override

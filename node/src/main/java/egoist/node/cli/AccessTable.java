@@ -22,8 +22,7 @@ final class AccessTable {
             rows.add(new Row("expose", who(one.to()), "service " + one.serviceText(), one.atText(), option));
         }
         for (Forward one : rules.forward()) {
-            String option = one.direct() ? "direct" : "";
-            rows.add(new Row("forward", List.of(who(one)), one.targetsText(), one.listenText(), option));
+            rows.add(new Row("forward", List.of(who(one)), one.targetsText(), one.listenText(), one.routeText()));
         }
         if (rules.socks() != null) {
             rows.add(new Row(
@@ -32,6 +31,9 @@ final class AccessTable {
                     "services exposed to this node",
                     rules.socks().toString(),
                     ""));
+        }
+        if (!rules.allowTests().equals(Audience.NOBODY)) {
+            rows.add(new Row("allow-tests", who(rules.allowTests()), "this node, to test routes", "", ""));
         }
         if (!rules.isEmpty()) {
             rows.add(new Row("relay", who(rules.relay()), "other members, through this node", "", ""));

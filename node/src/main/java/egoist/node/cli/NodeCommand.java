@@ -41,6 +41,7 @@ import picocli.CommandLine.Spec;
             RoutesCommand.class,
             WhyCommand.class,
             StreamsCommand.class,
+            TestCommand.class,
             ConnectCommand.class,
             LsdbCommand.class,
             MeasurementsCommand.class,

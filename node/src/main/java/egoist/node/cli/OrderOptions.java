@@ -12,6 +12,11 @@ final class OrderOptions {
     @Mixin
     private TokenOption token;
 
+    /** Fetches a document from the same node. */
+    JsonNode get(String path) {
+        return node.client().get(path);
+    }
+
     /** Sends an authorised POST request to an API path and returns the response. */
     JsonNode post(String path) {
         return token.post(node, path);

@@ -3,6 +3,9 @@ package egoist.node.cli;
 import egoist.cli.Columns;
 import egoist.protocol.annotation.Internal;
 import java.io.PrintWriter;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import tools.jackson.databind.JsonNode;
 
@@ -15,7 +18,8 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "routes",
         description = "Prints the best overlay path from this node to each member, and the cost of the direct"
-                + " connection.",
+                + " connection. Then prints the routes of recent streams and UDP flows: their round trip, loss and"
+                + " throughput, and why each was chosen.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist node routes", "  egoist node routes --format json"})
@@ -41,6 +45,46 @@ public final class RoutesCommand extends Reading {
                     streams(route.path("streams")));
         }
         columns.print(out);
+        List<JsonNode> measured = document.path("routes")
+                .valueStream()
+                .flatMap(route -> route.path("measured").valueStream())
+                .toList();
+        if (!measured.isEmpty()) {
+            out.println();
+            printMeasured(measured, out);
+        }
+    }
+
+    private static void printMeasured(List<JsonNode> routes, PrintWriter out) {
+        Columns columns = new Columns(
+                "to", "route", ">rtt", ">tcp loss", ">udp loss out", ">udp loss in", "throughput", "chosen for");
+        for (JsonNode route : routes) {
+            JsonNode tcp = route.path("tcp");
+            JsonNode udp = route.path("udp");
+            columns.row(
+                    Texts.label(route.path("to")),
+                    RouteTexts.name(route),
+                    Texts.micros((udp.has("rttMicros") ? udp : tcp).path("rttMicros")),
+                    RouteTexts.loss(tcp.path(
+                            tcp.path("lossIn").asDouble(-1)
+                                            > tcp.path("lossOut").asDouble(-1)
+                                    ? "lossIn"
+                                    : "lossOut")),
+                    RouteTexts.loss(udp.path("lossOut")),
+                    RouteTexts.loss(udp.path("lossIn")),
+                    list(route.path("bytesPerSecond"), RouteTexts::rate),
+                    list(route.path("chosen"), reason -> "(" + reason.asString() + ")"));
+        }
+        columns.print(out);
+    }
+
+    /** Lists each kind of traffic with its value. */
+    private static String list(JsonNode byTraffic, Function<JsonNode, String> text) {
+        return byTraffic.isEmpty()
+                ? "-"
+                : byTraffic.properties().stream()
+                        .map(entry -> entry.getKey() + " " + text.apply(entry.getValue()))
+                        .collect(Collectors.joining(", "));
     }
 
     /** Describes the route of recent streams to a member; returns an empty string if there were none. */

@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -47,7 +48,19 @@ public final class StreamsCommand extends Reading {
             return;
         }
         Columns columns = new Columns(
-                ">stream", "role", "from", "to", "way", "since", ">sent", ">received", ">rtt", "instead of");
+                ">stream",
+                "role",
+                "from",
+                "to",
+                "way",
+                "since",
+                ">sent",
+                ">received",
+                ">rtt",
+                "instead of",
+                ">loss",
+                ">throughput",
+                "why");
         document.path("streams").forEach(stream -> addRow(columns, stream, ""));
         document.path("flows").forEach(flow -> addRow(columns, flow, "/udp"));
         columns.print(out);
@@ -69,7 +82,10 @@ public final class StreamsCommand extends Reading {
                 bytes(one.path("sentBytes").asLong()),
                 bytes(one.path("receivedBytes").asLong()),
                 Texts.micros(one.path("rttMicros")),
-                relayed && one.has("directMicros") ? Texts.micros(one.path("directMicros")) + " direct" : "");
+                relayed && one.has("directMicros") ? Texts.micros(one.path("directMicros")) + " direct" : "",
+                one.has("loss") ? RouteTexts.loss(one.path("loss")) : "",
+                one.has("bytesPerSecond") ? RouteTexts.rate(one.path("bytesPerSecond")) : "",
+                one.path("why").valueStream().map(JsonNode::asString).collect(Collectors.joining(", ")));
     }
 
     private static String bytes(long count) {

@@ -39,6 +39,7 @@ final class NodeChecks {
         checks.stream(root, "forward", StreamRules::forwards);
         checks.stream(root, "socks", StreamRules::proxy);
         checks.stream(root, "relay", text -> StreamRules.relay(text, false));
+        checks.stream(root, "allow-tests", StreamRules.NONE::allowingTests);
         return checks.problems;
     }
 

@@ -153,15 +153,16 @@ public final class NodeConfigReader {
 
     private static StreamRules streams(Parameters top, Parameters limits) {
         return StreamRules.of(
-                top.text("expose"),
-                top.text("forward"),
-                top.text("socks"),
-                top.text("relay"),
-                new StreamRules.Limits(
-                        limits.integer("streams"),
-                        limits.integer("relayed"),
-                        limits.integer("relay-rate"),
-                        Duration.of(limits.micros("route-wait"), ChronoUnit.MICROS)));
+                        top.text("expose"),
+                        top.text("forward"),
+                        top.text("socks"),
+                        top.text("relay"),
+                        new StreamRules.Limits(
+                                limits.integer("streams"),
+                                limits.integer("relayed"),
+                                limits.integer("relay-rate"),
+                                Duration.of(limits.micros("route-wait"), ChronoUnit.MICROS)))
+                .allowingTests(top.text("allow-tests"));
     }
 
     private static NodeLimits limits(Parameters given) {

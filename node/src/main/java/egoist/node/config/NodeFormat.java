@@ -70,6 +70,7 @@ public final class NodeFormat {
             "forward",
             "socks",
             "relay",
+            "allow-tests",
             "limits.streams",
             "limits.relayed",
             "limits.relay-rate",
@@ -85,6 +86,7 @@ public final class NodeFormat {
             "expose", "",
             "forward", "",
             "relay", "nobody",
+            "allow-tests", "nobody",
             "api.names", "");
 
     /** The values of {@code log.level}. */
@@ -153,7 +155,7 @@ public final class NodeFormat {
                         "forward",
                         "",
                         "local ports or Unix sockets forwarded to members' services, such as 5432 -> db1:5432 or db2:5432,"
-                                + " 5353/udp -> nas:53, 2222 -> n1:22 direct")),
+                                + " 5353/udp -> nas:53, 2222 -> n1:22 direct, 2223 -> n1:22 via vps")),
                 Key.of(Parameter.textOrPort(
                         "socks",
                         "",
@@ -164,6 +166,11 @@ public final class NodeFormat {
                         "",
                         "members for which this node relays streams and UDP flows: all, nobody or a list of names; if empty,"
                                 + " all when forward or socks is set, otherwise nobody")),
+                Key.of(
+                        Parameter.text(
+                                "allow-tests",
+                                "nobody",
+                                "members that may load the routes to this node with 'egoist node test': all, nobody or a list of names")),
                 Key.block(
                         "protocol",
                         Shape.Block.of(protocol()),

@@ -60,6 +60,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
     private final Timer streamsOpened;
     private final OverlayMetrics overlay;
     private final StreamMetrics streams;
+    private final RouteMetrics routes;
     /**
      * The counters that are already registered with Prometheus. A counter is registered when its label value first
      * appears.
@@ -71,6 +72,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
         this.view = view;
         this.overlay = new OverlayMetrics(view, paths, registry);
         this.streams = new StreamMetrics(view, registry);
+        this.routes = new RouteMetrics(view, registry);
         this.roundTrips = histogram("egoist.ping.rtt", "measured round trips to all members");
         this.gain = histogram(
                 "egoist.route.gain",
@@ -308,6 +310,7 @@ final class NodeMetrics implements NodeListener, AutoCloseable {
     String scrape() {
         overlay.registerNeighbors();
         streams.registerReasons();
+        routes.update();
         counters(
                 "egoist.rejected",
                 "rejected input and internal failures, by reason",

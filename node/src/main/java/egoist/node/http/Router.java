@@ -35,7 +35,8 @@ final class Router {
     /**
      * The API paths that change the node's state. A request for one of them must use POST and present the API token.
      */
-    private static final Set<String> POST_PATHS = Set.of("/v1/leave", "/v1/reload", "/v1/loglevel", "/v1/forget");
+    private static final Set<String> POST_PATHS =
+            Set.of("/v1/leave", "/v1/reload", "/v1/loglevel", "/v1/forget", "/v1/test");
 
     private final NodeView view;
     private final Feed feed;
@@ -87,6 +88,13 @@ final class Router {
         pages.put("/v1/routes", query -> routes());
         pages.put("/v1/why", this::why);
         pages.put("/v1/streams", query -> Reply.json(streamed.streams(documents.snapshot())));
+        RouteTestPages tests = new RouteTestPages(view);
+        pages.put("/v1/test", query -> {
+            OverlayPicture snapshot = documents.snapshot();
+            return tests.start(
+                    snapshot.vertices().get(end(snapshot, query, "to", null)).id(), query);
+        });
+        pages.put("/v1/test-result", query -> tests.result(documents.snapshot(), query));
         pages.put("/v1/lsdb", this::lsdb);
         pages.put("/v1/measurements", query -> Reply.json(MeasurementsPage.of(view)));
         pages.put("/v1/graph", query -> Reply.json(documents.graph()));

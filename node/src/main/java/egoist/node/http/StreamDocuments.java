@@ -26,6 +26,7 @@ final class StreamDocuments {
     ObjectNode streams(OverlayPicture snapshot) {
         Carried carried = view.carried();
         ObjectNode document = Documents.document();
+        MeasuredRouteDocuments measured = new MeasuredRouteDocuments(snapshot, carried.measured());
         ArrayNode streams = document.putArray("streams");
         for (Carried.Stream one : carried.streams()) {
             ObjectNode stream = streams.addObject().put("number", one.number()).put("role", one.role());
@@ -42,9 +43,19 @@ final class StreamDocuments {
                     .filter(streamRoute -> streamRoute.to().equals(one.to()))
                     .findFirst()
                     .ifPresent(streamRoute -> roundTrips(stream, streamRoute, one.relay()));
+            if (one.role().equals("entry")) {
+                measured.summarize(stream, one.to(), one.relay(), false, one.pinned());
+            }
         }
         ArrayNode flows = document.putArray("flows");
-        carried.flows().open().forEach(flow -> describeFlow(flows.addObject(), snapshot, flow));
+        for (CarriedFlows.Flow one : carried.flows().open()) {
+            ObjectNode flow = flows.addObject();
+            describeFlow(flow, snapshot, one);
+            if (one.role().equals("entry")) {
+                measured.summarize(flow, one.to(), one.relay(), !one.inStream(), one.pinned());
+            }
+        }
+        measured.addAll(document);
         ArrayNode ways = document.putArray("ways");
         carried.ways().forEach(streamRoute -> describeRoute(ways.addObject(), snapshot, streamRoute));
         ArrayNode failures = document.putArray("failures");
@@ -72,8 +83,8 @@ final class StreamDocuments {
                 .put("sentBytes", flow.counts().sentBytes())
                 .put("receivedDatagrams", flow.counts().receivedDatagrams())
                 .put("receivedBytes", flow.counts().receivedBytes());
-        micros(node, "rttMicros", flow.rttMicros());
-        micros(node, "directMicros", flow.directMicros());
+        known(node, "rttMicros", flow.rttMicros());
+        known(node, "directMicros", flow.directMicros());
     }
 
     private static void rules(ObjectNode document, StreamRules rules) {
@@ -93,8 +104,8 @@ final class StreamDocuments {
         }
         ArrayNode forwards = document.putArray("forwards");
         for (Forward one : rules.forward()) {
-            ArrayNode fallbacks = forwards.addObject()
-                    .put("listen", one.listenText())
+            ObjectNode forward = forwards.addObject();
+            ArrayNode fallbacks = forward.put("listen", one.listenText())
                     .put("member", one.to().member())
                     .put("service", one.to().service())
                     .put("direct", one.direct())
@@ -104,6 +115,9 @@ final class StreamDocuments {
             one.fallbacks()
                     .forEach(target ->
                             fallbacks.addObject().put("member", target.member()).put("service", target.service()));
+            if (one.via() != null) {
+                forward.put("via", one.via());
+            }
         }
         if (rules.socks() != null) {
             document.put("socks", rules.socks().toString());
@@ -116,13 +130,21 @@ final class StreamDocuments {
                 : relay.equals(streamRoute.relay())
                         ? streamRoute.rttMicros()
                         : streamRoute.beside().getOrDefault(relay, -1L);
-        micros(stream, "rttMicros", micros);
-        micros(stream, "directMicros", streamRoute.directMicros());
+        known(stream, "rttMicros", micros);
+        known(stream, "directMicros", streamRoute.directMicros());
     }
 
-    private static void micros(ObjectNode node, String field, long micros) {
-        if (micros >= 0) {
-            node.put(field, micros);
+    /** Adds a number unless it is negative, which means unknown. */
+    static void known(ObjectNode node, String field, long value) {
+        if (value >= 0) {
+            node.put(field, value);
+        }
+    }
+
+    /** Adds a share to five decimal places, unless it is unknown. */
+    static void share(ObjectNode node, String field, double value) {
+        if (value >= 0) {
+            node.put(field, Math.round(value * 1e5) / 1e5);
         }
     }
 
@@ -131,7 +153,7 @@ final class StreamDocuments {
         return position < 0 ? "" : snapshot.vertices().get(position).name();
     }
 
-    private static ObjectNode named(ObjectNode node, OverlayPicture snapshot, String id) {
+    static ObjectNode named(ObjectNode node, OverlayPicture snapshot, String id) {
         int position = snapshot.position(id);
         node.put("id", id).put("name", name(snapshot, id));
         return position < 0
@@ -139,7 +161,7 @@ final class StreamDocuments {
                 : node.put("address", snapshot.vertices().get(position).address());
     }
 
-    private static void relay(ObjectNode node, OverlayPicture snapshot, String relay) {
+    static void relay(ObjectNode node, OverlayPicture snapshot, String relay) {
         if (!relay.isEmpty()) {
             named(node.putObject("relay"), snapshot, relay);
         }
@@ -148,8 +170,8 @@ final class StreamDocuments {
     private static void describeRoute(ObjectNode node, OverlayPicture snapshot, Carried.Way streamRoute) {
         named(node.putObject("to"), snapshot, streamRoute.to());
         relay(node, snapshot, streamRoute.relay());
-        micros(node, "rttMicros", streamRoute.rttMicros());
-        micros(node, "directMicros", streamRoute.directMicros());
+        known(node, "rttMicros", streamRoute.rttMicros());
+        known(node, "directMicros", streamRoute.directMicros());
         if (streamRoute.sinceMillis() >= 0) {
             node.put("since", Instant.ofEpochMilli(streamRoute.sinceMillis()).toString());
         }
@@ -162,14 +184,19 @@ final class StreamDocuments {
 
     /** Adds the route that streams to a member take, if there were any recently. */
     void addWay(ObjectNode document, OverlayPicture snapshot, String to) {
-        addWay(document, snapshot, to, view.carried());
+        Carried carried = view.carried();
+        addWay(document, snapshot, to, carried);
+        new MeasuredRouteDocuments(snapshot, carried.measured()).addTo(document, to);
     }
 
     /** Adds the stream route to each entry of a {@code /v1/routes} document whose member had streams recently. */
     ObjectNode addWays(ObjectNode document, OverlayPicture snapshot) {
         Carried carried = view.carried();
+        MeasuredRouteDocuments measured = new MeasuredRouteDocuments(snapshot, carried.measured());
         for (JsonNode route : document.path("routes")) {
-            addWay((ObjectNode) route, snapshot, route.path("to").path("id").asString(), carried);
+            String to = route.path("to").path("id").asString();
+            addWay((ObjectNode) route, snapshot, to, carried);
+            measured.addTo((ObjectNode) route, to);
         }
         return document;
     }

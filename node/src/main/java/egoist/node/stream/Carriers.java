@@ -13,6 +13,7 @@ import egoist.node.stream.internal.Outcome;
 import egoist.node.stream.internal.StreamMemory;
 import egoist.node.stream.way.Way;
 import egoist.node.stream.way.WayChoice;
+import egoist.node.stream.way.internal.RouteRanking;
 import java.security.SecureRandom;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -57,21 +58,25 @@ final class Carriers {
         return choice == null ? Way.DIRECT : choice.current();
     }
 
+    RouteRanking ranking() {
+        return entries.ranking();
+    }
+
     /** Starts the thread that opens a carrier's stream and then sends the carrier's output. */
-    void open(Carrier carrier, boolean directOnly) {
-        if (!ground.threads().begin("carrier", () -> run(carrier, directOnly))) {
+    void open(Carrier carrier, @Nullable Way pinned) {
+        if (!ground.threads().begin("carrier", () -> run(carrier, pinned))) {
             carrier.closed(new FlowFailure("busy", "this machine has no thread left"));
         }
     }
 
-    private void run(Carrier carrier, boolean directOnly) {
+    private void run(Carrier carrier, @Nullable Way pinned) {
         FlowFailure failure = null;
         try {
             GlobalId exit = carrier.peer();
-            boolean direct = directOnly || exit.equals(ground.self());
+            Way route = exit.equals(ground.self()) ? Way.DIRECT : pinned;
             End end = new End(new CarrierSocket());
             end.socket.attach(carrier);
-            EntryStream.Request request = new EntryStream.Request(exit, Carrier.SERVICE, numbers.nextLong(), direct);
+            EntryStream.Request request = new EntryStream.Request(exit, Carrier.SERVICE, numbers.nextLong(), route);
             EntryStream stream = core.call(() -> entries.open(request, end));
             end.socket.track(stream);
             failure = failure(end.pump(stream), stream, request);
@@ -88,15 +93,14 @@ final class Carriers {
             return new FlowFailure(why.reason().label(), String.valueOf(why.getMessage()));
         }
         return outcome == Outcome.UNREACHABLE
-                ? new FlowFailure(
-                        "unreachable", ground.unreachable(request.exit(), request.directOnly(), stream.dialFailure()))
+                ? new FlowFailure("unreachable", PinnedRelays.unreachable(ground, request, stream.dialFailure()))
                 : null;
     }
 
     /**
      * Creates the exit's application for a stream that asks for a carrier.
      *
-     * @param admits tests whether any UDP service is exposed to a member
+     * @param admits tests whether any UDP service is exposed to a member, or its tests are allowed
      * @param refusalText returns the text with which a member is refused
      */
     ExitStreams.Service accept(
@@ -132,7 +136,7 @@ final class Carriers {
             if (!admits.test(entry)) {
                 ground.legs()
                         .datagrams()
-                        .reject(entry, "flow-not-exposed", ground.label(entry) + " asks for a UDP service");
+                        .reject(entry, "flow-not-exposed", ground.label(entry) + " asks for a UDP service or a test");
                 Refusal refusal = new Refusal(Refusal.Reason.NOT_EXPOSED, refusalText.apply(entry));
                 act(stream, () -> stream.refuse(refusal));
                 return;

@@ -6,6 +6,7 @@ import egoist.node.internal.NameAdvice;
 import egoist.node.internal.NameMatching;
 import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.Exposure;
+import egoist.node.stream.rule.Forward;
 import egoist.node.stream.rule.Protocol;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.view.Member;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -89,6 +91,8 @@ final class MemberNames {
         Set<String> words = new LinkedHashSet<>(rules.relay().members());
         rules.expose().forEach(one -> words.addAll(one.to().members()));
         rules.forward().forEach(one -> one.targets().forEach(target -> words.add(target.member())));
+        rules.forward().stream().map(Forward::via).filter(Objects::nonNull).forEach(words::add);
+        words.addAll(rules.allowTests().members());
         for (String word : words) {
             try {
                 if (!isWholeId(word) && pinned(word) == null && isAlive(resolve(word))) {

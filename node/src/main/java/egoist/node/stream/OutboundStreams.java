@@ -8,6 +8,7 @@ import egoist.node.stream.internal.Outcome;
 import egoist.node.stream.internal.StreamMemory;
 import egoist.node.stream.rule.Forward;
 import egoist.node.stream.rule.Target;
+import egoist.node.stream.way.Way;
 import egoist.node.transport.Legs;
 import java.io.IOException;
 import java.net.Socket;
@@ -36,6 +37,7 @@ final class OutboundStreams {
     private final StreamGround ground;
     private final StreamRegistry registry;
     private final MemberNames names;
+    private final PinnedRelays pins;
     private final CoreLock core;
     private final StreamMemory memory;
     private final EntryStreams entries;
@@ -57,12 +59,14 @@ final class OutboundStreams {
             StreamGround ground,
             StreamRegistry registry,
             MemberNames names,
+            PinnedRelays pins,
             CoreLock core,
             StreamMemory memory,
             EntryStreams entries) {
         this.ground = ground;
         this.registry = registry;
         this.names = names;
+        this.pins = pins;
         this.core = core;
         this.memory = memory;
         this.entries = entries;
@@ -71,11 +75,12 @@ final class OutboundStreams {
     /**
      * One try to reach a service.
      *
+     * @param forward the rule, or null for the proxy
      * @param provisional whether another service is tried if this try fails. The client's data are then read only
      *     after the stream has opened, so that no byte can reach two services.
      * @param result receives whether the member answered
      */
-    private record Attempt(Target to, boolean directOnly, boolean provisional, Fallbacks result) {}
+    private record Attempt(Target to, @Nullable Forward forward, boolean provisional, Fallbacks result) {}
 
     /** The connection of one client, during one attempt. */
     private final class Client extends SocketApplication {
@@ -170,19 +175,19 @@ final class OutboundStreams {
     /** Returns the handler of a forward's connections, which returns when the connection's stream has ended. */
     Consumer<Socket> handler(Forward forward) {
         Fallbacks services = services(forward.targets());
-        return socket -> carry(socket, services, forward.direct(), null);
+        return socket -> carry(socket, services, forward, null);
     }
 
     /** Carries the connection of a client that waits for an answer, and returns when its stream has ended. */
     void carry(Socket socket, Target to, Answer answer) {
-        carry(socket, services(List.of(to)), false, answer);
+        carry(socket, services(List.of(to)), null, answer);
     }
 
     private Fallbacks services(List<Target> targets) {
         return new Fallbacks(targets, target -> names.hasFailed(target.member()), ground.legs()::nanos);
     }
 
-    private void carry(Socket socket, Fallbacks services, boolean directOnly, @Nullable Answer answer) {
+    private void carry(Socket socket, Fallbacks services, @Nullable Forward forward, @Nullable Answer answer) {
         String from = socket instanceof UnixConnection unix
                 ? unix.path().toString()
                 : socket.getInetAddress().getHostAddress() + ":" + socket.getPort();
@@ -192,7 +197,7 @@ final class OutboundStreams {
         try {
             for (int i = 0; i < order.size() && !socket.isClosed(); i++) {
                 Target to = order.get(i);
-                Client client = new Client(socket, new Attempt(to, directOnly, i + 1 < order.size(), services), answer);
+                Client client = new Client(socket, new Attempt(to, forward, i + 1 < order.size(), services), answer);
                 try {
                     complete = attempt(client, from);
                     return;
@@ -223,9 +228,10 @@ final class OutboundStreams {
         try {
             SocketApplication.configure(client.socket());
             client.socket().setSoTimeout(0);
-            exit = find(to.member());
-            boolean direct = client.attempt.directOnly || exit.equals(ground.self());
-            return carry(client, from, new EntryStream.Request(exit, to.service(), numbers.nextLong(), direct));
+            awaitKnown(to.member());
+            exit = names.find(to.member());
+            Way pinned = pinned(client.attempt.forward, exit);
+            return carry(client, from, new EntryStream.Request(exit, to.service(), numbers.nextLong(), pinned));
         } catch (StreamFailure e) {
             String next = client.attempt.provisional ? "; trying the next member of the forward" : "";
             registry.failed(exit, from, to.toString(), e.reason().label(), e.getMessage() + next);
@@ -236,8 +242,8 @@ final class OutboundStreams {
         }
     }
 
-    /** Resolves a name. A node that has just started waits for its list of members before it calls a name unknown. */
-    private GlobalId find(String member) throws StreamFailure, InterruptedException {
+    /** A node that has just started waits for its list of members before it calls a name unknown. */
+    private void awaitKnown(String member) throws InterruptedException {
         try {
             boolean mayWait = waiting.incrementAndGet() <= registry.maxStreams();
             while (mayWait
@@ -248,7 +254,14 @@ final class OutboundStreams {
         } finally {
             waiting.decrementAndGet();
         }
-        return names.find(member);
+    }
+
+    private @Nullable Way pinned(@Nullable Forward forward, GlobalId exit) throws StreamFailure, InterruptedException {
+        if (forward != null && forward.via() != null) {
+            awaitKnown(forward.via());
+            return pins.route(forward.via(), exit);
+        }
+        return (forward != null && forward.direct()) || exit.equals(ground.self()) ? Way.DIRECT : null;
     }
 
     private static void answerFailure(Socket socket, @Nullable Answer answer, StreamFailure why) {
@@ -303,6 +316,9 @@ final class OutboundStreams {
         if (line == null) {
             throw new StreamFailure(StreamFailure.Reason.BUSY, "this node has reached its limit of streams");
         }
+        if (request.pinned() != null) {
+            line.pin();
+        }
         Outcome outcome;
         try {
             outcome = client.run(request, line);
@@ -324,8 +340,7 @@ final class OutboundStreams {
             }
             throw new StreamFailure(
                     StreamFailure.Reason.UNREACHABLE,
-                    ground.unreachable(
-                            exit, request.directOnly(), client.stream().dialFailure()));
+                    PinnedRelays.unreachable(ground, request, client.stream().dialFailure()));
         }
         if (outcome == Outcome.LOST || outcome == Outcome.DENIED) {
             String reason = line.route().isDirect() ? "exit-lost" : "relay-lost";

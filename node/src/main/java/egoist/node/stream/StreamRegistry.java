@@ -74,6 +74,7 @@ final class StreamRegistry {
         private final String from;
         private final long sinceMillis = System.currentTimeMillis();
         private volatile @Nullable StreamEnd stream;
+        private volatile boolean pinned;
 
         private Line(long number, Role role, GlobalId peer, int service, String from) {
             this.number = number;
@@ -85,6 +86,14 @@ final class StreamRegistry {
 
         void track(StreamEnd end) {
             stream = end;
+        }
+
+        void pin() {
+            pinned = true;
+        }
+
+        boolean isPinned() {
+            return pinned;
         }
 
         long number() {

@@ -70,7 +70,13 @@ final class StreamSnapshots {
         List<Carried.Failure> failures = registry.failures();
         List<Carried.Way> inUse = new ArrayList<>();
         core.call(entries::choices).forEach((exit, choice) -> inUse.add(route(exit, choice)));
-        return new Carried(streams, failures, inUse, sums, flows);
+        return new Carried(
+                streams,
+                failures,
+                inUse,
+                sums,
+                flows,
+                MeasuredRoutes.of(entries.ranking().report(clock.getAsLong())));
     }
 
     private Carried.Stream stream(StreamRegistry.Line line) {
@@ -85,7 +91,8 @@ final class StreamSnapshots {
                 relay == null ? "" : relay.toString(),
                 line.sinceMillis(),
                 entry ? line.sent() : line.received(),
-                entry ? line.received() : line.sent());
+                entry ? line.received() : line.sent(),
+                line.isPinned());
     }
 
     private Carried.Way route(GlobalId exit, WayChoice choice) {

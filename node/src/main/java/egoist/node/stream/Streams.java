@@ -17,6 +17,8 @@ import egoist.node.transport.Leg;
 import egoist.node.transport.LegRefused;
 import egoist.node.transport.Legs;
 import egoist.node.view.Carried;
+import egoist.node.view.RouteTestPlan;
+import egoist.node.view.RouteTestResult;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.util.HashMap;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +62,10 @@ public final class Streams implements AutoCloseable {
     @GuardedBy("this")
     private NodeThreads.@Nullable Standing housekeeper;
 
+    /** Whether a test of routes is running. It makes even a node without rules carry streams. */
+    @GuardedBy("this")
+    private boolean testing;
+
     /** Creates the component that carries a node's application streams, with no member excluded as a relay. */
     public Streams(StreamGround ground) {
         this(ground, member -> false);
@@ -80,10 +87,11 @@ public final class Streams implements AutoCloseable {
         this.overlay = new NodeOverlay(ground, registry, core, writers, excluded);
         this.entries = new EntryStreams(overlay, memory);
         this.relay = new Relay(ground.legs(), ground.threads(), new Permission(), registry::number);
+        PinnedRelays pins = new PinnedRelays(ground, names, excluded);
         this.udp = new UdpForwards(
-                ground, registry, names, new Carriers(ground, registry, core, memory, entries), relay, excluded);
+                ground, registry, names, pins, new Carriers(ground, registry, core, memory, entries), relay, excluded);
         this.inbound = new InboundCircuits(ground, registry, names, overlay, core, memory, udp::accept);
-        this.outbound = new OutboundStreams(ground, registry, names, core, memory, entries);
+        this.outbound = new OutboundStreams(ground, registry, names, pins, core, memory, entries);
         this.proxy = new Proxy(outbound, registry, ground.legs()::nanos);
         this.snapshots = new StreamSnapshots(ground, registry, core, entries, relay);
         this.forwards = new Forwards(ground.threads());
@@ -128,17 +136,7 @@ public final class Streams implements AutoCloseable {
         relay.limit(rules.limits());
         inbound.enforceRules();
         relay.lookAfter();
-        if (housekeeper == null && !rules.isEmpty()) {
-            housekeeper = ground.threads().standing("streams", this::maintain);
-            housekeeper.start();
-        }
-        advertise();
-        if (housekeeper != null && rules.isEmpty()) {
-            housekeeper.end();
-            housekeeper = null;
-            endStreams(Outcome.RULE_GONE);
-            closeCircuits();
-        }
+        startOrStop();
         if (rules.limits().streams() > registry.maxStreams() && !rules.isEmpty()) {
             String text = "the heap holds only " + registry.maxStreams() + " of the "
                     + rules.limits().streams() + " streams that limits.streams allows; raise -Xmx by 128 KiB for each";
@@ -147,7 +145,59 @@ public final class Streams implements AutoCloseable {
         return listen(rules);
     }
 
-    private List<String> listen(StreamRules rules) {
+    private synchronized boolean isNeeded() {
+        return testing || !registry.rules().isEmpty();
+    }
+
+    private synchronized void startOrStop() {
+        if (housekeeper == null && isNeeded()) {
+            housekeeper = ground.threads().standing("streams", this::maintain);
+            housekeeper.start();
+        }
+        advertise();
+        if (housekeeper != null && !isNeeded()) {
+            housekeeper.end();
+            housekeeper = null;
+            endStreams(Outcome.RULE_GONE);
+            closeCircuits();
+        }
+    }
+
+    /**
+     * Begins a test of the routes to a member. The result fails with an {@link IOException} whose message says why.
+     *
+     * @throws IOException if the test cannot begin; the message says why
+     */
+    public synchronized CompletableFuture<RouteTestResult> test(GlobalId member, RouteTestPlan plan)
+            throws IOException {
+        if (testing || registry.isLeaving()) {
+            throw new IOException(
+                    testing ? "this node is running another test; try again in a minute" : "this node is leaving");
+        }
+        RouteTestRequest test = new RouteTestRequest(ground, member);
+        test.checkMember();
+        setTesting(true);
+        boolean begun = false;
+        try {
+            CompletableFuture<RouteTestResult> result = test.await(udp.test(member, plan), () -> setTesting(false));
+            begun = true;
+            return result;
+        } finally {
+            if (!begun) {
+                setTesting(false);
+            }
+        }
+    }
+
+    private synchronized void setTesting(boolean running) {
+        testing = running;
+        if (!registry.isLeaving()) {
+            startOrStop();
+            udp.follow(registry.rules(), running);
+        }
+    }
+
+    private synchronized List<String> listen(StreamRules rules) {
         Map<Forwards.Address, Forwards.Use> listeners = new HashMap<>();
         for (Forward forward : rules.forwardedPorts(Protocol.TCP)) {
             listeners.put(
@@ -157,7 +207,7 @@ public final class Streams implements AutoCloseable {
         if (rules.socks() != null) {
             listeners.put(new Forwards.Address(rules.socks(), null), proxy.use());
         }
-        return Stream.concat(forwards.follow(listeners).stream(), udp.follow(rules).stream())
+        return Stream.concat(forwards.follow(listeners).stream(), udp.follow(rules, testing).stream())
                 .toList();
     }
 
@@ -167,15 +217,18 @@ public final class Streams implements AutoCloseable {
      */
     private void advertise() {
         StreamRules rules = registry.rules();
-        boolean accepts = !rules.expose().isEmpty() || !rules.relay().equals(Audience.NOBODY);
+        boolean accepts = !rules.expose().isEmpty()
+                || !rules.relay().equals(Audience.NOBODY)
+                || !rules.allowTests().equals(Audience.NOBODY);
         ground.legs().take(roles(rules), accepts ? this::accept : null);
     }
 
-    private int roles(StreamRules rules) {
+    private synchronized int roles(StreamRules rules) {
         boolean relays = !rules.relay().equals(Audience.NOBODY) && !registry.isLeaving();
         int exits = rules.expose().isEmpty() ? 0 : Legs.EXITS;
         int offer = relays ? Legs.relaying(rules.limits().relayKbits()) : 0;
-        return exits | offer | (rules.isEmpty() ? 0 : Legs.DATAGRAMS);
+        int tests = rules.allowTests().equals(Audience.NOBODY) ? 0 : Legs.TESTS;
+        return exits | offer | tests | (rules.isEmpty() && !testing ? 0 : Legs.DATAGRAMS);
     }
 
     /** Advertises the roles that these rules will give this node, before they are applied. */

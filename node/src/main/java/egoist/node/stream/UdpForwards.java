@@ -9,16 +9,20 @@ import egoist.node.stream.flow.internal.FlowNetwork;
 import egoist.node.stream.flow.internal.Flows;
 import egoist.node.stream.internal.ExitStreams;
 import egoist.node.stream.relay.Relay;
+import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.Exposure;
 import egoist.node.stream.rule.Forward;
 import egoist.node.stream.rule.Protocol;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.Target;
 import egoist.node.stream.way.Way;
+import egoist.node.stream.way.internal.RouteRanking;
 import egoist.node.transport.DatagramPort;
 import egoist.node.transport.Legs;
 import egoist.node.view.CarriedFlows;
 import egoist.node.view.NodeEvent;
+import egoist.node.view.RouteTestPlan;
+import egoist.node.view.RouteTestResult;
 import egoist.node.view.StreamAccess;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +48,7 @@ final class UdpForwards {
     private final StreamGround ground;
     private final StreamRegistry registry;
     private final MemberNames names;
+    private final PinnedRelays pins;
     private final Carriers carriers;
     private final Relay relay;
     private final Predicate<GlobalId> excluded;
@@ -65,12 +71,14 @@ final class UdpForwards {
             StreamGround ground,
             StreamRegistry registry,
             MemberNames names,
+            PinnedRelays pins,
             Carriers carriers,
             Relay relay,
             Predicate<GlobalId> excluded) {
         this.ground = ground;
         this.registry = registry;
         this.names = names;
+        this.pins = pins;
         this.carriers = carriers;
         this.relay = relay;
         this.excluded = excluded;
@@ -84,17 +92,21 @@ final class UdpForwards {
     /**
      * Applies the rules. The flows that they still allow continue.
      *
+     * @param testing whether this node is testing routes, which needs no rule
      * @return an error message for each port that cannot be opened
      */
-    List<String> follow(StreamRules rules) {
+    List<String> follow(StreamRules rules, boolean testing) {
         List<Forward> wanted = rules.forwardedPorts(Protocol.UDP);
         List<Exposure> services = services(rules);
         closeAllBut(Set.copyOf(wanted));
         flows.enforceRules();
         exposed.forget();
-        port.listen(rules.isEmpty() ? null : flows::receive);
+        port.listen(rules.isEmpty() && !testing ? null : flows::receive);
         services.forEach(service -> port.resolve(service.at().host()));
-        if (wanted.isEmpty() && services.isEmpty()) {
+        if (wanted.isEmpty()
+                && services.isEmpty()
+                && !testing
+                && rules.allowTests().equals(Audience.NOBODY)) {
             stop();
             return List.of();
         }
@@ -127,7 +139,7 @@ final class UdpForwards {
         try {
             UdpSockets.Port channel = open.bind(new InetSocketAddress(
                     forward.listen().host(), forward.listen().port()));
-            Flows.Port opened = flows.forward(forward.targets(), forward.direct(), channel::send);
+            Flows.Port opened = flows.forward(forward.targets(), forward.direct(), forward.via(), channel::send);
             listeners.put(forward, new Listener(channel, opened));
             channel.receive(opened::received);
         } catch (IOException e) {
@@ -174,7 +186,19 @@ final class UdpForwards {
     }
 
     private boolean admits(GlobalId entry) {
-        return services(registry.rules()).stream().anyMatch(service -> names.admits(service.to(), entry));
+        return allowsTests(entry)
+                || services(registry.rules()).stream().anyMatch(service -> names.admits(service.to(), entry));
+    }
+
+    private boolean allowsTests(GlobalId entry) {
+        return names.admits(registry.rules().allowTests(), entry);
+    }
+
+    CompletableFuture<RouteTestResult> test(GlobalId member, RouteTestPlan plan) throws FlowFailure {
+        if (sockets == null) {
+            throw new FlowFailure("busy", "this node cannot open a socket for the test");
+        }
+        return flows.test(member, plan);
     }
 
     /** Returns the flows. Listing many of them holds up their datagrams, and one request for metrics asks many times. */
@@ -325,8 +349,32 @@ final class UdpForwards {
         }
 
         @Override
-        public void open(Carrier carrier, boolean directOnly) {
-            carriers.open(carrier, directOnly);
+        public Way pin(String via, GlobalId exit) throws FlowFailure {
+            try {
+                return pins.route(via, exit);
+            } catch (StreamFailure e) {
+                throw new FlowFailure(e.reason().label(), String.valueOf(e.getMessage()));
+            }
+        }
+
+        @Override
+        public void open(Carrier carrier, @Nullable Way pinned) {
+            carriers.open(carrier, pinned);
+        }
+
+        @Override
+        public long relayRate(GlobalId member) {
+            return ground.legs().relayKbits(member) * 1000 / Byte.SIZE;
+        }
+
+        @Override
+        public RouteRanking ranking() {
+            return carriers.ranking();
+        }
+
+        @Override
+        public boolean allowsTests(GlobalId entry) {
+            return UdpForwards.this.allowsTests(entry);
         }
 
         @Override

@@ -40,6 +40,8 @@ public final class Legs {
     public static final int RELAYS = 2;
     /** The flag of a member whose version carries UDP flows, in whichever roles its rules give it. */
     public static final int DATAGRAMS = 4;
+    /** The flag of a member that allows tests of the routes to it, though perhaps not by every other member. */
+    public static final int TESTS = 8;
 
     /**
      * The lowest bit of the relay's rate limit within the field {@code carries} of a node record. The bits below it

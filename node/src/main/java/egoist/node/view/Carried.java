@@ -11,10 +11,22 @@ import java.util.Map;
  * @param ways the current route to each member that streams have gone to recently
  * @param sums the totals since the node started
  * @param flows the UDP flows
+ * @param measured the routes that streams and flows have measured recently
  */
-public record Carried(List<Stream> streams, List<Failure> failures, List<Way> ways, Sums sums, CarriedFlows flows) {
+public record Carried(
+        List<Stream> streams,
+        List<Failure> failures,
+        List<Way> ways,
+        Sums sums,
+        CarriedFlows flows,
+        List<MeasuredRoute> measured) {
     /** The snapshot of a node that carries no streams. */
     public static final Carried NOTHING = new Carried(List.of(), List.of(), List.of(), Sums.NONE);
+
+    /** Creates a snapshot without measured routes. */
+    public Carried(List<Stream> streams, List<Failure> failures, List<Way> ways, Sums sums, CarriedFlows flows) {
+        this(streams, failures, ways, sums, flows, List.of());
+    }
 
     /** Creates a snapshot without UDP flows. */
     public Carried(List<Stream> streams, List<Failure> failures, List<Way> ways, Sums sums) {
@@ -33,6 +45,7 @@ public record Carried(List<Stream> streams, List<Failure> failures, List<Way> wa
      * @param sinceMillis the start time, in milliseconds since 1970
      * @param sentBytes the bytes sent towards the service
      * @param receivedBytes the bytes received from the service
+     * @param pinned whether this node's forward allows the stream no other route
      */
     public record Stream(
             long number,
@@ -43,7 +56,22 @@ public record Carried(List<Stream> streams, List<Failure> failures, List<Way> wa
             String relay,
             long sinceMillis,
             long sentBytes,
-            long receivedBytes) {}
+            long receivedBytes,
+            boolean pinned) {
+        /** Creates a stream that is not pinned. */
+        public Stream(
+                long number,
+                String role,
+                String from,
+                String to,
+                int service,
+                String relay,
+                long sinceMillis,
+                long sentBytes,
+                long receivedBytes) {
+            this(number, role, from, to, service, relay, sinceMillis, sentBytes, receivedBytes, false);
+        }
+    }
 
     /**
      * A stream that failed to open or was aborted. {@code reason} is a code from a small fixed set, and {@code text}

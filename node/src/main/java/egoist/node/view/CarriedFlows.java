@@ -31,6 +31,7 @@ public record CarriedFlows(List<Flow> open, Map<String, Counts> totals, Map<Stri
      * @param sinceMillis the start time, in milliseconds since 1970
      * @param rttMicros the round-trip time measured on the route in use, or -1
      * @param directMicros the round-trip time of datagrams on the direct route, or -1
+     * @param pinned whether this node's forward allows the flow no other route
      */
     public record Flow(
             long number,
@@ -43,7 +44,24 @@ public record CarriedFlows(List<Flow> open, Map<String, Counts> totals, Map<Stri
             long sinceMillis,
             Counts counts,
             long rttMicros,
-            long directMicros) {}
+            long directMicros,
+            boolean pinned) {
+        /** Creates a flow that is not pinned. */
+        public Flow(
+                long number,
+                String role,
+                String from,
+                String to,
+                int service,
+                String relay,
+                boolean inStream,
+                long sinceMillis,
+                Counts counts,
+                long rttMicros,
+                long directMicros) {
+            this(number, role, from, to, service, relay, inStream, sinceMillis, counts, rttMicros, directMicros, false);
+        }
+    }
 
     /**
      * The datagrams and bytes that were sent towards services and received from them. A relay counts encrypted

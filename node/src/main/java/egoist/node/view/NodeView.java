@@ -4,6 +4,7 @@ import egoist.node.LinkRules;
 import egoist.node.stream.rule.StreamRules;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The operator's view of a running node. Every method may be called from any thread and answers from a snapshot that
@@ -61,6 +62,16 @@ public interface NodeView {
     /** Returns the state of the secret files, and which members have stored the revocation lists. */
     default Access access() {
         return Access.NONE;
+    }
+
+    /**
+     * Begins a test of the routes to the member with that id. The result fails with an {@link IOException} whose
+     * message says why.
+     *
+     * @throws IOException if the test cannot begin; the message says why
+     */
+    default CompletableFuture<RouteTestResult> testRoutes(String member, RouteTestPlan plan) throws IOException {
+        throw new IOException("this node cannot test routes");
     }
 
     /** Returns the state of each open connection to another node. */

@@ -1,7 +1,7 @@
 "use strict";
-/* The tables of services, forwards and open streams and UDP flows below the live map, from /v1/streams. */
+/* The tables of services, forwards, routes and open streams and UDP flows below the live map, from /v1/streams. */
 window.Traffic = (() => {
-  const MAX_STREAMS = 100;
+  const MAX_ROWS = 100;
 
   /** Formats a round trip, the only kind of delay that the page shows. */
   function roundTrip(micros) {
@@ -31,8 +31,27 @@ window.Traffic = (() => {
     return one.rttMicros === undefined ? via : via + ", " + roundTrip(one.rttMicros);
   }
 
+  const percent = share => (100 * share).toFixed(1) + " %";
+
+  function rate(bytesPerSecond) {
+    const kbits = bytesPerSecond * 8 / 1000;
+    return kbits < 1000 ? Math.round(kbits) + " kbit/s" : (kbits / 1000).toFixed(kbits < 100000 ? 1 : 0) + " Mbit/s";
+  }
+
+  /** Lists each kind of traffic with its value, one in a line. */
+  const byTraffic = (values, text) => Object.entries(values).map(([traffic, value]) => traffic + " " + text(value)).join("\n") || "-";
+
+  function measuredRow({ to, relay, tcp, udp, bytesPerSecond, chosen }) {
+    const losses = [];
+    const tcpLoss = Math.max(tcp.lossOut ?? -1, tcp.lossIn ?? -1);
+    if (tcpLoss >= 0) losses.push("tcp " + percent(tcpLoss));
+    if (udp.lossOut !== undefined) losses.push(`udp ${percent(udp.lossOut)} out, ${percent(udp.lossIn)} in`);
+    const how = route({ relay, rttMicros: udp.rttMicros ?? tcp.rttMicros });
+    return [label(to), how, losses.join("\n") || "-", byTraffic(bytesPerSecond, rate), byTraffic(chosen, reason => `(${reason})`)];
+  }
+
   /** Fills the table of a section. Each cell repeats its heading, which narrow screens show beside it. */
-  function fill(id, rows, total = rows.length) {
+  function fill(id, rows, total = rows.length, which = "newest") {
     const section = document.getElementById(id);
     const table = section.querySelector("table");
     const headings = [...table.tHead.rows[0].cells];
@@ -48,13 +67,13 @@ window.Traffic = (() => {
     }
     table.hidden = rows.length === 0;
     section.querySelector(".none").hidden = rows.length > 0;
-    section.querySelector(".count").textContent = total > rows.length ? `newest ${rows.length} of ${total}` : total || "";
+    section.querySelector(".count").textContent = total > rows.length ? `${which} ${rows.length} of ${total}` : total || "";
   }
 
   function streamRow(stream) {
     const from = stream.fromName || (stream.role === "entry" ? stream.from : stream.from.slice(0, 8));
     const to = label(stream.to) + (stream.service ? ":" + stream.service : "") + (stream.protocol === "udp" ? "/udp" : "");
-    const how = stream.role === "relay" ? "relayed here" : route(stream);
+    const how = stream.role === "relay" ? "relayed here" : route(stream) + (stream.why?.length ? ` (reason: ${stream.why.join(", ")})` : "");
     return [from, to, how, bytes(stream.sentBytes), bytes(stream.receivedBytes), age(stream.since)];
   }
 
@@ -72,9 +91,10 @@ window.Traffic = (() => {
   }
 
   function forwardRow(forward, streamWays, flows) {
-    const ways = forward.protocol === "udp" ? flows.filter(flow => flow.role === "entry") : streamWays;
+    const ways = forward.protocol === "udp" ? flows.filter(flow => flow.role === "entry" && !flow.why.includes("pinned")) : streamWays;
     const way = [forward, ...forward.fallbacks].map(one => wayTo(one, ways)).find(Boolean);
-    const how = forward.direct ? "direct only" : way ? route(way) : "not used recently";
+    const pinned = forward.direct ? "direct only" : forward.via && `via ${forward.via} only`;
+    const how = pinned ? pinned : way ? route(way) : "not used recently";
     const targets = [forward, ...forward.fallbacks].map(one => one.member + ":" + ports(forward, one.service));
     return [forward.listen, targets.join(" or "), (way && targets.length > 1 ? label(way.to) + ": " : "") + how];
   }
@@ -90,7 +110,8 @@ window.Traffic = (() => {
     const forwards = carried.forwards.map(one => forwardRow(one, carried.ways, carried.flows));
     if (carried.socks) forwards.push([carried.socks, "any member (SOCKS)", "best route"]);
     fill("forwards", forwards);
-    const newest = open.sort((a, b) => b.number - a.number).slice(0, MAX_STREAMS);
+    fill("routes", carried.measured.slice(0, MAX_ROWS).map(measuredRow), carried.measured.length, "first");
+    const newest = open.sort((a, b) => b.number - a.number).slice(0, MAX_ROWS);
     fill("streams", newest.map(streamRow), open.length);
   }
 

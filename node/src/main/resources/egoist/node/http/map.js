@@ -8,7 +8,7 @@
   const element = id => document.getElementById(id);
 
   let graph = { nodes: [], links: [], unit: "us" };
-  let streams = { streams: [], flows: [], ways: [] };
+  let streams = { streams: [], flows: [], ways: [], measured: [] };
   let places = new Map();
   let picked = null;
   let started = null;
@@ -134,11 +134,15 @@
     }
   }
 
-  /** The legs of the routes of streams from this node, by "from to". The second leg takes the rest of the route's round trip. */
+  /** The legs of the routes of streams and flows from this node, by "from to". The second leg takes the rest of the route's round trip. */
   function streamLegs(self) {
     const legs = new Map();
     const add = (from, to, micros) => legs.set(from + " " + to, { from, to, micros });
-    for (const way of streams.ways.filter(one => one.to.id !== self)) {
+    const chosen = streams.measured.filter(one => Object.keys(one.chosen).length > 0).map(one => {
+      const micros = one.udp.rttMicros ?? one.tcp.rttMicros;
+      return { ...one, rttMicros: micros, directMicros: micros };
+    });
+    for (const way of [...chosen, ...streams.ways].filter(one => one.to.id !== self)) {
       if (way.relay) {
         const first = (graph.nodes.find(node => node.id === way.relay.id) || {}).rttMicros;
         add(self, way.relay.id, first);

@@ -57,7 +57,7 @@ class StreamsCommandTest {
     void eachStreamIsListedWithItsRoute() {
         assertEquals(
                 List.of(
-                        "stream | role | from | to | way | since | sent | received | rtt | instead of",
+                        "stream | role | from | to | way | since | sent | received | rtt | instead of | loss | throughput | why",
                         "17 | entry | 127.0.0.1:40122 | n2:5432 | by n4 | 4 min | 1.2 MiB | 340 MiB | 61.0 ms | 96.0 ms direct"),
                 run("streams"));
     }
@@ -81,6 +81,52 @@ class StreamsCommandTest {
                     "egoist_flow_datagrams_total{dir=\"in\",role=\"entry\"} 9.0",
                     "egoist_flow_bytes_total{dir=\"out\",role=\"entry\"} 2048.0",
                     "egoist_flow_dropped_total{reason=\"too-large\"} 3.0")));
+        }
+    }
+
+    @Test
+    void lossThroughputAndReasonsAreShownForStreamsFlowsAndRoutes() {
+        node.measure(2, 4);
+        assertTrue(
+                run("streams").get(1).endsWith("96.0 ms direct | 88.0 Mbit/s | throughput"),
+                run("streams").get(1));
+        node.carryFlows(2, 4);
+        node.measure(2, 4);
+        assertTrue(
+                run("streams").get(1).endsWith("96.0 ms direct | 0.1 % | 128 kbit/s | loss"),
+                run("streams").get(1));
+        List<String> routes = run("routes");
+        assertEquals(
+                List.of(
+                        "to | route | rtt | tcp loss | udp loss out | udp loss in | throughput | chosen for",
+                        "n2 | direct | 96.0 ms | 2.0 % | 10.4 % | 0.0 % | download 960 kbit/s | -",
+                        "n2 | via n4 | 61.0 ms | - | 0.0 % | 0.1 % | download 88.0 Mbit/s, udp 128 kbit/s"
+                                + " | download (throughput), interactive (default), udp (loss)"),
+                routes.subList(routes.size() - 3, routes.size()));
+    }
+
+    @Test
+    void theSeriesOfARouteComeAndGoWithIt() throws IOException {
+        node.measure(2, 4);
+        List<String> series = routeSeries();
+        assertTrue(
+                series.containsAll(List.of(
+                        "egoist_route_loss_ratio{dir=\"out\",protocol=\"udp\",to=\"n2\",via=\"\"} 0.104",
+                        "egoist_route_throughput_bytes_per_second{to=\"n2\",traffic=\"udp\",via=\"n4\"} 16000.0",
+                        "egoist_route_chosen{reason=\"loss\",to=\"n2\",traffic=\"udp\",via=\"n4\"} 1.0")),
+                series.toString());
+        node.carry(2, 4);
+        assertEquals(List.of(), routeSeries());
+    }
+
+    private List<String> routeSeries() throws IOException {
+        try (InputStream in = URI.create("http://127.0.0.1:" + pages.port() + "/metrics")
+                .toURL()
+                .openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.matches("egoist_route_\\w+\\{.*via=.*"))
+                    .toList();
         }
     }
 

@@ -79,10 +79,11 @@ class MapPageTest {
 
             node.drain(6);
             node.carry(2, 4);
+            node.measure(2, 4);
             node.call(0, "a-node-with-a-long-name");
             node.streamRules(StreamRules.of(
                     "22 to n1 n2, 80=8080 proxy-protocol to all",
-                    "5432 -> n2:5432, 2222 -> <b>n3:22 direct",
+                    "5432 -> n2:5432, 2222 -> <b>n3:22 direct, 2223 -> n3:22 via n5",
                     "1080",
                     "",
                     StreamRules.Limits.USUAL));
@@ -102,15 +103,22 @@ class MapPageTest {
             assertEquals(
                     "22|127.0.0.1:22|n1, n2|0;80|127.0.0.1:8080 (PROXY protocol)|all|0", rows(browser, "services"));
             assertEquals(
-                    "127.0.0.1:5432|n2:5432|via n4, 61 ms;127.0.0.1:2222|<b>n3:22|direct only;"
+                    "127.0.0.1:5432|n2:5432|via n4, 61 ms;127.0.0.1:2222|<b>n3:22|direct only;127.0.0.1:2223|n3:22|via n5 only;"
                             + "127.0.0.1:1080|any member (SOCKS)|best route",
                     rows(browser, "forwards"));
-            assertTrue(rows(browser, "streams").startsWith("127.0.0.1:40122|n2:5432|via n4, 61 ms|1.3 MB|357 MB|"));
+            assertTrue(rows(browser, "streams")
+                    .startsWith("127.0.0.1:40122|n2:5432|via n4, 61 ms (reason: throughput)|1.3 MB|357 MB|"));
+            assertEquals(
+                    "n2|direct, 96 ms|tcp 2.0 %\nudp 10.4 % out, 0.0 % in|download 960 kbit/s|-;"
+                            + "n2|via n4, 61 ms|udp 0.0 % out, 0.1 % in|download 88.0 Mbit/s\nudp 128 kbit/s"
+                            + "|download (throughput)\ninteractive (default)\nudp (loss)",
+                    rows(browser, "routes"));
             assertTrue(rows(browser, "links").contains("n1|n2|20 ms"), "a link of 10 ms one way, as a round trip");
             assertNotEquals(light, background(browser));
             browser.picture(PICTURES.resolve("dark.png"));
 
             node.carryFlows(2, 4);
+            node.measure(2, 4);
             browser.await("document.querySelectorAll('#streams tbody tr').length === 2");
             assertTrue(rows(browser, "streams").startsWith("127.0.0.1:40124|n4:53/udp|direct over TCP, 30 ms|"));
 

@@ -73,7 +73,9 @@ class ReferencePagesTest {
     private String get(String path) throws Exception {
         About about = new About("1.2.3", List::of, PeerRecipe.bestResponse(2).config());
         Token token = Token.keptIn(directory.resolve("api.token"));
-        try (StatusServer server = StatusServer.start(new Endpoint("127.0.0.1", 0), FakeNode.ring(6), about, token)) {
+        FakeNode node = FakeNode.ring(6);
+        node.measure(2, 4);
+        try (StatusServer server = StatusServer.start(new Endpoint("127.0.0.1", 0), node, about, token)) {
             URI uri = URI.create("http://127.0.0.1:" + server.port() + path);
             return HttpClient.newHttpClient()
                     .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())

@@ -55,6 +55,27 @@ public final class FakeNode implements NodeView {
                 new Carried.Sums(Map.of(), Map.of("not-exposed", 1L), Map.of(), Map.of(), 0, 0));
     }
 
+    /** Adds measurements to what the node carries: the direct route loses packets, so all traffic takes the relay. */
+    public void measure(int to, int relay) {
+        List<MeasuredRoute> measured = List.of(
+                new MeasuredRoute(
+                        id(to),
+                        "",
+                        new MeasuredRoute.Quality(96_000, 0.02, 0.02),
+                        new MeasuredRoute.Quality(96_000, 0.104, 0),
+                        Map.of("download", 120_000L),
+                        Map.of()),
+                new MeasuredRoute(
+                        id(to),
+                        id(relay),
+                        new MeasuredRoute.Quality(61_000, -1, -1),
+                        new MeasuredRoute.Quality(61_000, 0, 0.001),
+                        Map.of("download", 11_000_000L, "udp", 16_000L),
+                        Map.of("interactive", "default", "download", "throughput", "udp", "loss")));
+        carried = new Carried(
+                carried.streams(), carried.failures(), carried.ways(), carried.sums(), carried.flows(), measured);
+    }
+
     /** Makes this node the entry of two UDP flows and of no stream: one over a relay, and one in a stream. */
     public void carryFlows(int to, int relay) {
         long began = System.currentTimeMillis() - 240_000;

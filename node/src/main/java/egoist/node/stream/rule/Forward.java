@@ -1,6 +1,7 @@
 package egoist.node.stream.rule;
 
 import egoist.node.Endpoint;
+import egoist.node.internal.NameMatching;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param count the number of consecutive ports, at least 1
  * @param socket the Unix socket that applications connect to, or null
  * @param fallbacks the services to use, in this order, when {@code to} is not available
+ * @param via the name or id prefix of the only relay that the streams may use, or null
  */
 public record Forward(
         Endpoint listen,
@@ -29,11 +31,13 @@ public record Forward(
         Protocol protocol,
         int count,
         @Nullable UnixSocket socket,
-        List<Target> fallbacks) {
+        List<Target> fallbacks,
+        @Nullable String via) {
     private static final String SYNTAX = "write '5432 -> db1:5432'";
     private static final int MAX_TARGETS = 8;
     private static final Pattern MODE = Pattern.compile("(.*\\S)\\s+mode=(\\S*)");
     private static final Pattern TWO_TARGETS = Pattern.compile(":[0-9-]+(/...)?[\\s|;]");
+    private static final Pattern VIA = Pattern.compile("(?s)(.*?:\\s*[0-9-]+(?:/...)?(?:\\s+direct)?)\\s+via(\\s.*|)");
 
     /**
      * A Unix socket that the node creates.
@@ -47,6 +51,21 @@ public record Forward(
 
     public Forward {
         fallbacks = List.copyOf(fallbacks);
+        if (direct && via != null) {
+            throw new IllegalArgumentException("a forward cannot be both direct and pinned to a relay");
+        }
+    }
+
+    /** Creates a forward that is not pinned to a relay. */
+    public Forward(
+            Endpoint listen,
+            Target to,
+            boolean direct,
+            Protocol protocol,
+            int count,
+            @Nullable UnixSocket socket,
+            List<Target> fallbacks) {
+        this(listen, to, direct, protocol, count, socket, fallbacks, null);
     }
 
     /** Creates a forward of one TCP port that uses the best route, whether direct or relayed. */
@@ -62,7 +81,7 @@ public record Forward(
     /**
      * Parses {@code 127.0.0.1:5432 -> db1:5432 or db2:5432}, {@code 5353/udp -> nas:53},
      * {@code 6000-6010 -> nas:7000-7010} or {@code /run/db.sock mode=660 -> db1:5432}, each optionally followed by
-     * {@code direct}. A port without a host is on loopback.
+     * {@code direct} or {@code via vps}. A port without a host is on loopback.
      *
      * @throws IllegalArgumentException if the text is invalid; the message says why
      */
@@ -80,12 +99,17 @@ public record Forward(
         UnixSocket socket = socket(halves[0].strip(), parser);
         Ports.Range local =
                 socket == null ? parser.addresses(halves[0].strip()) : new Ports.Range(Ports.NO_ADDRESS, 1, null);
-        String written = halves[1].strip();
+        Matcher pinned = VIA.matcher(halves[1].strip());
+        String via = pinned.matches() ? relay(pinned.group(1), pinned.group(2).strip(), parser) : null;
+        String written = via == null ? halves[1].strip() : pinned.group(1);
         if (written.matches("(?s).*\\sor")) {
             throw parser.error("a member and its port must follow 'or'");
         }
-        String services = parser.withoutOption(written, "direct");
+        String services = parser.withoutOption(written, "direct", "write 'direct' or 'via RELAY'");
         List<Target> targets = targets(services, local, parser);
+        if (via != null && targets.stream().allMatch(target -> NameMatching.same(target.member(), via))) {
+            throw parser.error(via + " cannot relay to itself: write 'direct' instead of 'via " + via + "'");
+        }
         return new Forward(
                 local.first(),
                 targets.get(0),
@@ -93,7 +117,23 @@ public record Forward(
                 local.protocolOrTcp(),
                 local.count(),
                 socket,
-                targets.subList(1, targets.size()));
+                targets.subList(1, targets.size()),
+                via);
+    }
+
+    /** Checks the text that follows {@code via}, and returns it. */
+    private static String relay(String before, String name, Ports parser) {
+        if (before.endsWith("direct") || name.matches("(?s)(.*\\s)?direct")) {
+            throw parser.error("'direct' forbids relays and 'via' demands one: write only one of them");
+        }
+        if (name.isEmpty()) {
+            throw parser.error("a relay's name or id must follow 'via', as in '2222 -> nas:22 via vps'");
+        }
+        if (name.matches("(?s).*(:|\\s(or|via)(\\s|$)).*")) {
+            throw parser.error("'via' takes one member, without a port, and ends the rule, as in"
+                    + " '5432 -> db1:5432 or db2:5432 via vps'");
+        }
+        return name;
     }
 
     private static @Nullable UnixSocket socket(String text, Ports parser) {
@@ -120,6 +160,9 @@ public record Forward(
                 throw parser.error("separate fallbacks by 'or', as in '5432 -> db1:5432 or db2:5432'");
             }
             String ports = one.substring(one.lastIndexOf(':') + 1);
+            if (ports.matches("(?s)\\s*[0-9-]+(/...)?\\s+\\p{L}.*")) {
+                throw parser.error("only 'direct', 'via RELAY' or 'or MEMBER:PORT' may follow a member's port");
+            }
             if (ports.startsWith("/")) {
                 throw parser.error("name a member's Unix socket by the port number in that member's expose rule");
             }
@@ -150,7 +193,7 @@ public record Forward(
                     .toList();
             Endpoint address = new Endpoint(listen.host(), listen.port() + offset);
             return new Forward(
-                    address, shifted.get(0), direct, protocol, 1, socket, shifted.subList(1, shifted.size()));
+                    address, shifted.get(0), direct, protocol, 1, socket, shifted.subList(1, shifted.size()), via);
         });
     }
 
@@ -159,6 +202,11 @@ public record Forward(
         return socket != null
                 ? socket.path().toString()
                 : listen + Ports.rangeEnd(listen.port(), count) + protocol.suffix();
+    }
+
+    /** Returns the restriction of the route as a rule writes it: {@code direct}, {@code via vps} or nothing. */
+    public String routeText() {
+        return direct ? "direct" : via == null ? "" : "via " + via;
     }
 
     /** Returns the services as a rule writes them, such as {@code db1:5432 or db2:5432}. */

@@ -44,12 +44,17 @@ record Ports(String rule, String syntax) {
 
     /** Returns the text without the option word, such as {@code direct}, that may follow its last port or path. */
     String withoutOption(String text, String option) {
+        return withoutOption(text, option, "the only one is '" + option + "'");
+    }
+
+    /** Does the same, with the advice to give for any other word. */
+    String withoutOption(String text, String option, String advice) {
         Matcher matcher = OPTION.matcher(text);
         if (!matcher.matches()) {
             return text;
         }
         if (!matcher.group(2).equals(option)) {
-            throw error("'" + matcher.group(2) + "' is not an option; the only one is '" + option + "'");
+            throw error("'" + matcher.group(2) + "' is not an option; " + advice);
         }
         return matcher.group(1);
     }

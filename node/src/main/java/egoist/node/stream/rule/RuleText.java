@@ -23,7 +23,7 @@ final class RuleText {
      */
     static List<String> split(String text, String keyword) {
         Pattern start = Pattern.compile("^[0-9]|\\S\\s*" + keyword);
-        Pattern unfinished = Pattern.compile(keyword + "$");
+        Pattern unfinished = Pattern.compile("(" + keyword + "|:\\S+\\svia)$");
         List<String> rules = new ArrayList<>();
         for (String part : withoutComments(text).split(",", -1)) {
             String rule = "";

@@ -21,13 +21,15 @@ import org.jspecify.annotations.Nullable;
  * @param socks the address of the SOCKS proxy that reaches members by name, or null
  * @param relay the members that this node relays for
  * @param limits the limits on streams
+ * @param allowTests the members that may run {@code egoist node test} against this node
  */
 public record StreamRules(
         List<Exposure> expose,
         List<Forward> forward,
         @Nullable Endpoint socks,
         Audience relay,
-        Limits limits) {
+        Limits limits,
+        Audience allowTests) {
     /** No rules: the node carries no streams and opens no port for them. */
     public static final StreamRules NONE = new StreamRules(List.of(), List.of(), null, Audience.NOBODY, Limits.USUAL);
 
@@ -37,6 +39,21 @@ public record StreamRules(
     public StreamRules {
         expose = List.copyOf(expose);
         forward = List.copyOf(forward);
+    }
+
+    /** Creates rules that allow no tests. */
+    public StreamRules(
+            List<Exposure> expose, List<Forward> forward, @Nullable Endpoint socks, Audience relay, Limits limits) {
+        this(expose, forward, socks, relay, limits, Audience.NOBODY);
+    }
+
+    /**
+     * Returns these rules with another value of the setting {@code allow-tests}, which is written like {@code relay}.
+     *
+     * @throws IllegalArgumentException if the text is invalid; the message says why
+     */
+    public StreamRules allowingTests(String members) {
+        return new StreamRules(expose, forward, socks, relay, limits, relay(members, false));
     }
 
     /**
@@ -186,9 +203,13 @@ public record StreamRules(
                 .toList();
     }
 
-    /** Returns whether the node exposes, forwards, proxies and relays nothing. */
+    /** Returns whether the node exposes, forwards, proxies and relays nothing, and allows no tests. */
     public boolean isEmpty() {
-        return expose.isEmpty() && forward.isEmpty() && socks == null && relay.equals(Audience.NOBODY);
+        return expose.isEmpty()
+                && forward.isEmpty()
+                && socks == null
+                && relay.equals(Audience.NOBODY)
+                && allowTests.equals(Audience.NOBODY);
     }
 
     /**

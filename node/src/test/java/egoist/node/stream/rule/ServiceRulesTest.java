@@ -75,6 +75,22 @@ class ServiceRulesTest {
         assertTrue(rules.forward().get(1).direct());
     }
 
+    @Test
+    void viaPinsEveryFormOfForward() {
+        StreamRules rules = rules(
+                "",
+                "1 -> a:1 via vps, 2-3/udp -> a:2-3/udp or b:2-3 via 2778a83c\n/run/a mode=660 -> a:1\n via my vps # why\n"
+                        + "5 -> a:1 via\n 2778a83c\n6 -> via:1\n7 -> a via b:1, 8 -> a:1 or vps:1 via vps, 9 -> a:1 direct");
+        assertEquals(
+                List.of("via vps", "via my vps", "via 2778a83c", "", "", "via vps", "direct"),
+                rules.forwardedPorts(Protocol.TCP).stream()
+                        .map(Forward::routeText)
+                        .toList());
+        assertEquals(
+                List.of("2778a83c", "2778a83c"),
+                rules.forwardedPorts(Protocol.UDP).stream().map(Forward::via).toList());
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -107,6 +123,15 @@ class ServiceRulesTest {
                 "|80 -> a:1, b:1|with a fallback",
                 "|80 -> a or b:1|'a' should be a member and a port",
                 "|80 -> a:1 or|must follow 'or'",
+                "|80 -> a:1 via|must follow 'via'",
+                "|80 -> a:1 via b direct|only one of them",
+                "|80 -> a:1 direct via b|only one of them",
+                "|80 -> a:1 via b:22|without a port",
+                "|80 -> a:1 via b or c|takes one member",
+                "|80 -> a:1 via b via c|takes one member",
+                "|80 -> a:1 via b or c:1|ends the rule",
+                "|80 -> a:1 via A|cannot relay to itself",
+                "|80 -> a:1 over b|'via RELAY'",
                 "|80 -> a:1 or a:1|listed twice"
             })
     void errorsNameTheirCause(String expose, String forward, String expected) {

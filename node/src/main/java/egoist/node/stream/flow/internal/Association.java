@@ -6,7 +6,10 @@ import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +22,12 @@ abstract class Association implements Carrier.Owner {
     /** The bytes that a datagram has besides the data of a flow. */
     private static final int DATA_OVERHEAD = 72;
 
+    private static final int MAX_TALLIES = 64;
+    /** The longest data that fit into 576 bytes with all headers, and therefore through any path. */
+    private static final int MAX_SHORT_DATA = 456;
+
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     final FlowContext context;
     final FlowNetwork network;
     final GlobalId peer;
@@ -26,6 +35,17 @@ abstract class Association implements Carrier.Owner {
 
     /** The sessions, newest first. */
     private final List<Session> sessions = new ArrayList<>();
+
+    /** The counts for the addresses that datagrams went to or came from, least recently used first. */
+    private final Map<InetSocketAddress, Tally> tallies = new LinkedHashMap<>(MAX_TALLIES, 1, true);
+
+    private long longDataNanos;
+
+    /** The datagrams that were exchanged with one address, modulo 2^32. The two ends compare them to measure loss. */
+    static final class Tally {
+        int sent;
+        int received;
+    }
 
     /** A route for datagrams, with the address of its next node. */
     record Hop(Way route, InetSocketAddress address) {}
@@ -35,6 +55,20 @@ abstract class Association implements Carrier.Owner {
         this.network = context.network;
         this.peer = peer;
         this.atEntry = atEntry;
+        this.longDataNanos = network.nanos() - RECENT_NANOS;
+    }
+
+    Tally tally(InetSocketAddress address) {
+        Tally tally = tallies.computeIfAbsent(address, key -> new Tally());
+        if (tallies.size() > MAX_TALLIES) {
+            tallies.remove(tallies.keySet().iterator().next());
+        }
+        return tally;
+    }
+
+    /** Returns whether this end has recently sent data that a route with a small MTU would lose. */
+    boolean sendsLongData(long now) {
+        return now - longDataNanos < RECENT_NANOS;
     }
 
     /** Returns the carrier in which messages are sent, if there is one. */
@@ -90,6 +124,7 @@ abstract class Association implements Carrier.Owner {
         if (rejection != null) {
             return rejection;
         }
+        tally(from).received++;
         try {
             received(from, Message.parse(context.incoming.flip()));
             return null;
@@ -137,6 +172,10 @@ abstract class Association implements Carrier.Owner {
         if (!session.encrypt(context.outgoing.flip(), out)) {
             sessions.remove(session);
             return false;
+        }
+        tally(hop.address).sent++;
+        if (message instanceof Message.Data data && data.payload().remaining() > MAX_SHORT_DATA) {
+            longDataNanos = network.nanos();
         }
         GlobalId relay = hop.route.relay();
         network.send(relay == null ? peer : relay, hop.address, atEntry, context.datagram, out.position());

@@ -70,6 +70,9 @@ public final class Carrier {
         void established(Session session);
 
         void closed(Carrier carrier, @Nullable FlowFailure failure);
+
+        /** Called when the stream can take more and nothing is queued. The owner may send a message now. */
+        default void drained(Carrier carrier) {}
     }
 
     Carrier(FlowContext context, GlobalId peer, boolean atEntry, Owner owner) {
@@ -138,11 +141,25 @@ public final class Carrier {
         return bytes;
     }
 
+    private boolean hasQueued() {
+        if (control.isEmpty() && data.isEmpty()) {
+            owner.drained(this);
+        }
+        return !control.isEmpty() || !data.isEmpty();
+    }
+
+    /** Causes a call of {@link Owner#drained} as soon as the stream can take more. */
+    void requestDrained() {
+        if (io != null) {
+            io.outputReady();
+        }
+    }
+
     /** Moves bytes that wait to be sent into an array, and returns their number, which may be 0. */
     public int read(byte[] into, int offset, int length) {
         synchronized (context) {
             int done = 0;
-            while (done < length && (sending.hasRemaining() || !control.isEmpty() || !data.isEmpty())) {
+            while (done < length && (sending.hasRemaining() || hasQueued())) {
                 if (!sending.hasRemaining()) {
                     sending = ByteBuffer.wrap(control.isEmpty() ? nextData() : control.remove());
                 }

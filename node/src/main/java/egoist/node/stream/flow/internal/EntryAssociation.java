@@ -2,10 +2,9 @@ package egoist.node.stream.flow.internal;
 
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.way.Way;
-import egoist.node.view.NodeEvent;
+import egoist.node.stream.way.internal.TrafficClass;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +23,12 @@ final class EntryAssociation extends Association {
     private static final long FIRST_PUNCH_PAUSE_NANOS = 5 * SECOND;
     private static final long MAX_PUNCH_PAUSE_NANOS = 60 * SECOND;
 
-    final boolean directOnly;
+    /** The only route that may be used, or null. */
+    final @Nullable Way pinned;
+
     private final long id;
     private final Listener listener;
+    private final ProbeBudget budget;
     private final Routes routes;
     private final Map<Long, SentPing> pings = new HashMap<>();
     private long pingNumber;
@@ -70,17 +72,28 @@ final class EntryAssociation extends Association {
 
         /** Called when a carrier could not be opened, and no route carries datagrams either. */
         void failed(EntryAssociation association, FlowFailure failure);
+
+        /** Called when the datagrams take another route than {@code before}, which is null for the carrier. */
+        default void moved(EntryAssociation association, @Nullable Route before) {}
+
+        /** Receives the exit's answer to the load of a test. */
+        default void answered(EntryAssociation from, Message.Load answer) {}
+
+        /** Called when a carrier can take the load of a test. */
+        default void drained(EntryAssociation association, Carrier carrier) {}
     }
 
-    private record SentPing(Route route, long sentNanos) {}
+    /** A ping, with the numbers of pings and of datagrams that had been sent on its route, including itself. */
+    private record SentPing(Route route, long sentNanos, boolean timed, boolean padded, int pings, int datagrams) {}
 
-    EntryAssociation(FlowContext context, GlobalId exit, boolean directOnly, Listener listener) {
+    EntryAssociation(FlowContext context, GlobalId exit, @Nullable Way pinned, Listener listener) {
         super(context, exit, true);
         long now = network.nanos();
-        this.directOnly = directOnly;
+        this.pinned = pinned;
         this.id = context.random.nextLong();
         this.listener = listener;
-        this.routes = new Routes(context, exit, directOnly);
+        this.budget = new ProbeBudget(now);
+        this.routes = new Routes(context, exit, pinned, budget);
         this.carrierRoute = new Route(null, now);
         this.heardNanos = now;
         this.reopenNanos = now;
@@ -127,11 +140,33 @@ final class EntryAssociation extends Association {
 
     void sendData(Message.Data data, long now) {
         dataSincePing = true;
+        budget.carried(true, data.payload().remaining());
+        connect(now);
+        send(data);
+    }
+
+    /** Opens a carrier, unless there is one. */
+    void connect(long now) {
         if (active == null && opening == null) {
             prepareCarrier();
             openIfDue(now);
         }
-        send(data);
+    }
+
+    /** Returns whether a carrier has reached the exit. */
+    boolean isConnected() {
+        return active != null;
+    }
+
+    Routes routes() {
+        return routes;
+    }
+
+    @Override
+    public void drained(Carrier carrier) {
+        if (carrier == active) {
+            listener.drained(this, carrier);
+        }
     }
 
     // Carriers.
@@ -150,7 +185,7 @@ final class EntryAssociation extends Association {
             requested = true;
             openedNanos = now;
             preferred = network.streamRoute(peer);
-            network.open(opening, directOnly);
+            network.open(opening, pinned);
         }
     }
 
@@ -231,7 +266,7 @@ final class EntryAssociation extends Association {
         if (carrierRoute.isDead()) {
             return true;
         }
-        Way best = directOnly ? preferred : network.streamRoute(peer);
+        Way best = pinned != null ? preferred : network.streamRoute(peer);
         return !best.equals(preferred) && !best.equals(active.route());
     }
 
@@ -255,9 +290,12 @@ final class EntryAssociation extends Association {
                 routes.learn(punch.address(), now);
             }
             punchEndNanos = now + ExitAssociation.PUNCH_NANOS;
-        } else {
-            handle(message, now);
+        } else if (message instanceof Message.Load answer) {
+            listener.answered(this, answer);
+        } else if (message instanceof Message.Pong pong) {
+            ponged(pong, null, now);
         }
+        handle(message, now);
     }
 
     @Override
@@ -265,6 +303,8 @@ final class EntryAssociation extends Association {
         long now = network.nanos();
         if (message instanceof Message.Punch) {
             routes.learn(from, now);
+        } else if (message instanceof Message.Pong pong) {
+            ponged(pong, from, now);
         }
         handle(message, now);
     }
@@ -273,11 +313,10 @@ final class EntryAssociation extends Association {
         heardNanos = now;
         if (message instanceof Message.Data data) {
             dataSincePing = true;
+            budget.carried(false, data.payload().remaining());
             listener.received(this, data);
         } else if (message instanceof Message.Refused refusal) {
             listener.refused(this, refusal);
-        } else if (message instanceof Message.Pong pong) {
-            ponged(pong, now);
         }
     }
 
@@ -300,60 +339,85 @@ final class EntryAssociation extends Association {
     }
 
     private void ping(Route route, long now) {
-        pings.put(++pingNumber, new SentPing(route, now));
-        route.pinged(now);
-        Hop hop = route.hop;
-        if (hop == null) {
-            sendInCarrier(new Message.Ping(pingNumber, token(), Way.DIRECT, false));
-            return;
-        }
-        // Full-size pings show that a route carries the longest datagrams. Idle flows get by with short ones.
+        // A full-size ping shows that a route carries the longest datagrams. Once it has, the counts of datagrams show
+        // whether it still does, unless the exit has version 0.3 and sends none.
         boolean inUse = route == routes.current();
-        boolean padded = !inUse || dataSincePing || route.hasMisses();
+        boolean padded = !route.isAlive()
+                || (route.hasMisses() && route.padded)
+                || (inUse && dataSincePing && !route.loss.countsData());
         dataSincePing &= !inUse;
-        sendDatagram(hop, new Message.Ping(pingNumber, token(), hop.route(), padded));
+        ping(route, padded, now);
     }
 
-    private void ponged(Message.Pong pong, long now) {
+    void ping(Route route, boolean padded, long now) {
+        // Of pings that are sent together, the slowest would be the latest measurements. Only the first one counts.
+        boolean timed = route.pinged(now);
+        route.padded = padded;
+        Hop hop = route.hop;
+        pings.put(
+                ++pingNumber,
+                new SentPing(route, now, timed, padded, route.pings, hop == null ? 0 : tally(hop.address()).sent + 1));
+        if (hop == null) {
+            sendInCarrier(new Message.Ping(pingNumber, token(), Way.DIRECT, false));
+        } else {
+            sendDatagram(hop, new Message.Ping(pingNumber, token(), hop.route(), padded));
+        }
+    }
+
+    /** Handles a pong that came from an address, or in a carrier. */
+    private void ponged(Message.Pong pong, @Nullable InetSocketAddress from, long now) {
         SentPing sent = pings.remove(pong.number());
-        if (sent == null) {
+        if (sent == null || (from == null) != (sent.route.hop == null)) {
             return;
         }
+        Route route = sent.route;
         long before = token();
-        sent.route.token = pong.token();
-        sent.route.answered(now - sent.sentNanos, now);
+        route.token = pong.token();
+        long roundTripNanos = sent.timed || !route.isAlive() ? now - sent.sentNanos : -1;
+        route.answered(roundTripNanos, now);
+        boolean lost = false;
+        if (from != null) {
+            int received = tally(from).received;
+            lost = route.loss.add(
+                    new LossMeter.Reading(
+                            pong.number(), from, pong.token(), sent.pings, sent.datagrams, received, pong.receipt()),
+                    now);
+            routes.answered(route, roundTripNanos, now);
+        }
         if (!choose(now) && token() != before) {
-            ping(sent.route, now); // a NAT has given this node another address, which the exit must send to
+            ping(route, now); // a NAT has given this node another address, which the exit must send to
+        }
+        boolean longData =
+                sendsLongData(now) || (pong.receipt() != null && pong.receipt().longData());
+        if (lost && longData && !sent.padded && route == routes.current()) {
+            ping(route, true, now); // the route's MTU may have shrunk
         }
     }
 
     /** Chooses the route, and informs the exit at once if it has changed. Returns whether it has. */
     private boolean choose(long now) {
+        Route before = routes.current();
         if (!routes.choose(now)) {
             return false;
         }
         Route current = routes.current();
         ping(current == null ? carrierRoute : current, now);
-        GlobalId relay = route().relay();
-        String text = current == null
-                ? "no route carries datagrams, so UDP flows travel in a stream"
-                : String.format(
-                        Locale.ROOT,
-                        "UDP flows take %s, %.1f ms there and back",
-                        relay == null ? "the direct route" : "the route over " + network.label(relay),
-                        current.roundTripNanos() / 1e6);
-        String reason = current == null ? "udp-stream" : relay == null ? "udp-direct" : "udp-relayed";
-        network.report(new NodeEvent(NodeEvent.Kind.WAY, peer.toString(), reason, text));
+        listener.moved(this, before);
         return true;
     }
 
     private void maintainRoutes(long now) {
-        if (newestSession() != null) {
+        if (newestSession() != null && routes.permits(Way.DIRECT)) {
             punch(now);
         }
         routes.due(now).stream()
                 .filter(route -> newestSession() != null || route.isAlive())
-                .forEach(route -> ping(route, now));
+                .forEach(route -> {
+                    for (int i = route == routes.current() ? route.copies() : 1; i > 0; i--) {
+                        ping(route, now);
+                    }
+                });
+        routes.probesDue(now).forEach(route -> ping(route, false, now));
         choose(now);
     }
 
@@ -375,11 +439,21 @@ final class EntryAssociation extends Association {
         if (now - refreshNanos >= 0) {
             refreshNanos = now + SECOND;
             routes.refresh(now);
+            measureTraffic(now);
             expireSessions(now);
             pings.values().removeIf(ping -> now - ping.sentNanos > LATE_PONG_NANOS);
         }
         maintainRoutes(now);
         maintainCarriers(now);
+    }
+
+    private void measureTraffic(long now) {
+        budget.measure(now);
+        Route current = routes.current();
+        if (current != null && budget.payloadPerSecond() > 0) {
+            context.ranking.recordThroughput(
+                    peer, current.way(), TrafficClass.DATAGRAMS, budget.payloadPerSecond(), now);
+        }
     }
 
     void close() {

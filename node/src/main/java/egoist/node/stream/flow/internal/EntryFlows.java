@@ -3,14 +3,19 @@ package egoist.node.stream.flow.internal;
 import egoist.node.Endpoint;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.Target;
+import egoist.node.stream.way.Way;
+import egoist.node.stream.way.internal.Choice;
+import egoist.node.stream.way.internal.TrafficClass;
 import egoist.node.view.CarriedFlows;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +50,8 @@ final class EntryFlows implements EntryAssociation.Listener {
     private static final class Destination {
         private final Target target;
         private @Nullable GlobalId exit;
+        /** The only route that may be used to that exit, or null. */
+        private @Nullable Way pinned;
 
         // The times until which the name is not resolved again, the service is avoided, and no failure is reported.
         private long resolvedNanos;
@@ -84,15 +91,17 @@ final class EntryFlows implements EntryAssociation.Listener {
     private final class Port implements Flows.Port {
         private final List<Destination> destinations;
         private final boolean directOnly;
+        private final @Nullable String via;
         private final Flows.Clients clients;
         private final Map<InetSocketAddress, EntryFlow> senders = new HashMap<>();
         private boolean closed;
 
-        private Port(List<Target> targets, boolean directOnly, Flows.Clients clients) {
+        private Port(List<Target> targets, boolean directOnly, @Nullable String via, Flows.Clients clients) {
             long now = network.nanos();
             this.destinations =
                     targets.stream().map(target -> new Destination(target, now)).toList();
             this.directOnly = directOnly;
+            this.via = via;
             this.clients = clients;
         }
 
@@ -116,8 +125,8 @@ final class EntryFlows implements EntryAssociation.Listener {
         }
     }
 
-    Flows.Port open(List<Target> targets, boolean directOnly, Flows.Clients clients) {
-        return new Port(targets, directOnly, clients);
+    Flows.Port open(List<Target> targets, boolean directOnly, @Nullable String via, Flows.Clients clients) {
+        return new Port(targets, directOnly, via, clients);
     }
 
     private void forward(Port port, InetSocketAddress client, ByteBuffer data, long now) {
@@ -145,7 +154,10 @@ final class EntryFlows implements EntryAssociation.Listener {
             if (now - destination.resolvedNanos >= 0) {
                 destination.resolvedNanos = now + SECOND;
                 try {
-                    destination.exit = network.resolve(destination.target.member());
+                    GlobalId exit = network.resolve(destination.target.member());
+                    destination.pinned =
+                            port.via != null ? network.pin(port.via, exit) : port.directOnly ? Way.DIRECT : null;
+                    destination.exit = exit;
                 } catch (FlowFailure e) {
                     destination.exit = null;
                     report(destination, client, e, now);
@@ -166,9 +178,9 @@ final class EntryFlows implements EntryAssociation.Listener {
             end(flows.victim());
         }
         EntryAssociation association = associations.keySet().stream()
-                .filter(one -> one.peer.equals(exit) && one.directOnly == port.directOnly)
+                .filter(one -> one.peer.equals(exit) && Objects.equals(one.pinned, destination.pinned))
                 .findFirst()
-                .orElseGet(() -> new EntryAssociation(context, exit, port.directOnly, this));
+                .orElseGet(() -> new EntryAssociation(context, exit, destination.pinned, this));
         associations.put(association, now);
         while (flows.get(association, nextId) != null) {
             nextId++;
@@ -218,6 +230,26 @@ final class EntryFlows implements EntryAssociation.Listener {
         fail(flows.of(association), failure);
     }
 
+    @Override
+    public void moved(EntryAssociation association, @Nullable Route before) {
+        network.report(RouteEvents.moved(association, before));
+        recordChoice(association, association.routes().current());
+    }
+
+    private void recordChoice(EntryAssociation association, @Nullable Route route) {
+        if (association.pinned == null) {
+            Choice choice = route == null
+                    ? null
+                    : new Choice(route.way(), association.routes().reason(), network.nanos());
+            context.ranking.recordChoice(association.peer, TrafficClass.DATAGRAMS, choice);
+        }
+    }
+
+    private void close(EntryAssociation association) {
+        association.close();
+        recordChoice(association, null);
+    }
+
     /**
      * Reports that flows do not reach their service, and moves each to another service if its forward has a better
      * one. Otherwise the flow stays, and works again as soon as the service does.
@@ -228,7 +260,10 @@ final class EntryFlows implements EntryAssociation.Listener {
             report(flow.destination, flow.client, failure, now);
             flow.destination.avoidedNanos = now + AVOID_NANOS;
             Destination next = choose(flow.port, flow.client, now);
-            if (next == null || (next == flow.destination && flow.association.peer.equals(next.exit))) {
+            if (next == null
+                    || (next == flow.destination
+                            && flow.association.peer.equals(next.exit)
+                            && Objects.equals(flow.association.pinned, next.pinned))) {
                 continue;
             }
             end(flow);
@@ -251,7 +286,7 @@ final class EntryFlows implements EntryAssociation.Listener {
                 : Endpoint.of(client.getAddress(), client.getPort()).toString();
     }
 
-    Iterable<EntryAssociation> associations() {
+    Collection<EntryAssociation> associations() {
         return associations.keySet();
     }
 
@@ -289,13 +324,13 @@ final class EntryFlows implements EntryAssociation.Listener {
             }
         } else if (denied || now - associations.getOrDefault(association, now) >= LINGER_NANOS) {
             associations.remove(association);
-            association.close();
+            close(association);
         }
     }
 
     void close() {
         flows.all().forEach(this::end);
-        associations.keySet().forEach(EntryAssociation::close);
+        associations.keySet().forEach(this::close);
         associations.clear();
     }
 

@@ -46,11 +46,18 @@ final class ExitAssociation extends Association {
     private long punchNanos;
     private long punchEndNanos;
 
+    // The answers to a test's load that have not been sent yet.
+    private int owedFull;
+    private int owedEmpty;
+
     /** Receives what concerns the flows of an association. */
     interface Listener {
         void received(ExitAssociation from, Message.Data data);
 
         void ended(ExitAssociation from, int flow);
+
+        /** Returns whether to answer the load of a test. If not, the listener informs the entry. */
+        boolean admitsLoad(ExitAssociation from);
     }
 
     ExitAssociation(FlowContext context, GlobalId entry, long id, Listener listener) {
@@ -94,7 +101,7 @@ final class ExitAssociation extends Association {
     public void received(Carrier carrier, Message message) {
         if (message instanceof Message.Ping ping) {
             select(ping);
-            carrier.send(new Message.Pong(ping.number(), 0, false));
+            carrier.send(new Message.Pong(ping.number(), 0, false, null));
         } else if (message instanceof Message.Relays asked) {
             Map<GlobalId, Integer> micros = new LinkedHashMap<>();
             for (GlobalId relay : network.relays()) {
@@ -105,8 +112,23 @@ final class ExitAssociation extends Association {
             carrier.send(new Message.Relays(micros));
         } else if (message instanceof Message.Punch punch) {
             beginPunching(carrier, punch.address());
+        } else if (message instanceof Message.Load load && listener.admitsLoad(this)) {
+            owedEmpty += load.full() && owedEmpty < LoadRun.MAX_WINDOW ? 1 : 0;
+            owedFull += !load.full() && owedFull < LoadRun.MAX_WINDOW ? 1 : 0;
+            carrier.requestDrained();
         }
         handle(message);
+    }
+
+    @Override
+    public void drained(Carrier carrier) {
+        if (owedEmpty > 0) {
+            owedEmpty--;
+            carrier.send(new Message.Load(false));
+        } else if (owedFull > 0) {
+            owedFull--;
+            carrier.send(new Message.Load(true));
+        }
     }
 
     @Override
@@ -115,7 +137,9 @@ final class ExitAssociation extends Association {
             select(ping);
             if (isPermitted(ping.route().relay())) {
                 Hop back = new Hop(ping.route(), from);
-                sendDatagram(back, new Message.Pong(ping.number(), token(back), ping.padded()));
+                Tally tally = tally(from);
+                var receipt = new Message.Receipt(tally.received, tally.sent + 1, sendsLongData(network.nanos()));
+                sendDatagram(back, new Message.Pong(ping.number(), token(back), ping.padded(), receipt));
             }
         }
         handle(message);

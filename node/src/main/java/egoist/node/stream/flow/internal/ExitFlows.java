@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class ExitFlows implements ExitAssociation.Listener {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long HELLO_NANOS = 10 * SECOND;
-    /** An entry needs two associations, for forwards with and without {@code direct}, and two more after a restart. */
-    private static final int MAX_ASSOCIATIONS = 4;
+    /** An entry needs one association for its free forwards, and one for each route that it pins or tests. */
+    private static final int MAX_ASSOCIATIONS = 16;
 
     private static final int MAX_DECISIONS = 4096;
 
@@ -40,6 +40,7 @@ final class ExitFlows implements ExitAssociation.Listener {
     /** The rules' decisions in this second. Matching names takes too long to repeat it for each datagram. */
     private final Map<Access, Optional<Endpoint>> decisions = new HashMap<>();
 
+    private final TestLimits tests;
     private long sweepNanos;
 
     private record Access(GlobalId entry, int service) {}
@@ -47,6 +48,7 @@ final class ExitFlows implements ExitAssociation.Listener {
     ExitFlows(FlowContext context) {
         this.context = context;
         this.network = context.network;
+        this.tests = new TestLimits(network);
         this.sweepNanos = network.nanos();
     }
 
@@ -201,6 +203,15 @@ final class ExitFlows implements ExitAssociation.Listener {
         if (flow != null) {
             end(flow, "closed");
         }
+    }
+
+    @Override
+    public boolean admitsLoad(ExitAssociation from) {
+        Refusal refusal = tests.admit(from.peer, network.nanos());
+        if (refusal != null && from.refuse(Carrier.SERVICE, refusal)) {
+            network.reject(from.peer, "flow-test-refused", network.label(from.peer) + " asks for a test of routes");
+        }
+        return refusal == null;
     }
 
     private void end(ExitFlow flow, String outcome) {

@@ -51,7 +51,8 @@ abstract class Flow<A extends Association> {
                 sinceMillis,
                 counts.snapshot(),
                 micros(roundTripNanos),
-                micros(directNanos));
+                micros(directNanos),
+                association instanceof EntryAssociation entry && entry.pinned != null);
     }
 
     private static long micros(long nanos) {

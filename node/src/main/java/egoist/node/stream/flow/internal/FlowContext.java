@@ -2,6 +2,7 @@ package egoist.node.stream.flow.internal;
 
 import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
+import egoist.node.stream.way.internal.RouteRanking;
 import egoist.node.view.CarriedFlows;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
@@ -18,6 +19,7 @@ final class FlowContext {
     final Credentials credentials;
     final String overlay;
     final GlobalId self;
+    final RouteRanking ranking;
     final SecureRandom random = new SecureRandom();
 
     /** The message that is being sent. */
@@ -36,6 +38,7 @@ final class FlowContext {
         this.network = network;
         this.credentials = credentials;
         this.overlay = overlay;
+        this.ranking = network.ranking();
         this.self = credentials.identity().id();
     }
 

@@ -4,6 +4,7 @@ import egoist.node.Endpoint;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.Target;
 import egoist.node.stream.way.Way;
+import egoist.node.stream.way.internal.RouteRanking;
 import egoist.node.view.NodeEvent;
 import egoist.node.view.StreamAccess;
 import java.io.IOException;
@@ -31,6 +32,12 @@ public interface FlowNetwork {
 
     /** Returns the members that advertise relaying datagrams. */
     List<GlobalId> relays();
+
+    /** Returns the rate limit that a relay advertises, in bytes per second. */
+    long relayRate(GlobalId relay);
+
+    /** Returns the node's ranking of routes, which streams share. */
+    RouteRanking ranking();
 
     /** Returns whether the setting {@code links.exclude} names that member. */
     boolean excludes(GlobalId member);
@@ -69,8 +76,15 @@ public interface FlowNetwork {
     /** Returns the member that a name or id prefix refers to, provided that the member can be the exit of flows. */
     GlobalId resolve(String member) throws FlowFailure;
 
-    /** Starts opening a stream for a carrier, and later calls {@link Carrier#closed} if that fails. */
-    void open(Carrier carrier, boolean directOnly);
+    /** Returns the route to an exit over the relay with that name or id prefix, provided that it may be used. */
+    Way pin(String relay, GlobalId exit) throws FlowFailure;
+
+    /**
+     * Starts opening a stream for a carrier, and later calls {@link Carrier#closed} if that fails.
+     *
+     * @param pinned the only route that the stream may take, or null
+     */
+    void open(Carrier carrier, @Nullable Way pinned);
 
     /** Returns the route that a new stream to that member would try first. */
     Way streamRoute(GlobalId exit);
@@ -80,8 +94,11 @@ public interface FlowNetwork {
 
     // The exit's needs.
 
-    /** Returns whether the rules expose any UDP service to that member. */
+    /** Returns whether the rules expose any UDP service to that member, or allow its tests. */
     boolean admits(GlobalId entry);
+
+    /** Returns whether the setting {@code allow-tests} admits that member. */
+    boolean allowsTests(GlobalId entry);
 
     /** Returns the address of the UDP service with that number, or null unless it is exposed to that member. */
     @Nullable

@@ -4,12 +4,17 @@ import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.Target;
 import egoist.node.view.CarriedFlows;
+import egoist.node.view.RouteTestPlan;
+import egoist.node.view.RouteTestResult;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +33,7 @@ public final class Flows {
     private final EntryFlows entry;
     private final ExitFlows exit;
     private final DatagramRelay relay;
+    private @Nullable RouteTester tester;
 
     /** A forwarded port. */
     public interface Port {
@@ -56,9 +62,32 @@ public final class Flows {
      *
      * @param targets the service, followed by its fallbacks
      * @param directOnly whether relays are forbidden
+     * @param via the name or id prefix of the only relay that may be used, or null
      */
-    public Port forward(List<Target> targets, boolean directOnly, Clients clients) {
-        return entry.open(targets, directOnly, clients);
+    public Port forward(List<Target> targets, boolean directOnly, @Nullable String via, Clients clients) {
+        return entry.open(targets, directOnly, via, clients);
+    }
+
+    /**
+     * Begins a test of the routes to a member. The result fails with a {@link FlowFailure}.
+     *
+     * @throws FlowFailure if a test is running already, or the relay that the plan names cannot be used
+     */
+    public CompletableFuture<RouteTestResult> test(GlobalId member, RouteTestPlan plan) throws FlowFailure {
+        synchronized (context) {
+            if (tester != null && !tester.result().isDone()) {
+                throw new FlowFailure("busy", "this node is running another test; try again in a minute");
+            }
+            tester = new RouteTester(context, member, plan);
+            return tester.result();
+        }
+    }
+
+    private Collection<EntryAssociation> entryAssociations() {
+        return tester == null
+                ? entry.associations()
+                : Stream.concat(entry.associations().stream(), tester.associations().stream())
+                        .toList();
     }
 
     /** Creates the exit's end of a carrier that a member has opened, after the member has proved its identity. */
@@ -86,7 +115,7 @@ public final class Flows {
             if ((toExit ? exitPrefix : entryPrefix) != context.self.high()) {
                 return relay.pass(from, toExit, entryPrefix, exitPrefix, bytes, length);
             }
-            for (Association association : toExit ? exit.associations(sender) : entry.associations()) {
+            for (Association association : toExit ? exit.associations(sender) : entryAssociations()) {
                 Session session = association.peer.high() == sender ? association.session(number) : null;
                 if (session != null) {
                     return association.receive(session, from, in);
@@ -102,7 +131,10 @@ public final class Flows {
             long now = context.network.nanos();
             entry.maintain(now);
             exit.maintain(now);
-            return !entry.isIdle() || !exit.isIdle();
+            if (tester != null && !tester.maintain(now)) {
+                tester = null;
+            }
+            return !entry.isIdle() || !exit.isIdle() || tester != null;
         }
     }
 
@@ -117,6 +149,9 @@ public final class Flows {
     /** Ends all flows and closes their carriers. */
     public void endAll() {
         synchronized (context) {
+            if (tester != null) {
+                tester.fail(new FlowFailure("leaving", "this node is stopping"));
+            }
             entry.close();
             exit.close();
         }

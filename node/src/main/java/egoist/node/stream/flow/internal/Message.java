@@ -38,6 +38,7 @@ sealed interface Message {
     byte PONG = 6;
     byte RELAYS = 7;
     byte PUNCH = 8;
+    byte LOAD = 9;
 
     /** Appends the message to a buffer, without consuming the message's own buffer. */
     void write(ByteBuffer out);
@@ -110,12 +111,49 @@ sealed interface Message {
      * The exit's answer to a ping.
      *
      * @param token a random number for the address that the ping came from, or 0 for the carrier
+     * @param receipt null in a carrier, and from an exit of version 0.3
      */
-    record Pong(long number, long token, boolean padded) implements Message {
+    record Pong(
+            long number,
+            long token,
+            boolean padded,
+            @Nullable Receipt receipt) implements Message {
         @Override
         public void write(ByteBuffer out) {
             int start = out.position();
-            pad(out.put(PONG).putLong(number).putLong(token), start, padded);
+            out.put(PONG).putLong(number).putLong(token);
+            if (receipt != null) {
+                out.put((byte) (Receipt.PRESENT | (receipt.longData ? Receipt.LONG_DATA : 0)));
+                out.putInt(receipt.received).putInt(receipt.sent);
+            }
+            pad(out, start, padded);
+        }
+    }
+
+    /**
+     * The exit's count of the datagrams on the route of a pong, modulo 2^32.
+     *
+     * @param received the datagrams that have arrived, including the ping
+     * @param sent the datagrams that the exit has sent, including the pong
+     * @param longData whether the exit has sent a long datagram of a service recently
+     */
+    record Receipt(int received, int sent, boolean longData) {
+        private static final int PRESENT = 1;
+        private static final int LONG_DATA = 2;
+    }
+
+    /**
+     * The load of a throughput test, which travels only in a carrier. The exit answers a full message with an empty
+     * one and an empty message with a full one, so the entry controls both directions.
+     *
+     * @param full whether the message is as long as a message can be
+     */
+    record Load(boolean full) implements Message {
+        private static final byte[] FILLER = new byte[MAX_BYTES - 1];
+
+        @Override
+        public void write(ByteBuffer out) {
+            out.put(LOAD).put(FILLER, 0, full ? FILLER.length : 0);
         }
     }
 
@@ -166,7 +204,8 @@ sealed interface Message {
                 case HELLO -> new Hello(in.getLong());
                 case KEYS -> new Keys(in.getInt(), in);
                 case PING -> new Ping(in.getLong(), in.getLong(), route(in), padded);
-                case PONG -> new Pong(in.getLong(), in.getLong(), padded);
+                case PONG -> new Pong(in.getLong(), in.getLong(), padded, receipt(in));
+                case LOAD -> new Load(in.hasRemaining());
                 case RELAYS -> relays(in);
                 case PUNCH -> new Punch(in.hasRemaining() ? address(in) : null);
                 default -> new Unknown(kind);
@@ -174,6 +213,14 @@ sealed interface Message {
         } catch (BufferUnderflowException | UnknownHostException e) {
             throw new ProtocolException("a message has the wrong length");
         }
+    }
+
+    /** Version 0.3 ends a pong here, or pads it with zeros. */
+    private static @Nullable Receipt receipt(ByteBuffer in) {
+        int flags = in.hasRemaining() ? in.get() : 0;
+        return (flags & Receipt.PRESENT) == 0
+                ? null
+                : new Receipt(in.getInt(), in.getInt(), (flags & Receipt.LONG_DATA) != 0);
     }
 
     private static Way route(ByteBuffer in) {

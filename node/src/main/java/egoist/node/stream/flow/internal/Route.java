@@ -1,6 +1,8 @@
 package egoist.node.stream.flow.internal;
 
+import egoist.node.stream.way.Way;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,19 +23,35 @@ final class Route {
     /** The number by which the exit knows this route. */
     long token;
 
+    final LossMeter loss = new LossMeter();
+    /** The number of pings that were sent on this route. */
+    int pings;
+    /** Whether the latest ping had the full size. */
+    boolean padded;
+
+    final RouteRecord record;
+
     private final long[] roundTrips = new long[PROOFS];
+    private final long[] measuredNanos = new long[PROOFS];
     private int answers;
     private int misses;
     private int failures;
     private boolean waiting;
     private boolean pinged;
     private long pingedNanos;
+    private long latestPingNanos;
     private long answeredNanos;
     private long pausedUntilNanos;
 
     Route(Association.@Nullable Hop hop, long now) {
         this.hop = hop;
         this.pausedUntilNanos = now;
+        this.record = new RouteRecord(now);
+    }
+
+    /** Must not be called for the carrier. */
+    Way way() {
+        return Objects.requireNonNull(hop).route();
     }
 
     /** Returns whether the route has answered, and has not failed since. */
@@ -50,12 +68,21 @@ final class Route {
         return misses > 0;
     }
 
+    /**
+     * Returns how many pings to send at once on the route in use. Repetitions are multiplied, because a route that
+     * loses a tenth of its datagrams would miss three single pings in a row every few minutes.
+     */
+    int copies() {
+        return misses == 0 ? 1 : misses == 1 ? 2 : 10;
+    }
+
     boolean isPaused(long now) {
         return now - pausedUntilNanos < 0;
     }
 
-    boolean isProven() {
-        return answers >= PROOFS;
+    /** Returns whether the latest round trips are enough, and too recent to predate a delay that all routes share. */
+    boolean isProven(long now) {
+        return answers >= PROOFS && now - measuredNanos[PROOFS - 1] < PROOFS * (Routes.IN_USE_NANOS + roundTripNanos());
     }
 
     long answeredNanos() {
@@ -65,10 +92,6 @@ final class Route {
     /** Returns the shortest of the latest round trips, because load can only lengthen them; -1 if there is none. */
     long roundTripNanos() {
         return Arrays.stream(roundTrips, 0, Math.min(answers, PROOFS)).min().orElse(-1);
-    }
-
-    long longestRoundTripNanos() {
-        return Arrays.stream(roundTrips, 0, Math.min(answers, PROOFS)).max().orElse(-1);
     }
 
     /** Counts the latest ping as missed if its time is up. */
@@ -83,6 +106,7 @@ final class Route {
             pausedUntilNanos = pingedNanos + (FIRST_PAUSE_NANOS << (relayed ? Math.min(failures, MAX_DOUBLINGS) : 0));
             failures++;
             answers = 0;
+            loss.interrupt();
         }
     }
 
@@ -97,18 +121,28 @@ final class Route {
         pausedUntilNanos = now;
     }
 
-    void pinged(long now) {
+    /** Records a ping, and returns whether it is the first one at this time. */
+    boolean pinged(long now) {
+        boolean first = pings == 0 || now != latestPingNanos;
+        latestPingNanos = now;
         if (!waiting) {
             pingedNanos = now;
         }
+        pings++;
         waiting = true;
         pinged = true;
+        return first;
     }
 
+    /** Records a pong, with its round trip or -1. */
     void answered(long roundTripNanos, long now) {
-        System.arraycopy(roundTrips, 0, roundTrips, 1, PROOFS - 1);
-        roundTrips[0] = roundTripNanos;
-        answers = Math.min(PROOFS, answers + 1);
+        if (roundTripNanos >= 0) {
+            System.arraycopy(roundTrips, 0, roundTrips, 1, PROOFS - 1);
+            System.arraycopy(measuredNanos, 0, measuredNanos, 1, PROOFS - 1);
+            roundTrips[0] = roundTripNanos;
+            measuredNanos[0] = now;
+            answers = Math.min(PROOFS, answers + 1);
+        }
         answeredNanos = now;
         failures = 0;
         pausedUntilNanos = now;

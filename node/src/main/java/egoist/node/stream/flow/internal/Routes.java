@@ -3,7 +3,11 @@ package egoist.node.stream.flow.internal;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.flow.internal.Association.Hop;
 import egoist.node.stream.way.Way;
-import egoist.node.stream.way.WayChoice;
+import egoist.node.stream.way.internal.Choice;
+import egoist.node.stream.way.internal.Direction;
+import egoist.node.stream.way.internal.RouteRanking;
+import egoist.node.stream.way.internal.TrafficClass;
+import egoist.node.stream.way.internal.Transport;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the route of datagrams from the entry to one exit. It measures the route in use, the direct route, and the
- * most promising other relay. Any route that carries datagrams is preferred to the carrier, in which one lost packet
+ * most promising other relay, and asks the node's {@link RouteRanking} which of them is best. Any route that carries datagrams is preferred to the carrier, in which one lost packet
  * delays all flows.
  */
 final class Routes {
@@ -37,7 +40,10 @@ final class Routes {
 
     private final FlowContext context;
     private final GlobalId exit;
-    private final boolean directOnly;
+    private final @Nullable Way pinned;
+    private final RouteRanking ranking;
+    private final ProbeBudget budget;
+    private final LossProbing probing;
     private final Map<Hop, Route> routes = new LinkedHashMap<>();
     /** Addresses of the exit that hole punching has found, oldest first. */
     private final Deque<InetSocketAddress> learned = new ArrayDeque<>();
@@ -45,17 +51,26 @@ final class Routes {
     private Map<GlobalId, Integer> ownMicros = Map.of();
     private Map<GlobalId, Integer> exitMicros = Map.of();
     private @Nullable Route current;
+    private Choice.Reason reason = Choice.Reason.DEFAULT;
 
-    Routes(FlowContext context, GlobalId exit, boolean directOnly) {
+    Routes(FlowContext context, GlobalId exit, @Nullable Way pinned, ProbeBudget budget) {
         this.context = context;
         this.exit = exit;
-        this.directOnly = directOnly;
+        this.pinned = pinned;
+        this.ranking = context.ranking;
+        this.budget = budget;
+        this.probing = new LossProbing(ranking, exit, budget);
     }
 
     /** Returns the route in use, or null if no route carries datagrams. */
     @Nullable
     Route current() {
         return current;
+    }
+
+    /** Returns why the route in use was chosen. */
+    Choice.Reason reason() {
+        return pinned != null ? Choice.Reason.PINNED : reason;
     }
 
     /** Returns the nearest permitted relays, with this node's round-trip times to them in microseconds. */
@@ -70,6 +85,9 @@ final class Routes {
 
     /** Adds an address at which the exit may be reached directly. */
     void learn(InetSocketAddress address, long now) {
+        if (!permits(Way.DIRECT)) {
+            return;
+        }
         learned.remove(address);
         learned.add(address);
         if (learned.size() > MAX_LEARNED) {
@@ -82,10 +100,13 @@ final class Routes {
     void refresh(long now) {
         FlowNetwork network = context.network;
         ownMicros = new LinkedHashMap<>();
-        if (!directOnly) {
+        if (!Way.DIRECT.equals(pinned)) {
             Map<GlobalId, Integer> all = new LinkedHashMap<>();
             for (GlobalId relay : network.relays()) {
-                if (!relay.equals(exit) && !context.denies(relay) && !network.excludes(relay)) {
+                if (permits(new Way(relay))
+                        && !relay.equals(exit)
+                        && !context.denies(relay)
+                        && !network.excludes(relay)) {
                     all.put(relay, (int) Math.min(Integer.MAX_VALUE, network.roundTripMicros(relay)));
                 }
             }
@@ -96,6 +117,7 @@ final class Routes {
         }
         Set<Hop> wanted = new LinkedHashSet<>();
         Stream.concat(network.addresses(exit).stream(), learned.stream())
+                .filter(address -> permits(Way.DIRECT))
                 .forEach(address -> wanted.add(new Hop(Way.DIRECT, address)));
         for (GlobalId relay : ownMicros.keySet()) {
             network.addresses(relay).forEach(address -> wanted.add(new Hop(new Way(relay), address)));
@@ -110,18 +132,26 @@ final class Routes {
         wanted.forEach(hop -> routes.computeIfAbsent(hop, key -> new Route(key, now)));
     }
 
-    private static long nanos(@Nullable Integer micros) {
-        return micros == null || micros < 0 ? UNKNOWN_NANOS : TimeUnit.MICROSECONDS.toNanos(micros);
+    /** Returns whether the forward's rule permits a route. */
+    boolean permits(Way route) {
+        return pinned == null || pinned.equals(route);
     }
 
-    private static Way way(Route route) {
-        return Objects.requireNonNull(route.hop).route();
+    /** Returns the permitted relays, best first by the round trips that the two ends have reported. */
+    List<GlobalId> bestRelays() {
+        return ownMicros.keySet().stream()
+                .sorted(Comparator.comparingLong(relay -> nanos(ownMicros.get(relay)) + nanos(exitMicros.get(relay))))
+                .toList();
+    }
+
+    private static long nanos(@Nullable Integer micros) {
+        return micros == null || micros < 0 ? UNKNOWN_NANOS : TimeUnit.MICROSECONDS.toNanos(micros);
     }
 
     /** Returns the direct route that works or, if none does, one route for each possible address of the exit. */
     List<Route> direct() {
         List<Route> all =
-                routes.values().stream().filter(route -> way(route).isDirect()).toList();
+                routes.values().stream().filter(route -> route.way().isDirect()).toList();
         if (current != null && all.contains(current)) {
             return List.of(current);
         }
@@ -144,31 +174,78 @@ final class Routes {
             measured.add(current);
         }
         routes.values().stream()
-                .filter(route -> !way(route).isDirect() && !route.isPaused(now))
-                .filter(route -> current == null || !way(route).equals(way(current)))
-                .min(Comparator.comparingLong(route -> estimateNanos(route, now)))
+                .filter(route -> !route.way().isDirect() && !route.isPaused(now))
+                .filter(route -> current == null || !route.way().equals(current.way()))
+                .min(Comparator.comparing((Route route) -> route != probing.candidate())
+                        .thenComparing(route -> !route.record.allowsEscape(0, now) || !hasRoom(route))
+                        .thenComparingLong(route -> estimateNanos(route, now)))
                 .ifPresent(measured::add);
         return measured;
+    }
+
+    /** Returns whether the flows' traffic is within the rate limit of a route's relay. */
+    private boolean hasRoom(Route route) {
+        GlobalId relay = route.way().relay();
+        return relay == null || budget.bytesPerSecond() <= context.network.relayRate(relay);
     }
 
     private long estimateNanos(Route route, long now) {
         if (route.isAlive() && now - route.answeredNanos() < REMEMBERED_NANOS) {
             return route.roundTripNanos();
         }
-        GlobalId relay = way(route).relay();
+        GlobalId relay = route.way().relay();
         return nanos(ownMicros.get(relay)) + nanos(exitMicros.get(relay));
     }
 
     /** Counts missed pings, and returns the routes to ping now. */
     List<Route> due(long now) {
-        routes.values().forEach(route -> route.checkTimeout(now));
+        for (Route route : routes.values()) {
+            boolean wasAlive = route.isAlive();
+            route.checkTimeout(now);
+            if (wasAlive
+                    && !route.isAlive()
+                    && (current == null || current == route || !current.way().equals(route.way()))) {
+                ranking.recordFailure(exit, route.way(), Transport.UDP);
+            }
+        }
         List<Route> due = measured(now);
         due.removeIf(route -> {
-            boolean promising = current != null && route.isAlive() && isBetter(route, route.roundTripNanos(), current);
-            boolean often = route == current || promising || (current != null && current.hasMisses());
+            boolean often =
+                    route == current || (current != null && (current.hasMisses() || isPromising(route, current, now)));
             return !route.isDue(now, often ? IN_USE_NANOS : STANDBY_NANOS);
         });
         return due;
+    }
+
+    /** Returns whether a few more pongs may prove that a route is better than the one in use. */
+    private boolean isPromising(Route route, Route inUse, long now) {
+        return route.isAlive()
+                && route.record.allowsReturn(now)
+                && hasRoom(route)
+                && RouteRanking.isShorter(route.way(), route.roundTripNanos(), inUse.roundTripNanos())
+                && RouteRanking.isShorter(route.way(), expectedDelayNanos(route), expectedDelayNanos(inUse));
+    }
+
+    private long expectedDelayNanos(Route route) {
+        return ranking.expectedDelayNanos(exit, route.way(), TrafficClass.DATAGRAMS, route.roundTripNanos());
+    }
+
+    /** Returns a route for each probe of loss to send now. */
+    List<Route> probesDue(long now) {
+        return probing.due(now);
+    }
+
+    /** Passes a pong's measurements on to the ranking. The round trip may be -1. */
+    void answered(Route route, long roundTripNanos, long now) {
+        LossCount count = route.loss.take();
+        Way way = route.way();
+        if (roundTripNanos >= 0) {
+            ranking.recordRoundTrip(exit, way, Transport.UDP, roundTripNanos, now);
+        }
+        ranking.recordLoss(
+                exit, way, Transport.UDP, Direction.OUTBOUND, (long) count.sentOut(), (long) count.lostOut(), now);
+        ranking.recordLoss(
+                exit, way, Transport.UDP, Direction.INBOUND, (long) count.sentBack(), (long) count.lostBack(), now);
     }
 
     /** Chooses the route to use, and returns whether the choice has changed. */
@@ -180,26 +257,38 @@ final class Routes {
         // A route that was measured long ago must answer again before it is used.
         others.removeIf(
                 route -> route == before || !route.isAlive() || now - route.answeredNanos() > 2 * STANDBY_NANOS);
-        if (before != null && works) {
-            others.removeIf(route ->
-                    !route.isProven() || route.hasMisses() || !isBetter(route, route.longestRoundTripNanos(), before));
+        List<Way> order = ranking.rank(
+                exit, TrafficClass.DATAGRAMS, others.stream().map(Route::way).toList());
+        others.sort(Comparator.comparing(Route::hasMisses).thenComparingInt(route -> order.indexOf(route.way())));
+        Route probed = probing.candidate();
+        Choice proved = probing.decide(current, others, now);
+        if (proved != null) {
+            current = probed;
+            reason = proved.reason();
+        } else if (current == null) {
+            current = others.isEmpty() ? null : others.get(0);
+            reason = before == null ? reason : Choice.Reason.FAILOVER;
+        } else if (probing.candidate() == null) {
+            others.removeIf(route -> route.hasMisses() || !hasRoom(route));
+            improve(current, others, now);
         }
-        others.stream()
-                .min(Comparator.comparing(Route::hasMisses).thenComparingLong(Route::roundTripNanos))
-                .ifPresent(route -> current = route);
         return current != before;
     }
 
-    /**
-     * Returns whether a route with that round trip should replace the one in use. A relay must save 10 % and 5 ms, as
-     * for streams. It is left for the direct route when it saves less than half of that, so that the choice is stable.
-     */
-    private static boolean isBetter(Route route, long roundTripNanos, Route inUse) {
-        long inUseNanos = inUse.roundTripNanos();
-        if (way(route).isDirect()) {
-            long directNanos = route.roundTripNanos();
-            return !WayChoice.isWorthIt(directNanos - 2 * (directNanos - inUseNanos), directNanos);
+    /** Takes a route with a shorter round trip. A move because of loss needs more evidence than pings give. */
+    private void improve(Route inUse, List<Route> others, long now) {
+        for (Route route : others) {
+            Choice choice = route.isProven(now) && route.record.allowsReturn(now)
+                    ? ranking.better(exit, TrafficClass.DATAGRAMS, inUse.way(), List.of(route.way()), now)
+                            .orElse(null)
+                    : null;
+            if (choice != null && choice.reason() == Choice.Reason.ROUND_TRIP) {
+                current = route;
+                reason = choice.reason();
+                return;
+            }
         }
-        return WayChoice.isWorthIt(roundTripNanos, inUseNanos);
+        others.sort(Comparator.comparingLong(Route::roundTripNanos));
+        probing.consider(inUse, others, now);
     }
 }

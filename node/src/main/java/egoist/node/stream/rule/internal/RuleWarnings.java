@@ -63,8 +63,12 @@ public final class RuleWarnings {
                         one.to().members().forEach(text -> words.add(new Word(text, "expose " + one.serviceText()))));
         for (Forward one : rules.forward()) {
             one.targets().forEach(target -> words.add(new Word(target.member(), "forward " + one.listenText())));
+            if (one.via() != null) {
+                words.add(new Word(one.via(), "forward " + one.listenText()));
+            }
         }
         rules.relay().members().forEach(text -> words.add(new Word(text, "relay")));
+        rules.allowTests().members().forEach(text -> words.add(new Word(text, "allow-tests")));
         return words;
     }
 }

@@ -7,8 +7,8 @@ final class PathEstimate {
     private static final int SAMPLES = 3;
 
     private final long[] roundTrips = new long[SAMPLES];
-    private final LossEstimate outbound = new LossEstimate();
-    private final LossEstimate inbound = new LossEstimate();
+    private LossEstimate outbound = new LossEstimate();
+    private LossEstimate inbound = new LossEstimate();
     private int samples;
 
     void addRoundTrip(long nanos) {
@@ -19,6 +19,11 @@ final class PathEstimate {
 
     void clearRoundTrips() {
         samples = 0;
+    }
+
+    void clearLoss() {
+        outbound = new LossEstimate();
+        inbound = new LossEstimate();
     }
 
     void addLoss(Direction direction, long packets, long lost, long now) {

@@ -78,6 +78,11 @@ public final class RouteRanking {
         update(exit, route, now).throughput.put(traffic, bytesPerSecond);
     }
 
+    /** Discards the loss that was counted on a route, because it is about to be measured afresh. */
+    public synchronized void forgetLoss(GlobalId exit, Way route, Transport transport) {
+        find(exit, route).path(transport).clearLoss();
+    }
+
     /** Records that a route does not answer. It ranks last until its round trip is measured again. */
     public synchronized void recordFailure(GlobalId exit, Way route, Transport transport) {
         find(exit, route).path(transport).clearRoundTrips();
@@ -167,7 +172,8 @@ public final class RouteRanking {
      */
     public synchronized List<Way> rank(GlobalId exit, TrafficClass traffic, Collection<Way> routes) {
         return routes.stream()
-                .sorted(Comparator.comparingDouble((Way route) -> -throughput(exit, route, traffic))
+                .sorted(Comparator.comparingDouble(
+                                (Way route) -> traffic.isBulk() ? -throughput(exit, route, traffic) : 0)
                         .thenComparingLong(route -> {
                             long nanos = roundTripNanos(exit, route, traffic.transport());
                             return nanos < 0 ? Long.MAX_VALUE : expectedDelayNanos(exit, route, traffic, nanos);
@@ -225,7 +231,7 @@ public final class RouteRanking {
      * A relay must save 10 % and 5 ms. It is left for the direct route when it saves less than half of that, so that
      * the choice is stable.
      */
-    private static boolean isShorter(Way route, long nanos, long inUseNanos) {
+    public static boolean isShorter(Way route, long nanos, long inUseNanos) {
         return route.isDirect()
                 ? !WayChoice.isWorthIt(nanos - 2 * (nanos - inUseNanos), nanos)
                 : WayChoice.isWorthIt(nanos, inUseNanos);

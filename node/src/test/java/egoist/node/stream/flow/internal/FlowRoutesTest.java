@@ -45,11 +45,21 @@ class FlowRoutesTest extends ModelFlows {
         assertOneFlowOn("direct");
     }
 
-    @Test
-    void flowsReturnToTheCarrierWhenTheMtuShrinks() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void flowsReturnToTheCarrierWhenTheMtuShrinksBelowTheirDatagrams(boolean serviceSends) {
         settle();
         world.passes = datagram -> datagram.bytes().length <= 1300;
-        longestGap(3000);
+        assertEquals(0, longestGap(3000));
+        assertOneFlowOn("direct"); // short datagrams still pass
+        for (int i = 0; i < 60; i++) {
+            if (serviceSends) {
+                nas.sockets.get(0).listener.received(ByteBuffer.allocate(1300));
+            } else {
+                forward.send(CLIENT, new byte[1300]);
+            }
+            world.run(50);
+        }
         assertOneFlowOn("direct in a stream");
     }
 

@@ -41,7 +41,9 @@ public final class FuzzedFlows {
         return framed(
                 new Message.Hello(7),
                 new Message.Ping(1, 0, new Way(relay), false),
-                new Message.Pong(1, 5, false),
+                new Message.Pong(1, 5, false, null),
+                new Message.Pong(1, 5, false, new Message.Receipt(3, 4, true)),
+                new Message.Load(false),
                 new Message.Data(53, 0, ByteBuffer.wrap(ModelFlows.TEXT)),
                 new Message.Relays(Map.of(relay, 900)),
                 new Message.Punch(ModelWorld.address(198, 9, 61223)),

@@ -114,10 +114,11 @@ class HostileFlowsTest extends ModelFlows {
                 .toList();
         List<Integer> pings = diverted.stream()
                 .map(datagram -> datagram.bytes().length)
-                .filter(length -> length > 1000)
+                .filter(length -> length != TEXT.length + 72)
                 .toList();
         assertFalse(pings.isEmpty());
-        assertEquals(pings, answers);
+        assertEquals(pings.size(), answers.size());
+        assertTrue(Collections.max(answers) <= Collections.min(pings), answers + " for " + pings);
     }
 
     @Test
@@ -183,7 +184,7 @@ class HostileFlowsTest extends ModelFlows {
                     new Message.Hello(association),
                     new Message.Data(53, 1, ByteBuffer.wrap(TEXT)));
         }
-        assertEquals(4, nas.flows.snapshot().open().size());
+        assertEquals(16, nas.flows.snapshot().open().size());
     }
 
     /** Returns a handshake record of epoch 1, which the engine stores for later. */

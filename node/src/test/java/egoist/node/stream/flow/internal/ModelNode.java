@@ -4,6 +4,7 @@ import egoist.node.Endpoint;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.rule.Target;
 import egoist.node.stream.way.Way;
+import egoist.node.stream.way.internal.RouteRanking;
 import egoist.node.view.CarriedFlows;
 import egoist.node.view.NodeEvent;
 import egoist.node.view.StreamAccess;
@@ -36,7 +37,11 @@ final class ModelNode implements FlowNetwork {
     int maxDatagram = 1472;
     boolean relayRateLeft = true;
     boolean serviceListens = true;
+    boolean serviceEchoes = true;
+    long relayBytesPerSecond = 12_500_000;
     int maxFlows = 1024;
+    final RouteRanking ranking = new RouteRanking();
+    final Set<GlobalId> testers = new HashSet<>();
     final Set<Integer> services = new HashSet<>();
     final Set<GlobalId> excluded = new HashSet<>();
     final Set<GlobalId> notRelayedFor = new HashSet<>();
@@ -98,9 +103,14 @@ final class ModelNode implements FlowNetwork {
         private final Map<Integer, List<byte[]>> answers = new HashMap<>();
 
         Forward(boolean directOnly, String... targets) {
+            this(directOnly, null, List.of(targets));
+        }
+
+        Forward(boolean directOnly, String via, List<String> targets) {
             port = flows.forward(
-                    Arrays.stream(targets).map(Target::parse).toList(),
+                    targets.stream().map(Target::parse).toList(),
                     directOnly,
+                    via,
                     (client, data) -> answers(client.getPort()).add(bytes(data)));
         }
 
@@ -131,6 +141,9 @@ final class ModelNode implements FlowNetwork {
         public void send(ByteBuffer data) {
             byte[] copy = bytes(data);
             received++;
+            if (!serviceEchoes) {
+                return;
+            }
             world.after(
                     0,
                     serviceListens
@@ -258,9 +271,33 @@ final class ModelNode implements FlowNetwork {
     }
 
     @Override
-    public void open(Carrier carrier, boolean directOnly) {
+    public void open(Carrier carrier, Way pinned) {
         carriers.add(carrier);
-        world.after(0, () -> world.open(this, carrier));
+        world.after(0, () -> world.open(this, carrier, pinned));
+    }
+
+    @Override
+    public Way pin(String relay, GlobalId exit) throws FlowFailure {
+        ModelNode node = world.node(resolve(relay));
+        if (!node.relays) {
+            throw new FlowFailure("unreachable", relay + " does not relay");
+        }
+        return new Way(node.id);
+    }
+
+    @Override
+    public long relayRate(GlobalId relay) {
+        return world.node(relay).relayBytesPerSecond;
+    }
+
+    @Override
+    public RouteRanking ranking() {
+        return ranking;
+    }
+
+    @Override
+    public boolean allowsTests(GlobalId entry) {
+        return testers.contains(entry);
     }
 
     @Override
@@ -279,7 +316,7 @@ final class ModelNode implements FlowNetwork {
 
     @Override
     public boolean admits(GlobalId entry) {
-        return !services.isEmpty();
+        return !services.isEmpty() || allowsTests(entry);
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -36,10 +37,19 @@ final class ModelWorld {
 
     Predicate<Datagram> passes = datagram -> true;
 
+    SplittableRandom random = new SplittableRandom(1);
+    /** The most by which a datagram is delayed at random, so that datagrams overtake each other. */
+    int jitterMillis;
+
     private final Map<Set<ModelNode>, Integer> delays = new HashMap<>();
     private final Set<Set<ModelNode>> cuts = new HashSet<>();
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::millis).thenComparingLong(Event::order));
+    /** The share of datagrams that are lost, by sender and receiver. */
+    private final Map<List<ModelNode>, Double> losses = new HashMap<>();
+    /** The bytes per millisecond that streams carry, by sender and receiver. */
+    private final Map<List<ModelNode>, Integer> rates = new HashMap<>();
+
     private long millis;
     private long order;
 
@@ -126,6 +136,21 @@ final class ModelWorld {
         return a == b ? 0 : delays.getOrDefault(Set.of(a, b), 10);
     }
 
+    /** Sets the shares of datagrams that are lost from one node to another, and back. */
+    void lose(ModelNode a, ModelNode b, double there, double back) {
+        losses.put(List.of(a, b), there);
+        losses.put(List.of(b, a), back);
+    }
+
+    /** Limits the streams from one node to another. */
+    void limit(ModelNode from, ModelNode to, int bytesPerSecond) {
+        rates.put(List.of(from, to), bytesPerSecond / 1000);
+    }
+
+    private int rate(ModelNode from, ModelNode to) {
+        return rates.getOrDefault(List.of(from, to), 10_000);
+    }
+
     /** Drops all datagrams between two nodes, and stalls their streams. */
     void cut(ModelNode a, ModelNode b) {
         cuts.add(Set.of(a, b));
@@ -144,8 +169,9 @@ final class ModelWorld {
         for (ModelNode to : nodes) {
             if (to.outer.getAddress().equals(datagram.to.getAddress())
                     && !isCut(datagram.sender, to)
-                    && passes.test(datagram)) {
-                after(delay(datagram.sender, to), () -> to.arrive(datagram));
+                    && passes.test(datagram)
+                    && random.nextDouble() >= losses.getOrDefault(List.of(datagram.sender, to), 0.0)) {
+                after(delay(datagram.sender, to) + random.nextInt(jitterMillis + 1), () -> to.arrive(datagram));
             }
         }
     }
@@ -163,9 +189,9 @@ final class ModelWorld {
     }
 
     /** Connects a carrier to its exit by a model of a stream, which delivers its bytes in order, in small pieces. */
-    void open(ModelNode entry, Carrier carrier) {
+    void open(ModelNode entry, Carrier carrier, Way pinned) {
         ModelNode exit = node(carrier.peer());
-        Way route = streamRoute(entry, exit);
+        Way route = pinned != null ? pinned : streamRoute(entry, exit);
         if (route == null) {
             return; // as a stream does, it keeps trying for minutes
         }
@@ -190,6 +216,8 @@ final class ModelWorld {
         private final ModelNode exit;
         private final int delay;
         private boolean scheduled;
+        /** The time at which all that was written will have been sent. */
+        private double busyMillis;
 
         private Pipe(Carrier from, Carrier to, ModelNode entry, ModelNode via, ModelNode exit) {
             this.from = from;
@@ -215,11 +243,15 @@ final class ModelWorld {
             }
             scheduled = false;
             byte[] buffer = new byte[701];
+            int rate = from.peer().equals(exit.id)
+                    ? Math.min(rate(entry, via), rate(via, exit))
+                    : Math.min(rate(exit, via), rate(via, entry));
             for (int count = from.read(buffer, 0, buffer.length);
                     count > 0;
                     count = from.read(buffer, 0, buffer.length)) {
                 byte[] piece = Arrays.copyOf(buffer, count);
-                after(delay, () -> to.receive(piece, 0, piece.length));
+                busyMillis = Math.max(busyMillis, (double) millis) + (double) count / rate;
+                after((long) busyMillis - millis + delay, () -> to.receive(piece, 0, piece.length));
             }
         }
 

@@ -1,0 +1,87 @@
+package egoist.node.http;
+
+import egoist.node.view.NodeView;
+import egoist.node.view.OverlayPicture;
+import egoist.node.view.RouteTestPlan;
+import egoist.node.view.RouteTestResult;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Starts tests of routes and serves their results. A test takes too long for one of the few workers to wait for it. */
+final class RouteTestPages {
+    private static final int KEPT = 16;
+
+    private final NodeView view;
+    private final Map<Long, CompletableFuture<RouteTestResult>> tests = new LinkedHashMap<>();
+    private long latest;
+
+    RouteTestPages(NodeView view) {
+        this.view = view;
+    }
+
+    synchronized Reply start(String member, Map<String, String> query) {
+        try {
+            RouteTestPlan plan = new RouteTestPlan(
+                    number(query, "relays", RouteTestPlan.DEFAULT.relays()),
+                    query.get("via"),
+                    number(query, "seconds", RouteTestPlan.DEFAULT.seconds()));
+            CompletableFuture<RouteTestResult> test = view.testRoutes(member, plan);
+            tests.put(++latest, test);
+            tests.keySet().removeIf(number -> number <= latest - KEPT);
+            return Reply.json(202, Documents.document().put("number", latest));
+        } catch (IllegalArgumentException e) {
+            return Reply.error(400, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            return Reply.error(409, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static int number(Map<String, String> query, String key, int otherwise) {
+        String text = query.getOrDefault(key, Integer.toString(otherwise));
+        if (!text.matches("-?[0-9]{1,9}")) {
+            throw new RequestException(400, "'" + key + "=' must be a whole number");
+        }
+        return Integer.parseInt(text);
+    }
+
+    synchronized Reply result(OverlayPicture snapshot, Map<String, String> query) {
+        long number = number(query, "number", (int) latest);
+        CompletableFuture<RouteTestResult> test = tests.get(number);
+        if (test == null) {
+            return Reply.error(404, "no such test: start one with POST /v1/test; the node keeps the latest " + KEPT);
+        }
+        ObjectNode document = Documents.document().put("number", number);
+        if (!test.isDone()) {
+            return Reply.json(document.put("state", "running"));
+        }
+        try {
+            describe(document, snapshot, test.join());
+        } catch (CompletionException e) {
+            document.put("state", "failed").put("failure", (e.getCause() == null ? e : e.getCause()).getMessage());
+        }
+        return Reply.json(document);
+    }
+
+    private static void describe(ObjectNode document, OverlayPicture snapshot, RouteTestResult result) {
+        StreamDocuments.named(document.put("state", "done").putObject("to"), snapshot, result.to());
+        ArrayNode routes = document.putArray("routes");
+        for (RouteTestResult.Route route : result.routes()) {
+            ObjectNode node = routes.addObject();
+            StreamDocuments.relay(node, snapshot, route.relay());
+            StreamDocuments.known(node, "rttMicros", route.rttMicros());
+            node.put("probes", route.probes());
+            StreamDocuments.share(node, "lossOut", route.lossOut());
+            StreamDocuments.share(node, "lossIn", route.lossIn());
+            StreamDocuments.known(node, "bytesPerSecondOut", route.bytesPerSecondOut());
+            StreamDocuments.known(node, "bytesPerSecondIn", route.bytesPerSecondIn());
+            if (!route.failure().isEmpty()) {
+                node.put("failure", route.failure());
+            }
+        }
+    }
+}

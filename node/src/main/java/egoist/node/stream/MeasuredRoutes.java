@@ -1,0 +1,54 @@
+package egoist.node.stream;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.way.internal.RouteReport;
+import egoist.node.stream.way.internal.TrafficClass;
+import egoist.node.view.MeasuredRoute;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Converts the reports of the ranking into the operator's view. */
+final class MeasuredRoutes {
+    private MeasuredRoutes() {}
+
+    static List<MeasuredRoute> of(Map<GlobalId, RouteReport> reports) {
+        List<MeasuredRoute> routes = new ArrayList<>();
+        reports.forEach((exit, report) -> report.routes().forEach(one -> routes.add(route(exit, report, one))));
+        return routes;
+    }
+
+    private static MeasuredRoute route(GlobalId exit, RouteReport report, RouteReport.Measured one) {
+        Map<String, Long> rates = new HashMap<>();
+        one.throughput().forEach((traffic, rate) -> rates.put(label(traffic), Math.round(rate)));
+        Map<String, String> chosen = new HashMap<>();
+        report.choices().forEach((traffic, choice) -> {
+            if (choice.route().equals(one.route())) {
+                chosen.put(label(traffic), label(choice.reason()));
+            }
+        });
+        GlobalId relay = one.route().relay();
+        return new MeasuredRoute(
+                exit.toString(),
+                relay == null ? "" : relay.toString(),
+                quality(one.tcp()),
+                quality(one.udp()),
+                rates,
+                chosen);
+    }
+
+    private static MeasuredRoute.Quality quality(RouteReport.Quality quality) {
+        long nanos = quality.roundTripNanos();
+        return new MeasuredRoute.Quality(
+                nanos < 0 ? -1 : TimeUnit.NANOSECONDS.toMicros(nanos), quality.outboundLoss(), quality.inboundLoss());
+    }
+
+    private static String label(Enum<?> constant) {
+        return constant == TrafficClass.DATAGRAMS
+                ? MeasuredRoute.UDP
+                : constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,70 @@
+package egoist.node.stream;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.flow.internal.FlowFailure;
+import egoist.node.transport.Legs;
+import egoist.node.view.RouteTestResult;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** An operator's request to test the routes to a member: the checks before the test, and the wait for its result. */
+final class RouteTestRequest {
+    private final StreamGround ground;
+    private final GlobalId member;
+
+    RouteTestRequest(StreamGround ground, GlobalId member) {
+        this.ground = ground;
+        this.member = member;
+    }
+
+    /** Throws if the member's record shows that it would not answer a test. */
+    void checkMember() throws IOException {
+        String label = ground.label(member);
+        if (member.equals(ground.self())) {
+            throw new IOException(label + " is this node itself: name another member");
+        }
+        String version = ground.legs().reach().version(member);
+        if (version.matches("0\\.[123]( .*)?")) {
+            throw new IOException(label + " runs version " + version + ", which cannot answer tests; upgrade it");
+        }
+        if ((ground.legs().carriedBy(member) & Legs.TESTS) == 0) {
+            throw new IOException(label + " does not allow tests: it needs " + advice());
+        }
+    }
+
+    private String advice() {
+        return "'allow-tests: " + ground.selfName() + "' in its configuration";
+    }
+
+    /**
+     * Returns the result for the operator. A thread of its own waits for the test, because the test ends under the lock
+     * of the flows, where {@code ended} must not run.
+     */
+    CompletableFuture<RouteTestResult> await(CompletableFuture<RouteTestResult> running, Runnable ended)
+            throws IOException {
+        CompletableFuture<RouteTestResult> result = new CompletableFuture<>();
+        boolean begun = ground.threads().begin("route test", () -> {
+            try {
+                RouteTestResult measured = running.join();
+                ended.run();
+                result.complete(measured);
+            } catch (CompletionException e) {
+                ended.run();
+                result.completeExceptionally(explain(e));
+            }
+        });
+        if (!begun) {
+            throw new IOException("this machine has no thread left");
+        }
+        return result;
+    }
+
+    private IOException explain(CompletionException e) {
+        Throwable cause = e.getCause() == null ? e : e.getCause();
+        return cause instanceof FlowFailure failure && failure.reason().equals(FlowFailure.NOT_EXPOSED)
+                ? new IOException(ground.label(member) + " does not allow tests by " + ground.selfName() + ": it needs "
+                        + advice())
+                : new IOException(cause.getMessage(), cause);
+    }
+}
