@@ -138,6 +138,8 @@ class Grid:
                 for worker in workers:
                     worker.join()
             finally:
+                for number in (signal.SIGINT, signal.SIGTERM):
+                    signal.signal(number, signal.SIG_IGN)  # a signal now would leave namespaces behind
                 self.stopping.set()
                 for rig in rigs:
                     rig.close()

@@ -1,8 +1,10 @@
 """Three nodes in network namespaces, joined by emulated links."""
 
 import base64
+import contextlib
 import json
 import os
+import signal
 import subprocess
 import sys
 import time
@@ -142,4 +144,8 @@ class Rig:
             helper.kill()
             helper.wait()
         for space in self.spaces.values():
+            others = subprocess.run(["ip", "netns", "pids", space], capture_output=True, text=True, check=False)
+            for pid in others.stdout.split():  # the clients of transfers that were interrupted
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(int(pid), signal.SIGKILL)
             subprocess.run(["ip", "netns", "delete", space], capture_output=True, check=False)

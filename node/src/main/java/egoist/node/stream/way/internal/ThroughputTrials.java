@@ -4,8 +4,10 @@ import egoist.node.identity.GlobalId;
 import egoist.node.stream.way.Way;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,8 @@ public final class ThroughputTrials {
     private static final double LIMITED_SHARE = 0.6;
     /** A fall to this share of the route's usual throughput shows that the network has changed. */
     private static final double COLLAPSE_SHARE = 0.5;
+    /** A route that was left after a collapse is tried once more if it used to carry this multiple of its successor. */
+    private static final double RECHECK_GAIN = 1.5;
     /** The time over which the usual throughput is averaged. */
     private static final double USUAL_SECONDS = 15;
 
@@ -48,6 +52,9 @@ public final class ThroughputTrials {
     private final List<Way> tried = new ArrayList<>();
     /** The routes that have not been tried since the throughput collapsed. */
     private final Set<Way> outdated = new HashSet<>();
+
+    /** What routes carried before their throughput collapsed, until they have been tried again. */
+    private final Map<Way, Double> beforeCollapse = new HashMap<>();
 
     private Choice home;
     private @Nullable Trial trial;
@@ -127,6 +134,7 @@ public final class ThroughputTrials {
 
     private void abandonTarget(Way used, long now) {
         remember(target(), 0, now);
+        beforeCollapse.remove(target());
         if (trial == null) {
             outdated.add(home.route()); // it was the best route, so it is tried again as soon as it is offered
             stay(new Choice(used, Choice.Reason.FAILOVER, now));
@@ -201,6 +209,7 @@ public final class ThroughputTrials {
         secondsCollapsed = low ? secondsCollapsed + seconds : 0;
         if (secondsCollapsed > MIN_SECONDS) {
             secondsCollapsed = 0;
+            beforeCollapse.merge(home.route(), usualRate, Math::max);
             usualRate = 0;
             window.keep(MIN_SECONDS);
             routes.alternatives(home.route()).forEach(other -> outdated.add(other.route()));
@@ -241,6 +250,12 @@ public final class ThroughputTrials {
         double margin = Math.max(
                 window.seconds() < STEADY_SECONDS ? 1 / COLLAPSE_SHARE : 1,
                 Math.pow(1 + deviations * window.variation(), 2));
+        // A passing disturbance of all routes may have let a slower one win.
+        beforeCollapse.forEach((route, earlier) -> {
+            if (!route.equals(home.route()) && window.seconds() >= STEADY_SECONDS && earlier > RECHECK_GAIN * rate) {
+                outdated.add(route);
+            }
+        });
         List<Way> known = others.stream().map(Candidate::route).toList();
         Optional<Way> better = ranking.better(exit, traffic, home.route(), known, now)
                 .map(Choice::route)
@@ -253,6 +268,7 @@ public final class ThroughputTrials {
         trial = null;
         double rate = ended.rate();
         remember(ended.route, rate, now);
+        beforeCollapse.remove(ended.route);
         if (!ended.hasWon(deviations)) {
             budget.charge(ended.cause, ended.cost() + warmUpSeconds(routes.describe(home.route())));
             stay(home);

@@ -174,6 +174,18 @@ class ThroughputTrialsTest {
     }
 
     @Test
+    void aRouteThatWasLeftDuringAPassingDisturbanceIsTakenAgain() {
+        Transfer transfer = new Transfer(0.1, 0, 0.002);
+        transfer.run(40);
+        transfer.losses.put(Way.DIRECT, 0.1);
+        transfer.run(12);
+        assertEquals(relay(1), transfer.route);
+        transfer.losses.put(Way.DIRECT, 0.0);
+        transfer.run(20);
+        assertEquals(Way.DIRECT, transfer.route);
+    }
+
+    @Test
     void aRouteThatHasRecoveredIsFoundAgain() {
         Transfer transfer = new Transfer(0.1, 0.01, 0.05);
         transfer.run(60);
