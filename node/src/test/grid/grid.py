@@ -153,7 +153,7 @@ def main() -> int:
     parser.add_argument("--list", action="store_true", help="print the names of the cells")
     parser.add_argument("--out", type=Path, default=HERE.parents[2] / "target" / "grid", help="the folder for the results")
     parser.add_argument("--egoist", type=os.path.abspath, default=str(HERE.parents[3] / "egoist"), help="the launcher")
-    parser.add_argument("--jobs", type=int, choices=range(1, 65), default=8, metavar="N", help="cells that run at once (8)")
+    parser.add_argument("--jobs", type=int, choices=range(1, 65), default=9, metavar="N", help="cells that run at once (9)")
     parser.add_argument("--mbit", type=float, default=20, help="the rate of every link (20)")
     parser.add_argument("--round-trip", type=float, default=100, metavar="MS", help="of the direct path (100)")
     parser.add_argument("--upload", action="store_true", help="measure uploads instead of downloads")

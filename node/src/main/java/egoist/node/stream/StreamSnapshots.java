@@ -6,6 +6,7 @@ import egoist.node.stream.internal.EntryStreams;
 import egoist.node.stream.relay.Relay;
 import egoist.node.stream.way.Way;
 import egoist.node.stream.way.WayChoice;
+import egoist.node.stream.way.internal.Transport;
 import egoist.node.view.Carried;
 import egoist.node.view.CarriedFlows;
 import java.util.ArrayList;
@@ -100,15 +101,15 @@ final class StreamSnapshots {
         Map<String, Long> beside = new TreeMap<>();
         for (Way other : choice.inOrder()) {
             if (other.relay() != null && !other.equals(current)) {
-                beside.put(other.relay().toString(), micros(choice.roundTripNanos(other)));
+                beside.put(other.relay().toString(), micros(exit, other));
             }
         }
         OptionalLong changed = choice.changedNanos();
         return new Carried.Way(
                 exit.toString(),
                 current.relay() == null ? "" : current.relay().toString(),
-                micros(choice.roundTripNanos(current)),
-                micros(choice.roundTripNanos(Way.DIRECT)),
+                micros(exit, current),
+                micros(exit, Way.DIRECT),
                 changed.isEmpty()
                         ? -1
                         : System.currentTimeMillis()
@@ -116,7 +117,8 @@ final class StreamSnapshots {
                 beside);
     }
 
-    private static long micros(long nanos) {
+    private long micros(GlobalId exit, Way route) {
+        long nanos = entries.ranking().roundTripNanos(exit, route, Transport.TCP);
         return nanos < 0 ? -1 : TimeUnit.NANOSECONDS.toMicros(nanos);
     }
 }

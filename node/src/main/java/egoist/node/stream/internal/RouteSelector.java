@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RouteSelector implements CircuitPool.Listener {
     private static final long IN_USE_NANOS = TimeUnit.MINUTES.toNanos(5);
+    /** How long after their last traffic streams are worth the search for a route with less loss. */
+    private static final long ACTIVE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(20);
     /** The interval between pings through a relay while it is being tested as a better route. */
     private static final long TRIAL_PING_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -69,12 +72,16 @@ final class RouteSelector implements CircuitPool.Listener {
         private final RelaySums sums;
         private final ExitRoundTrips roundTrips;
         private long usedNanos;
+        /** When a stream that may use any route was last opened or active. */
+        private long activeNanos;
+
         private boolean reachedDirectly;
         /** Whether bulk streams have looked for other routes since the latest tick. */
         private boolean searching;
 
         private Exit(Overlay overlay, RouteRanking ranking, GlobalId id) {
             usedNanos = overlay.nanos();
+            activeNanos = usedNanos - ACTIVE_NANOS;
             interactive = new InteractiveRoute(overlay, ranking, id);
             choice = interactive.wayChoice();
             sums = new RelaySums(overlay, id);
@@ -95,6 +102,10 @@ final class RouteSelector implements CircuitPool.Listener {
 
     private Exit exit(GlobalId id) {
         return exits.computeIfAbsent(id, key -> new Exit(overlay, ranking, id));
+    }
+
+    void markActive(GlobalId exit, long now) {
+        exit(exit).activeNanos = now;
     }
 
     void markInUse(GlobalId exit, long now) {
@@ -121,6 +132,7 @@ final class RouteSelector implements CircuitPool.Listener {
     List<RouteAttempts.Try> routes(GlobalId id) {
         long now = overlay.nanos();
         markInUse(id, now);
+        markActive(id, now);
         if (overlay.needsRelay(id)) {
             // The direct route comes last, because it fails at once unless a new attempt is due.
             return Stream.concat(relayedRoutes(id, now).stream(), Stream.of(Way.DIRECT))
@@ -343,7 +355,10 @@ final class RouteSelector implements CircuitPool.Listener {
             }
             exit.searching = false;
             GlobalId candidate = exit.interactive.candidate(relay -> isPreferable(id, new Way(relay), now), now);
-            Way loaded = exit.interactive.loadedRoute(now).orElse(Way.DIRECT);
+            Way loaded = exit.interactive
+                    .loadedRoute(now)
+                    .filter(route -> isAllowed(id, route))
+                    .orElse(Way.DIRECT);
             List<Way> compared = List.of(Way.DIRECT, exit.choice.current(), new Way(candidate));
             for (Way route : List.of(Way.DIRECT, exit.choice.current(), new Way(candidate), loaded)) {
                 long interval = exit.choice.isProving() && compared.contains(route) ? TRIAL_PING_NANOS : PING_NANOS;
@@ -379,7 +394,8 @@ final class RouteSelector implements CircuitPool.Listener {
 
     /** Relays that cannot shorten the route are measured only while the route in use loses packets. */
     private void predictRoundTrips(GlobalId id, Exit exit, long now) {
-        boolean lossy = ranking.isLossy(id, exit.choice.current(), Transport.TCP);
+        boolean lossy =
+                now - exit.activeNanos < ACTIVE_NANOS && ranking.isLossy(id, exit.choice.current(), Transport.TCP);
         exit.roundTrips.ask(() -> relaysByDistance(id), lossy || exit.searching, now);
         Map<GlobalId, Long> sums = new HashMap<>(exit.roundTrips.nanos());
         sums.keySet().removeIf(relay -> !lossy && !exit.roundTrips.isNearer(relay));

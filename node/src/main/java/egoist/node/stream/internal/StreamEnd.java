@@ -460,7 +460,8 @@ public abstract class StreamEnd {
             // of the other node.
             heardNanos = now;
         }
-        boolean reportDue = gauge.tick(replay.end(), current != null && current.circuit.isInWrite(), delivering);
+        boolean writeBlocked = current != null && current.circuit.isInWrite();
+        boolean reportDue = gauge.tick(replay.end(), writeBlocked, delivering, isReceiving(), now);
         if (reportDue
                 || received - ackSent >= TransferGauge.TRANSFER_BYTES
                 || (received > ackSent && now - ackSentNanos >= ACK_DELAY_NANOS)) {

@@ -195,7 +195,8 @@ final class StreamSteering {
         } else if (one.activity.isThin() && !deliveries.equals(TransferGauge.Deliveries.NONE)) {
             selector.interactive(stream.peer).delivered(stream.route(), deliveries, now);
         }
-        if (one.activity.isInteracting(now)) {
+        if (one.activity.isInteracting(now) && stream.request().pinned() == null) {
+            selector.markActive(stream.peer, now);
             follow(one, now);
         }
         learnHabit(one);

@@ -28,18 +28,18 @@ final class TransferGauge {
     private static final int ECHO_IN_TIME = 8;
 
     private static final int ECHO_LATE = 16;
+    /** The data that the sender of the report is waiting for are queued on the route. */
+    private static final int INBOUND_QUEUED = 32;
 
-    /** The age of the latest report from a sender at which the next one is overdue: three ticks. */
-    private static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
+    /** The age of the latest report from a sender at which the next one is overdue: two ticks. */
+    private static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     /** The ticks after which unacknowledged data count as queued. Version 0.3 acknowledges only once a second. */
-    private static final int QUEUED_TICKS = 5;
-
-    private static final int QUEUED_TICKS_UNREPORTED = 9;
+    private static final int QUEUED_TICKS = 9;
     /** The shortest delay is raised by one part in this many, so that the drift of two clocks is no delay. */
     private static final int DRIFT = 1000;
 
     /** The bytes sent up to each of the latest ticks, newest first. */
-    private final long[] sent = new long[QUEUED_TICKS_UNREPORTED + 1];
+    private final long[] sent = new long[QUEUED_TICKS + 1];
 
     private int flags;
     private int echo;
@@ -59,12 +59,13 @@ final class TransferGauge {
     }
 
     /** Records this end's state at a tick, and returns whether a report is due. */
-    boolean tick(long sentBytes, boolean writeBlocked, boolean readBlocked) {
+    boolean tick(long sentBytes, boolean writeBlocked, boolean readBlocked, boolean receiving, long now) {
         boolean sending = writeBlocked || sentBytes - sent[0] >= TRANSFER_BYTES;
         System.arraycopy(sent, 0, sent, 1, sent.length - 1);
         sent[0] = sentBytes;
         int before = flags;
         flags = (sending ? SENDING : 0) | (writeBlocked ? WRITE_BLOCKED : 0) | (readBlocked ? READ_BLOCKED : 0);
+        flags |= receiving && peerReports && isInboundQueued(now) ? INBOUND_QUEUED : 0;
         return sending || flags != before;
     }
 
@@ -138,8 +139,9 @@ final class TransferGauge {
 
     /** Returns whether this end has data that the network has not delivered in time. */
     boolean isOutboundQueued(long acknowledged) {
-        long due = sent[peerReports ? QUEUED_TICKS : QUEUED_TICKS_UNREPORTED];
-        return (flags & WRITE_BLOCKED) != 0 || due - acknowledged >= TRANSFER_BYTES;
+        return (flags & WRITE_BLOCKED) != 0
+                || (peerIs(INBOUND_QUEUED) && sent[0] > acknowledged)
+                || sent[QUEUED_TICKS] - acknowledged >= TRANSFER_BYTES;
     }
 
     boolean isReadBlocked() {

@@ -105,6 +105,30 @@ class StreamSteeringTest {
     }
 
     @Test
+    void aTwoWayTransferTakesTheRouteWithTheBestSum() {
+        network.upRates.putAll(Map.of(DIRECT, 2 * SLOW, FAR, SLOW));
+        Pair pair = network.forward(ENDLESS, ENDLESS);
+        network.await("the choice of the relay", 30, () -> network.changes.contains(FAR));
+        assertEquals(Set.of(FAR), routesWithin(pair, 10));
+        assertEquals(FAR, report().choices().get(TrafficClass.DUPLEX).route());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void transfersThatFitIntoTheBuffersStillStartATrial(boolean down) {
+        network.oneService = true;
+        network.circuitBuffer = 3_000_000;
+        network.downRates.putAll(Map.of(DIRECT, 100_000, FAR, 500_000));
+        network.upRates.putAll(network.downRates);
+        Plan large = Plan.sending(300_000);
+        Plan small = Plan.sending(10);
+        for (int i = 0; i < 20 && network.changes.isEmpty(); i++) {
+            network.await("the end", 30, network.forward(down ? small : large, down ? large : small)::isDone);
+        }
+        assertEquals(List.of(FAR), network.changes);
+    }
+
+    @Test
     void aSeriesOfShortDownloadsLearnsTheRouteAndOpensOnIt() {
         network.oneService = true;
         for (int i = 0; i < 12; i++) {
@@ -183,10 +207,13 @@ class StreamSteeringTest {
         network.await("the return to the relay", 90, () -> pair.route().equals(FAR));
     }
 
-    @Test
-    void anIdleStreamDoesNotMeasureALongerRelay() {
-        network.forward(SILENT, SILENT);
-        network.run(300);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void lossDoesNotMakeAnIdleOrDirectStreamMeasureALongerRelay(boolean direct) {
+        network.forward(direct ? TYPING : SILENT, direct ? TYPING : SILENT, direct);
+        network.run(5);
+        network.downLoss.put(DIRECT, 0.3);
+        network.run(400);
         assertEquals(0, network.circuitsOver(FAR));
     }
 
