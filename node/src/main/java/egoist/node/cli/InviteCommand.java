@@ -6,19 +6,19 @@ import egoist.node.Endpoint;
 import egoist.node.FileTrouble;
 import egoist.node.cli.internal.Invitation;
 import egoist.node.config.NodeConfig;
-import egoist.node.config.Secrets;
 import egoist.node.identity.CertificateAuthority;
 import egoist.node.identity.Identity;
 import egoist.node.identity.IssuedIdentity;
 import egoist.node.identity.OverlayKeys;
+import egoist.node.identity.internal.AuthorityFolder;
 import egoist.node.internal.NameMatching;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -69,8 +69,9 @@ final class InviteCommand implements Callable<Integer> {
     @Option(
             names = "--for",
             paramLabel = "NAME",
-            description = "The name of the invited member. The token then holds a certificate for that one member;"
-                    + " without this option it holds a key that all members share.")
+            description = "The name of the invited member. The token then holds a certificate for that one member,"
+                    + " which replaces any earlier member of that name; without this option it holds a key"
+                    + " that all members share.")
     private @Nullable String guest;
 
     @Option(
@@ -88,6 +89,9 @@ final class InviteCommand implements Callable<Integer> {
     @Option(names = "--no-start", description = "When founding, only write the files.")
     private boolean noStart;
 
+    /** The invited member, if the token holds a certificate. */
+    private @Nullable Replacement invited;
+
     @Override
     public Integer call() throws GeneralSecurityException, InterruptedException {
         checkArguments();
@@ -104,6 +108,9 @@ final class InviteCommand implements Callable<Integer> {
             PrintWriter out = spec.commandLine().getOut();
             out.println(token);
             out.flush();
+            if (invited != null) {
+                invited.spread(err());
+            }
             return ExitCodes.OK;
         } catch (IOException e) {
             throw new UserError(ExitCodes.ERROR, FileTrouble.text(e));
@@ -146,6 +153,9 @@ final class InviteCommand implements Callable<Integer> {
             }
             NodeConfig config = setup.write();
             String token = token(config, AddressNotes.announced(config), null);
+            if (invited != null) {
+                invited.handOver(); // a founder that is installed again must not admit removed members for a moment
+            }
             if (!noStart) {
                 setup.start(config);
             }
@@ -169,22 +179,19 @@ final class InviteCommand implements Callable<Integer> {
             CertificateAuthority created = CertificateAuthority.create(given.overlay(), AUTHORITY_VALIDITY);
             setup.createKeyStore(files, created::store);
             setup.create(files.certificate(), created::writeCertificate);
+            setup.create(
+                    authorityDirectory().resolve(AuthorityFolder.ISSUED),
+                    file -> AuthorityFolder.beginRecord(created, file));
         }
-        CertificateAuthority authority = authority(files);
+        CertificateAuthority authority = LocalAuthority.load(authorityDirectory(), authorityPasswordFile);
         if (!setup.isGiven("overlay.name")) {
             setup.set("overlay.name", authority.overlay());
         }
-        Identity own = authority.issue(given.name(), Duration.ofDays(CERTIFICATE_DAYS));
-        setup.install(new Invitation.Certified(new IssuedIdentity(own, List.of(authority.certificate()))));
-    }
-
-    private CertificateAuthority authority(KeyFiles files) throws IOException {
-        if (Files.notExists(files.keyStore())) {
-            throw new UserError("there is no authority at " + files.keyStore() + ": run this command on the machine"
-                    + " that founded the overlay, or name the authority's directory with --ca");
+        Identity own;
+        try (AuthorityFolder folder = AuthorityFolder.open(authority, authorityDirectory(), InstantSource.system())) {
+            own = folder.issue(given.name(), Duration.ofDays(CERTIFICATE_DAYS));
         }
-        Path password = Objects.requireNonNullElse(authorityPasswordFile, files.passwordFile());
-        return CertificateAuthority.load(files.keyStore(), Secrets.password(password));
+        setup.install(new Invitation.Certified(new IssuedIdentity(own, List.of(authority.certificate()))));
     }
 
     private Duration validity() {
@@ -269,19 +276,12 @@ final class InviteCommand implements Callable<Integer> {
             throw new UserError("this overlay does not use certificates: omit --for"
                     + (authorityDirectory == null ? "" : " and --ca") + ", and name the new member with 'join --name'");
         }
-        CertificateAuthority authority = authority(new KeyFiles(authorityDirectory(), "ca"));
-        List<X509Certificate> trusted = trustStore == null
-                ? List.of(authority.certificate())
-                : CertificateAuthority.readCertificates(trustStore);
-        if (trusted.stream()
-                .noneMatch(
-                        one -> one.getPublicKey().equals(authority.certificate().getPublicKey()))) {
-            throw new UserError("the authority in " + authorityDirectory() + " is not in " + trustStore
-                    + ", so this node would refuse the invited member");
-        }
-        IssuedIdentity issued = new IssuedIdentity(authority.issue(Objects.requireNonNull(guest), validity()), trusted);
-        err().println("the token is the identity of " + guest + ", for one machine; to revoke it, add its id "
-                + issued.identity().id() + " to every member's deny list");
-        return new Invitation(authority.overlay(), addresses, new Invitation.Certified(issued));
+        LocalAuthority local = new LocalAuthority(authorityDirectory(), authorityPasswordFile, config);
+        Replacement member = Replacement.issue(local, Objects.requireNonNull(guest), validity());
+        invited = member;
+        err().println("the token is the identity of " + guest + " ("
+                + member.identity().id() + "), for one machine; 'egoist node remove " + guest + "' revokes it");
+        IssuedIdentity issued = new IssuedIdentity(member.identity(), local.trusted());
+        return new Invitation(local.authority().overlay(), addresses, new Invitation.Certified(issued));
     }
 }

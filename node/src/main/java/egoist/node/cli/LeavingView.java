@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import egoist.node.LinkRules;
 import egoist.node.stream.rule.StreamRules;
+import egoist.node.view.Access;
 import egoist.node.view.Announced;
 import egoist.node.view.Carried;
 import egoist.node.view.Link;
@@ -83,6 +84,11 @@ final class LeavingView implements NodeView {
     @Override
     public boolean forgetName(String name) throws IOException {
         return node.forgetName(name);
+    }
+
+    @Override
+    public Access access() {
+        return node.access();
     }
 
     @Override

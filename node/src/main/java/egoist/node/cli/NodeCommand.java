@@ -29,6 +29,7 @@ import picocli.CommandLine.Spec;
         subcommands = {
             InviteCommand.class,
             JoinCommand.class,
+            RemoveCommand.class,
             StartCommand.class,
             ServiceCommand.class,
             BootstrapCommand.class,

@@ -62,6 +62,11 @@ final class RunningNode {
         return client.get("/v1/members").path("members").valueStream().toList();
     }
 
+    /** Returns which members have stored the revocation list with that number. */
+    Confirmations confirmations(long list) {
+        return Confirmations.of(list, client.get("/v1/revocations"));
+    }
+
     /** Sends a request that changes the node, with the API token that its configuration names. */
     JsonNode order(String path, NodeConfig config) throws IOException {
         return client.post(path, Token.read(config.api().tokenFile()).header());

@@ -10,6 +10,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +48,21 @@ final class StoredMembers {
             return Map.of(); // the file is damaged
         }
         return addresses;
+    }
+
+    /** Returns the certificates in the members' records. */
+    static List<X509Certificate> certificates(Path dataDirectory) {
+        List<X509Certificate> certificates = new ArrayList<>();
+        try (InputStream in = Files.newInputStream(dataDirectory.resolve("nodes"))) {
+            CertificateFactory factory = CertificateFactory.getInstance("X.509");
+            for (SignedRecord signed : Records.parseFrom(in).getRecordsList()) {
+                certificates.add((X509Certificate)
+                        factory.generateCertificate(signed.getCertificate().newInput()));
+            }
+        } catch (IOException | CertificateException e) {
+            return List.of();
+        }
+        return certificates;
     }
 
     private static String id(NodeRecord record) {

@@ -82,6 +82,7 @@ final class Router {
         pages.put("/metrics", query -> Reply.text(200, PROMETHEUS, metrics.scrape()));
         pages.put("/v1/status", query -> Reply.json(documents.status()));
         pages.put("/v1/members", query -> Reply.json(documents.members()));
+        pages.put("/v1/revocations", query -> Reply.json(RevocationsPage.of(view)));
         pages.put("/v1/neighbors", query -> Reply.json(documents.neighbors()));
         pages.put("/v1/rtt", this::rtt);
         pages.put("/v1/path", this::path);

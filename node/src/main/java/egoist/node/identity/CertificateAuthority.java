@@ -151,15 +151,19 @@ public final class CertificateAuthority {
         write(file, all);
     }
 
-    /** Writes certificates as PEM. */
-    public static void write(Path file, List<X509Certificate> certificates) throws IOException {
+    static void write(Path file, List<X509Certificate> certificates) throws IOException {
+        DurableFiles.write(file, pem(certificates), DurableFiles.Readers.EVERYONE);
+    }
+
+    /** Encodes certificates as PEM. */
+    public static byte[] pem(List<X509Certificate> certificates) throws IOException {
         StringBuilder text = new StringBuilder();
         for (X509Certificate certificate : certificates) {
             text.append("-----BEGIN CERTIFICATE-----\n")
                     .append(Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(encoded(certificate)))
                     .append("\n-----END CERTIFICATE-----\n");
         }
-        DurableFiles.write(file, text.toString().getBytes(StandardCharsets.US_ASCII), DurableFiles.Readers.EVERYONE);
+        return text.toString().getBytes(StandardCharsets.US_ASCII);
     }
 
     private static byte[] encoded(X509Certificate certificate) throws IOException {

@@ -79,7 +79,15 @@ public final class Credentials {
      * {@code identity}.
      */
     public static Credentials certified(Identity identity, X509Certificate authority, DenyList denyList) {
-        Certified certified = new Certified(identity, List.of(authority));
+        return certified(identity, List.of(authority), denyList);
+    }
+
+    /** Creates credentials that admit nodes certified by any of the authorities. */
+    public static Credentials certified(Identity identity, List<X509Certificate> authorities, DenyList denyList) {
+        if (authorities.isEmpty()) {
+            throw new IllegalArgumentException("at least one authority is needed");
+        }
+        Certified certified = new Certified(identity, List.copyOf(authorities));
         return new Credentials(certified, Admission.CERTIFICATE, null, null, denyList, InstantSource.system());
     }
 

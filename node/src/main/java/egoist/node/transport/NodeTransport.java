@@ -57,6 +57,7 @@ public class NodeTransport implements AutoCloseable {
     private final Sightings sightings;
     private final CallRequests calls;
     private final CallReceiver callReceiver;
+    private final Membership membership;
     private final SecretFiles secrets;
     private final RevocationExchange revocations;
     private final NodeThreads.Standing housekeeper;
@@ -110,7 +111,7 @@ public class NodeTransport implements AutoCloseable {
         this.messages = new MessageSender(context, links.frameLinks(), outbound, gate, snapshots);
         RenewedRecords renewed = new RenewedRecords(links, clock);
         this.own = new OwnRecord(context, keys.publicKey(), renewed);
-        Membership membership = new Membership(context.directory(), context.verifier(), outbound::sendFrame);
+        this.membership = new Membership(context.directory(), context.verifier(), outbound::sendFrame);
         this.sightings =
                 new Sightings(context.directory(), !settings.bootstraps().isEmpty(), clock::nanos);
         this.legs = new Legs(context, keys, own, membership, reach, calls, server, sightings, this::exchangeRecords);
@@ -423,6 +424,7 @@ public class NodeTransport implements AutoCloseable {
                 secrets.warnings(),
                 context.verifier().revocations().stored(),
                 context.directory().others().stream()
+                        .filter(node -> membership.isMember(node.id()))
                         .map(KnownNode::confirmation)
                         .toList());
     }

@@ -81,7 +81,8 @@ class InviteJoinTest {
     private List<String> files(String machine) throws IOException {
         List<String> found = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory.resolve(machine))) {
-            for (Path one : files.sorted().toList()) {
+            for (Path one :
+                    files.filter(file -> !file.endsWith(".lock")).sorted().toList()) {
                 assertEquals(
                         "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(one)), one.toString());
                 found.add(one.getFileName().toString());
@@ -117,7 +118,7 @@ class InviteJoinTest {
     @Test
     void foundingForAMemberCreatesTheAuthorityAndOnlyTheGuestExpiresEarly() throws IOException {
         join("b", invite("a", "--name=a", "--for=b", "--days=1"));
-        assertEquals(List.of("ca.crt", "ca.p12", "ca.password"), files("a/ca"));
+        assertEquals(List.of("ca.crt", "ca.p12", "ca.password", "issued.crt"), files("a/ca"));
         assertEquals(List.of(365L, 1L), List.of(days("a"), days("b")));
         join("c", invite("a", "--for=c"));
         assertEquals("c", config("c").name());
@@ -315,11 +316,11 @@ class InviteJoinTest {
         assertRefused(run("join", "b", invited.out(), "--name=c"), "sets name to 'b'");
         join("b", invited.out());
         assertEquals(List.of("b.p12", "b.password", "ca.crt", "deny-list", "node.yaml"), files("b"));
-        assertEquals(List.of("ca.crt", "ca.p12", "ca.password"), files("ca"));
+        assertEquals(List.of("ca.crt", "ca.p12", "ca.password", "issued.crt"), files("ca"));
         try (Node founder = start("a");
                 Node guest = start("b")) {
             assertTrue(guest.awaitReady(Await.DEADLINE));
-            assertTrue(invited.err().contains("add its id " + guest.id()), invited.err());
+            assertTrue(invited.err().contains("the identity of b (" + guest.id()), invited.err());
             Files.writeString(directory.resolve("a/deny-list"), guest.id() + "\n");
             founder.readSecrets();
             Await.until(

@@ -26,6 +26,7 @@ import javax.net.ssl.SSLSocket;
  * Connects an application to a service through one encrypted circuit, whose relay the test controls and can use to
  * tamper with the bytes.
  */
+@SuppressWarnings("deprecation") // the released classes must keep working
 final class CircuitRig implements AutoCloseable {
     private static final int SILENT_MILLIS = 60_000;
     private static final int BUFFER = 64 * 1024;

@@ -64,7 +64,11 @@ public final class AuthorityFolder implements Closeable {
 
     /** Writes the file {@value #ISSUED} of a new authority. */
     public static void beginRecord(CertificateAuthority authority, Path file) throws IOException {
-        authority.writeCertificate(file);
+        write(file, List.of(authority.certificate()));
+    }
+
+    private static void write(Path file, List<X509Certificate> certificates) throws IOException {
+        DurableFiles.write(file, CertificateAuthority.pem(certificates), DurableFiles.Readers.OWNER);
     }
 
     /**
@@ -112,10 +116,6 @@ public final class AuthorityFolder implements Closeable {
         return List.of(authority.certificate());
     }
 
-    public CertificateAuthority authority() {
-        return authority;
-    }
-
     /** Adds what a node of the overlay has stored, which the folder lacks if it is old or was restored from a backup. */
     public void learn(Collection<X509Certificate> certificates, Collection<RevocationList> lists) {
         issued.addAll(certificates);
@@ -158,7 +158,16 @@ public final class AuthorityFolder implements Closeable {
         return certificate.getNotAfter().toInstant().isBefore(clock.instant());
     }
 
-    public boolean isRevoked(X509Certificate certificate) {
+    /** Returns the ids of the known members that are revoked, and whose certificates have not expired yet. */
+    public List<GlobalId> revoked() {
+        return certificates().stream()
+                .filter(one -> !hasExpired(one) && isRevoked(one))
+                .map(Identity::idIn)
+                .distinct()
+                .toList();
+    }
+
+    private boolean isRevoked(X509Certificate certificate) {
         return known.stream().anyMatch(list -> list.revocationOf(certificate) != null);
     }
 
@@ -217,7 +226,7 @@ public final class AuthorityFolder implements Closeable {
     private Identity record(Identity identity) throws IOException {
         issued.add(identity.certificate());
         if (lock != null) {
-            CertificateAuthority.write(folder.resolve(ISSUED), List.copyOf(issued));
+            write(folder.resolve(ISSUED), List.copyOf(issued));
         }
         return identity;
     }

@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * An encrypted connection between entry and exit that carries one stream at a time. Each end closes a stream with a last frame,
  * and the circuit is free again after both. One thread reads, any thread may write.
  *
- * <p>This is the implementation of version 1 of the protocol, which cannot resume streams. Nodes no longer use it; it remains for
- * programs that were written against it.
- *
+ * @deprecated This implements version 1 of the protocol, which cannot resume streams. Nodes no longer use it; use
+ *     {@code Node.streams()}.
  * @hidden
  */
+@Deprecated
 @Internal
 public final class Circuit implements AutoCloseable {
     private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(5);

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * an application's data is passed on as an end. Any other end of the stream resets the socket, so that the application notices
  * missing data.
  *
- * <p>This is the implementation of version 1 of the protocol, which cannot resume streams. Nodes no longer use it; it remains for
- * programs that were written against it.
- *
+ * @deprecated This implements version 1 of the protocol, which cannot resume streams. Nodes no longer use it; use
+ *     {@code Node.streams()}.
  * @hidden
  */
+@Deprecated
 @Internal
 public final class Splice implements StreamUser {
     private static final int KEEP_ALIVE_MILLIS = 5000;

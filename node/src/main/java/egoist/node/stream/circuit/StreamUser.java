@@ -5,8 +5,10 @@ import egoist.protocol.annotation.Internal;
 /**
  * Receives the data and events of the stream on a circuit. Called by the thread that reads the circuit.
  *
+ * @deprecated Nodes no longer use {@code Circuit}; use {@code Node.streams()}.
  * @hidden
  */
+@Deprecated
 @Internal
 public interface StreamUser {
     /** A receiver that discards everything, for a circuit without a stream. */

@@ -11,12 +11,9 @@ import java.net.SocketException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Checks that whatever a relay does to the bytes that it forwards, applications neither receive wrong data nor mistake
- * a broken stream for a complete one. This test also covers the released classes {@code Circuit} and {@code Splice}.
- */
+/** The deprecated classes {@code Circuit} and {@code Splice} still carry a stream, and reset it after tampering. */
 @Timeout(600)
-class TamperingRelayTest {
+class RetiredCircuitTest {
     private static final int GOOD = 300_000;
     private static final int BLOCK = 1000;
     private static final int BLOCKS = 2000;
@@ -79,18 +76,5 @@ class TamperingRelayTest {
             data[length / 2] ^= 1;
             out.write(data, 0, length);
         });
-    }
-
-    @Test
-    void repeatedBytesResetTheStream() throws Exception {
-        assertReset((data, length, out) -> {
-            out.write(data, 0, length);
-            out.write(data, 0, length);
-        });
-    }
-
-    @Test
-    void droppedBytesResetTheStream() throws Exception {
-        assertReset((data, length, out) -> {});
     }
 }

@@ -1,0 +1,195 @@
+package egoist.node.cli;
+
+import egoist.cli.ExitCodes;
+import egoist.cli.UserError;
+import egoist.config.Nearest;
+import egoist.node.FileTrouble;
+import egoist.node.config.NodeConfig;
+import egoist.node.identity.GlobalId;
+import egoist.node.identity.Identity;
+import egoist.node.identity.internal.AuthorityFolder;
+import egoist.node.identity.internal.RevocationList;
+import egoist.node.internal.NameMatching;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Removes a member from an overlay with a certificate authority, and reports which members know of it. */
+@Command(
+        name = "remove",
+        description = "Removes a member from the whole overlay. Run it where the certificate authority is: it signs a"
+                + " revocation list, which spreads to all members, and reports which of them have confirmed it.",
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  egoist node remove laptop",
+            "  egoist node remove --check",
+            "  egoist node remove laptop --ca ca --overlay.bootstrap server.example"
+        })
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
+final class RemoveCommand implements Callable<Integer> {
+    private static final int MAX_WAIT_SECONDS = 3600;
+    private static final int MAX_NAME = 64;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin(name = ConfigOptions.MIXIN)
+    private ConfigOptions options;
+
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "The name of the member.")
+    private @Nullable String name;
+
+    @Option(names = "--check", description = "Remove nobody; send the current list again, and report who has it.")
+    private boolean check;
+
+    @Option(names = "--force", description = "Also remove this machine's own node, or a name that is not on record.")
+    private boolean force;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            defaultValue = "20",
+            description = "How long to wait for running members to confirm (default: ${DEFAULT-VALUE}).")
+    private int waitSeconds;
+
+    @Option(
+            names = "--ca",
+            paramLabel = "DIRECTORY",
+            description = "The directory of the certificate authority (default: ca beside node.yaml).")
+    private @Nullable Path authorityDirectory;
+
+    @Option(
+            names = "--ca-password-file",
+            paramLabel = "FILE",
+            description = "File with the authority's password (default: ca.password beside ca.p12).")
+    private @Nullable Path authorityPasswordFile;
+
+    @Override
+    public Integer call() throws GeneralSecurityException, InterruptedException {
+        if ((name == null) != check) {
+            throw new UserError("give either the NAME of the member to remove, or --check");
+        }
+        if (waitSeconds < 0 || waitSeconds > MAX_WAIT_SECONDS) {
+            throw new UserError("--wait must be 0 to " + MAX_WAIT_SECONDS + " seconds, not " + waitSeconds);
+        }
+        Path file = NodeSetup.file(options);
+        NodeConfig config = options.config(Files.exists(file) || options.file() != null ? file : null);
+        if (config.security().authority() == null && SecurityNotes.isChosen(config)) {
+            throw new UserError("this overlay does not use certificates, so it has no authority that could remove a"
+                    + " member. Replace the overlay key (security.overlay-key-file) on every machine that stays");
+        }
+        Path directory = Objects.requireNonNullElse(authorityDirectory, file.resolveSibling("ca"));
+        try {
+            return run(new LocalAuthority(directory, authorityPasswordFile, config));
+        } catch (IOException e) {
+            throw new UserError(ExitCodes.ERROR, FileTrouble.text(e));
+        } finally {
+            out().flush();
+        }
+    }
+
+    private PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+
+    private int run(LocalAuthority local) throws IOException, GeneralSecurityException, InterruptedException {
+        RevocationList list;
+        List<GlobalId> revoked;
+        try (AuthorityFolder folder = local.open()) {
+            list = name == null ? folder.list() : remove(name, local, folder);
+            revoked = folder.revoked();
+        }
+        if (list == null) {
+            out().println("no member has been removed");
+            return ExitCodes.OK;
+        }
+        local.handOver(list);
+        if (local.trusted().size() > 1 && name != null) {
+            out().println(
+                            "note: this overlay trusts several authorities. A list ends with the trust in its authority, so"
+                                    + " run this command with the one that stays (--ca)");
+        }
+        out().flush();
+        return report(local, list, revoked);
+    }
+
+    private RevocationList remove(String member, LocalAuthority local, AuthorityFolder folder)
+            throws IOException, GeneralSecurityException {
+        if (member.isBlank() || member.length() > MAX_NAME) {
+            throw new UserError("NAME must have 1 to " + MAX_NAME + " characters");
+        }
+        if (!force && folder.certificates(member).isEmpty()) {
+            throw new UserError(unknown(member, folder));
+        }
+        if (!force && local.isOwnName(member, folder)) {
+            throw new UserError(member + " is this machine's own node. Members that know no other open member would be"
+                    + " cut off without it. Add --force to remove it; the authority keeps working");
+        }
+        List<GlobalId> holders = folder.holders(member);
+        RevocationList list = folder.remove(member);
+        String ids = holders.stream().map(GlobalId::toString).collect(Collectors.joining(", "));
+        out().println("removed " + member + " (" + (ids.isEmpty() ? "no valid certificate was on record" : ids) + ")");
+        return list;
+    }
+
+    private static String unknown(String word, AuthorityFolder folder) {
+        List<X509Certificate> known = folder.certificates();
+        String hint = known.stream()
+                .filter(one -> NameMatching.isPrefix(word, Identity.idIn(one).toString()))
+                .findFirst()
+                .map(one -> "; that id belongs to " + Identity.nameIn(one) + ", and this command takes the name")
+                .or(() -> Nearest.of(word, known.stream().map(Identity::nameIn).toList())
+                        .map(near -> "; did you mean '" + near + "'?"))
+                .orElse("");
+        return "no certificate for '" + word + "' is on record" + hint
+                + (folder.isComplete()
+                        ? ""
+                        : "\nVersions before 0.4 kept no record. If one of them invited that name, add --force");
+    }
+
+    private int report(LocalAuthority local, RevocationList list, List<GlobalId> revoked)
+            throws IOException, GeneralSecurityException, InterruptedException {
+        Duration limit = Duration.ofSeconds(waitSeconds);
+        RunningNode running = local.spreadingNode(list);
+        if (running != null) {
+            Confirmations result = Confirmations.await(() -> running.confirmations(list.number()), now -> true, limit);
+            result.print(out(), local.config().name(), revoked);
+            if (!result.isStored() && waitSeconds > 0) {
+                throw new UserError(
+                        ExitCodes.ERROR,
+                        "this machine's node has not stored the list from "
+                                + local.config().dataDirectory() + "; see 'egoist node status'");
+            }
+            return ExitCodes.OK;
+        }
+        out().println("no member of this version answers on this machine, so this command contacts the others itself");
+        out().flush();
+        Confirmations result = Courier.deliver(local, list, limit);
+        result.print(out(), "", revoked);
+        if (local.isMember(list)) {
+            out().println("this machine's node has the list in its data directory, and enforces it when it starts");
+        } else if (result.confirmed().isEmpty()) {
+            throw new UserError(
+                    NodeExitCodes.UNREACHABLE,
+                    "the list is signed, but no member has confirmed it. Send it again with 'egoist node remove --check"
+                            + " --overlay.bootstrap ADDRESS', where ADDRESS is that of a running member");
+        }
+        return ExitCodes.OK;
+    }
+}

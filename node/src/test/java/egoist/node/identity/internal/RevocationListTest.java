@@ -1,0 +1,215 @@
+package egoist.node.identity.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.identity.CertificateAuthority;
+import egoist.node.identity.Identity;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertPathValidator;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertStore;
+import java.security.cert.CertificateFactory;
+import java.security.cert.CollectionCertStoreParameters;
+import java.security.cert.PKIXParameters;
+import java.security.cert.TrustAnchor;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the lists that an authority signs, and how a node stores them. */
+class RevocationListTest {
+    private static final Duration YEAR = Duration.ofDays(365);
+
+    @TempDir
+    private Path folder;
+
+    @TempDir
+    private Path data;
+
+    private CertificateAuthority authority;
+    private Instant now = Instant.now();
+
+    @BeforeEach
+    void create() throws GeneralSecurityException {
+        authority = CertificateAuthority.create("o", YEAR);
+    }
+
+    private AuthorityFolder open() throws IOException {
+        return AuthorityFolder.open(authority, folder, () -> now);
+    }
+
+    private RevocationList remove(String name) throws Exception {
+        now = now.plusMillis(5);
+        try (AuthorityFolder open = open()) {
+            return open.remove(name);
+        }
+    }
+
+    private RevocationStore store() {
+        RevocationStore store = new RevocationStore(data, () -> List.of(authority.certificate()));
+        store.reload();
+        return store;
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> files = Files.list(data)) {
+            return files.toList();
+        }
+    }
+
+    private void validate(Identity member) throws Exception {
+        CertificateFactory factory = CertificateFactory.getInstance("X.509");
+        PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(authority.certificate(), null)));
+        try (InputStream in = Files.newInputStream(folder.resolve("ca.crl"))) {
+            parameters.addCertStore(
+                    CertStore.getInstance("Collection", new CollectionCertStoreParameters(factory.generateCRLs(in))));
+        }
+        CertPathValidator.getInstance("PKIX").validate(factory.generateCertPath(member.chain()), parameters);
+    }
+
+    @Test
+    void theJdksValidatorUnderstandsTheList() throws Exception {
+        now = now.minusSeconds(60);
+        try (AuthorityFolder open = open()) {
+            Identity first = open.issue("laptop", YEAR);
+            Identity second = open.replace("laptop", YEAR);
+            validate(second);
+            assertEquals(
+                    CertPathValidatorException.BasicReason.REVOKED,
+                    assertThrows(CertPathValidatorException.class, () -> validate(first))
+                            .getReason());
+        }
+    }
+
+    @Test
+    void certificatesThatAreNotOnRecordAreRevokedInAnySpelling() throws Exception {
+        Identity first = authority.issue("Laptop", YEAR);
+        Identity renewed = authority.renew(first, YEAR);
+        Identity other = authority.issue("laptop2", YEAR);
+        now = Instant.now();
+        RevocationList list = remove("LAPTOP");
+        assertNotNull(list.revocationOf(first.certificate()));
+        assertNotNull(list.revocationOf(renewed.certificate()));
+        assertNull(list.revocationOf(other.certificate()));
+        try (AuthorityFolder open = open()) {
+            assertThrows(IllegalArgumentException.class, () -> open.renew(renewed, YEAR));
+            assertNull(list.revocationOf(open.issue("laptop", YEAR).certificate()), "issued in the same second");
+        }
+    }
+
+    @Test
+    void noLaterCertificateReadmitsARemovedKey() throws Exception {
+        try (AuthorityFolder open = open()) {
+            Identity laptop = open.issue("laptop", YEAR);
+            RevocationList list = open.remove("laptop");
+            CertificateAuthority next = CertificateAuthority.create("o", YEAR);
+            assertNotNull(
+                    list.revocationOf(next.renew(laptop, now, now.plus(YEAR)).certificate()));
+        }
+    }
+
+    @Test
+    void aClockThatWasSetBackSparesNoCertificate() throws Exception {
+        try (AuthorityFolder open = open()) {
+            Identity laptop = open.issue("laptop", YEAR);
+            now = now.minus(Duration.ofDays(1));
+            assertTrue(assertThrows(IOException.class, () -> open.replace("laptop", YEAR))
+                    .getMessage()
+                    .contains("set the clock"));
+            assertNotNull(open.list().revocationOf(laptop.certificate()));
+        }
+    }
+
+    @Test
+    void anAuthorityWithACompleteRecordSignsNothingForANewName() throws Exception {
+        AuthorityFolder.beginRecord(authority, folder.resolve(AuthorityFolder.ISSUED));
+        try (AuthorityFolder open = open()) {
+            open.replace("laptop", YEAR);
+            assertNull(open.list());
+        }
+    }
+
+    @Test
+    void neitherAnOlderListNorOneFromARestoredBackupReadmitsAMember() throws Exception {
+        Identity b = authority.issue("b", YEAR);
+        now = Instant.now();
+        RevocationList older = remove("a");
+        byte[] backup = Files.readAllBytes(folder.resolve("ca.crl"));
+        RevocationList newer = remove("b");
+        Files.write(folder.resolve("ca.crl"), backup);
+        RevocationList forked = remove("c");
+
+        RevocationStore store = store();
+        assertTrue(store.add(newer.der()));
+        assertFalse(store.add(older.der()));
+        assertTrue(store.add(forked.der()));
+        assertEquals(List.of(), store.stored(), "nothing is confirmed before it is on disk");
+        store.reload();
+        RevocationStore.write(data, older);
+        assertNotNull(store().revocationOf(b.certificate()));
+        assertEquals(List.of(newer.number(), forked.number()), store().stored());
+
+        try (AuthorityFolder open = open()) {
+            open.learn(List.of(), store.lists());
+            RevocationStore.write(data, open.remove("d"));
+        }
+        assertNotNull(store().revocationOf(b.certificate()));
+        assertEquals(1, files().size());
+    }
+
+    @Test
+    void aDamagedFileIsMissedUntilItsListArrivesAgain() throws Exception {
+        RevocationList older = remove("a");
+        RevocationList newer = remove("b");
+        RevocationStore.write(data, newer);
+        Path file = files().get(0);
+        Files.writeString(file, "");
+        RevocationStore store = store();
+        store.add(older.der());
+        assertTrue(store.reload().get(0).getMessage().contains(file.toString()));
+        assertTrue(store.isIncomplete());
+        Files.copy(folder.resolve("ca.crl"), data.resolve("ca.crl"));
+        assertEquals(List.of(), store.reload());
+        assertFalse(store.isIncomplete());
+        assertEquals(List.of(newer.number()), store.stored());
+
+        authority = CertificateAuthority.create("o", YEAR);
+        assertEquals(List.of(), store().lists());
+        assertFalse(store().isIncomplete(), "the list of a former authority is not damaged");
+    }
+
+    @Test
+    void forgedAndMalformedListsAreRefused() throws Exception {
+        byte[] good = remove("a").der();
+        RevocationStore store = store();
+        for (int i = 0; i < good.length; i += 7) {
+            byte[] changed = good.clone();
+            changed[i] ^= 0x10;
+            byte[] cut = Arrays.copyOf(good, i);
+            assertThrows(GeneralSecurityException.class, () -> store.add(changed), "byte " + i);
+            assertThrows(GeneralSecurityException.class, () -> store.add(cut));
+        }
+        byte[] nested = new byte[RevocationList.MAX_BYTES];
+        for (int i = 0; i < nested.length; i++) {
+            nested[i] = (byte) (i % 2 == 0 ? 0x30 : 0x80);
+        }
+        assertThrows(GeneralSecurityException.class, () -> store.add(nested));
+        authority = CertificateAuthority.create("o", YEAR);
+        assertThrows(GeneralSecurityException.class, () -> store.add(good));
+    }
+}
