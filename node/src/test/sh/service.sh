@@ -1,13 +1,15 @@
 #!/bin/sh
 # Tries 'egoist node service' under this machine's own systemd, logind and polkit. They run in a container: new namespaces without a network,
 # on a copy-on-write view of the root file system. A reboot kills the container and starts it again on the same files.
-# Usage, as root: service.sh target/egoist-VERSION.tar.gz. Exit code 2: it could not be tried.
+# Usage, as root: service.sh ARCHIVE [ARCHIVE_OF_AN_EARLIER_VERSION]. The earlier version runs the node that the first service replaces.
+# Exit code 2: it could not be tried.
 set -eu
 archive=$(realpath "$1")
+earlier=$(realpath "${2:-$1}")
 for tool in /lib/systemd/systemd /usr/lib/polkit-1/polkitd dbus-daemon unshare nsenter findmnt ip; do
   command -v "$tool" >/dev/null || { echo "$tool is missing"; exit 2; }
 done
-if [ -z "${SERVICE_TEST_MOUNTS:-}" ]; then SERVICE_TEST_MOUNTS=private exec unshare --mount sh "$0" "$archive"; fi
+if [ -z "${SERVICE_TEST_MOUNTS:-}" ]; then SERVICE_TEST_MOUNTS=private exec unshare --mount sh "$0" "$archive" "$earlier"; fi
 work=$(mktemp -d)
 root=$work/root
 group=$(findmnt -n -t cgroup2 -o TARGET | head -n 1)/egoist-service-$$
@@ -32,8 +34,8 @@ done
 for unit in systemd-remount-fs.service modprobe@.service; do ln -s /dev/null "$root/etc/systemd/system/$unit"; done
 echo 0123456789abcdef0123456789abcdef >"$root/etc/machine-id"
 chroot "$root" useradd --create-home ann
-cp "$archive" "$root/home/ann/egoist.tar.gz"
-chmod 644 "$root/home/ann/egoist.tar.gz"
+install -m 644 "$archive" "$root/home/ann/egoist.tar.gz"
+install -m 644 "$earlier" "$root/home/ann/earlier.tar.gz"
 cat >"$work/boot" <<'TEXT'
 cd "$1"
 mount --bind . . && cd "$1"
@@ -87,16 +89,22 @@ odd='"a b %h 100% \$HOME \${PATH} \"q\" '\''é;\\ "'
 user_systemctl="XDG_RUNTIME_DIR=/run/user/\$(id -u) systemctl --user"
 
 boot
-as ann "mkdir bin $odd other third; tar xzf egoist.tar.gz; ln -s \$PWD/egoist-*/egoist bin"
+as ann "mkdir bin $odd other third earlier; tar xzf earlier.tar.gz -C earlier --strip-components=1; tar xzf egoist.tar.gz; ln -s \$PWD/egoist-*/egoist bin"
 
 step 'an account that may not linger is told what to do, and its node keeps running'
-as ann "cd $odd; egoist node invite --name server $(ports 7000) >../token"
+as ann "cd $odd; ../earlier/egoist node invite --name server $(ports 7000) >../token"
 as root 'systemctl mask --now polkit'
 refused 'sudo loginctl enable-linger ann' "cd $odd; egoist node service install"
 as root 'systemctl unmask polkit; systemctl start polkit'
 
-step 'the service takes over from the background node'
-as ann "cd $odd; egoist node status --alive; egoist node service install"
+step 'if the service does not start, the background node returns'
+as ann 'mkdir -p .config/systemd/user/egoist-node-.service.d; printf "[Service]\nExecStartPre=/bin/false\n" >.config/systemd/user/egoist-node-.service.d/fail.conf'
+refused 'runs in the background again' "cd $odd; egoist node service install"
+as ann 'rm -r .config/systemd/user/egoist-node-.service.d'
+
+step 'the service takes over from the background node, although the terminal hangs up'
+as ann "cd $odd; egoist node status --alive; egoist node service install & until [ -e ../.config/systemd/user/egoist-node-server.service ]; do sleep 0.2; done
+  kill -HUP \$!; wait \$!"
 runs "$odd" egoist-node-server
 as ann "XDG_RUNTIME_DIR=/run/user/\$(id -u) systemd-analyze --user verify .config/systemd/user/egoist-node-server.service"
 
