@@ -319,10 +319,10 @@ public final class Legs {
                 : record.type() == ProbeRecord.OPEN ? Leg.Errand.OPEN : null;
         KnownNode caller = context.directory().record(record.from());
         if (errand == null || caller == null) {
-            throw new IOException("a leg that begins with a record of another kind");
+            throw new IOException("a stream connection that begins with a record of another kind");
         }
         if (!seen.isNew(record.from(), record.nonce())) {
-            throw new IOException("a leg that begins with a repeated record");
+            throw new IOException("a stream connection that begins with a repeated record");
         }
         sightings.seen(caller.id());
         plain.setTcpNoDelay(true);
@@ -344,11 +344,11 @@ public final class Legs {
         ProbeRecord record = ProbeRecord.decode(bytes, bytes.length, tag);
         KnownNode maker = record == null ? null : context.directory().record(record.from());
         if (record == null || maker == null || (only != null && !only.id().equals(maker.id()))) {
-            throw new IOException("a leg that begins with no record of a member");
+            throw new IOException("a stream connection that begins without the record of a member");
         }
         byte[] key = keys.with(maker);
         if (key == null || !ProbeRecord.authentic(bytes, key)) {
-            throw new IOException("a leg that begins with a forged record");
+            throw new IOException("a stream connection that begins with a forged record");
         }
         return record;
     }
@@ -432,7 +432,7 @@ public final class Legs {
         Endpoint self = own.endpoint();
         Underlay underlay = context.settings().underlay();
         if (!underlay.passes(self, node.endpoint()) || !underlay.dialsPass(self, node.endpoint())) {
-            throw new IOException("no way to " + node.endpoint());
+            throw new IOException("cannot connect to " + node.endpoint());
         }
         List<InetSocketAddress> addresses = new ArrayList<>(
                 node.id().equals(own.id())
