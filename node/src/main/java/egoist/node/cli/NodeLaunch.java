@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +22,10 @@ import java.util.stream.Stream;
 record NodeLaunch(Path java, List<String> options, List<Path> classPath) {
     /** By name, because the entry point depends on this package. */
     private static final String MAIN_CLASS = "egoist.node.NodeCli";
+
+    /** The options that refer to Egoist's folder or the terminal, or that a file readable by all must not hold. */
+    private static final Pattern TRANSIENT = Pattern.compile(
+            "-Degoist\\.(home|terminal)=|-XX:SharedArchiveFile=|-Xlog:cds|-D[^=]*(?i:password|secret|token)");
 
     /** Returns the Java runtime, the options and the class path of this process. */
     static NodeLaunch current() {
@@ -44,14 +49,12 @@ record NodeLaunch(Path java, List<String> options, List<Path> classPath) {
     }
 
     /**
-     * Returns a launch that still works after Egoist's folder has moved and Java has been updated. It drops the options
-     * that refer to the folder or the terminal, and prefers a link to the same Java on the search path, because the
-     * folders of some distributions carry the exact version.
+     * Returns a launch that still works after Egoist's folder has moved and Java has been updated. It prefers a link to
+     * the same Java on the search path, because the folders of some distributions carry the exact version.
      */
     NodeLaunch lasting(String searchPath) {
         List<String> kept = options.stream()
-                .filter(option ->
-                        !option.matches("(?s)-Degoist\\.(home|terminal)=.*|-XX:SharedArchiveFile=.*|-Xlog:cds.*"))
+                .filter(option -> !TRANSIENT.matcher(option).lookingAt())
                 .toList();
         return new NodeLaunch(find("java", searchPath).filter(this::isThisJava).orElse(java), kept, classPath);
     }

@@ -31,7 +31,8 @@ final class RunningNode {
 
     /** Returns the running node, or null if it is not running or its API is disabled. */
     static @Nullable RunningNode of(NodeConfig config, Duration timeout) {
-        Endpoint api = config.api().listen();
+        Endpoint api = NodePresence.apiAddress(config.dataDirectory())
+                .orElse(config.api().listen());
         if (api == null || api.port() == 0) {
             return null;
         }
@@ -69,6 +70,7 @@ final class RunningNode {
 
     /** Sends a request that changes the node, with the API token that its configuration names. */
     JsonNode order(String path, NodeConfig config) throws IOException {
+        LocalNode.of(config, true).addressForToken(client.endpoint()); // any program can imitate a status
         return client.post(path, Token.read(config.api().tokenFile()).header());
     }
 

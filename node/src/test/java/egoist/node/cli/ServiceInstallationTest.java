@@ -75,8 +75,10 @@ class ServiceInstallationTest {
 
     private List<String> install(InitSystem system, Account account, Path file) throws Exception {
         NodeConfig config = ConfigOptions.valid(new NodeConfigReader(Map.of()).read(file, List.of()));
-        NodeLaunch launch =
-                new NodeLaunch(Path.of("/jdk/bin/java"), List.of("-Xmx64m", "-Degoist.home=/archive"), List.of(jar));
+        NodeLaunch launch = new NodeLaunch(
+                Path.of("/jdk/bin/java"),
+                List.of("-Xmx64m", "-Degoist.home=/archive", "-Dhttps.proxyPassword=SECRET"),
+                List.of(jar));
         log = NodeLog.beside(file);
         calls.clear();
         return new ServiceInstallation(system, account, launch, file, config, false).run();
