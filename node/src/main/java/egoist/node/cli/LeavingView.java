@@ -13,9 +13,12 @@ import egoist.node.view.Member;
 import egoist.node.view.NodeListener;
 import egoist.node.view.NodeStatus;
 import egoist.node.view.NodeView;
+import egoist.node.view.RouteTestPlan;
+import egoist.node.view.RouteTestResult;
 import egoist.node.view.Traffic;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -79,6 +82,11 @@ final class LeavingView implements NodeView {
     @Override
     public StreamRules streamRules() {
         return node.streamRules();
+    }
+
+    @Override
+    public CompletableFuture<RouteTestResult> testRoutes(String member, RouteTestPlan plan) throws IOException {
+        return node.testRoutes(member, plan);
     }
 
     @Override

@@ -8,14 +8,18 @@ import egoist.node.http.About;
 import egoist.node.http.StatusServer;
 import egoist.node.http.Token;
 import egoist.node.view.FakeNode;
+import egoist.node.view.NodeView;
+import egoist.node.view.RouteTestPlan;
 import egoist.protocol.PeerRecipe;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Method;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,6 +131,65 @@ class StreamsCommandTest {
                     .lines()
                     .filter(line -> line.matches("egoist_route_\\w+\\{.*via=.*"))
                     .toList();
+        }
+    }
+
+    private String[] test(String... arguments) {
+        return Stream.concat(
+                        Stream.of(
+                                "test",
+                                "--token-file",
+                                folder.resolve("api.token").toString()),
+                        Stream.of(arguments))
+                .toArray(String[]::new);
+    }
+
+    private String failure(String... command) {
+        CommandRun run = CommandRun.with(Map.of("EGOIST_API", "127.0.0.1:" + pages.port()), command);
+        return run.code() + " " + run.err();
+    }
+
+    @Test
+    void aTestPrintsItsRoutesSideBySide() {
+        assertEquals(
+                List.of(
+                        "route | rtt | loss out | loss in | upload | download",
+                        "direct | 96.0 ms | 10.3 % | 0.0 % | 480 kbit/s | 101 Mbit/s",
+                        "via n3 | 61.0 ms | - | - | 4.0 Mbit/s | 4.0 Mbit/s | carries no UDP, so the loss is unknown",
+                        "via n4 | - | - | - | - | - | no answer"),
+                run(test("n2")));
+        JsonNode json = JsonMapper.shared()
+                .readTree(run(test("n2", "--via", "n&3", "--seconds", "0", "--format", "json"))
+                        .get(0));
+        assertEquals(0.1025, json.at("/routes/0/lossOut").asDouble());
+        assertEquals(List.of(RouteTestPlan.DEFAULT, new RouteTestPlan(2, "n&3", 0)), node.tests);
+    }
+
+    @Test
+    void aTestNeedsTheTokenAMemberAndAPlanWithinTheLimits() throws IOException {
+        assertTrue(failure(test("n2", "--seconds", "9")).matches("(?s)2 .*--seconds must be from 0 to 8.*"));
+        assertTrue(failure(test("n22")).matches("(?s)1 .*no node 'n22'.*"));
+        Token.keptIn(folder.resolve("other.token"));
+        assertTrue(failure(
+                        "test",
+                        "n2",
+                        "--token-file",
+                        folder.resolve("other.token").toString())
+                .contains("needs the token"));
+        assertEquals(List.of(), node.tests);
+        assertTrue(failure(test("n1")).matches("(?s)1 .*it does not allow tests.*"));
+    }
+
+    /** A method with a default would otherwise answer as if the running node lacked the feature. */
+    @Test
+    void theViewOfAStartedNodeForwardsEveryMethod() throws NoSuchMethodException {
+        for (Method method : NodeView.class.getMethods()) {
+            assertEquals(
+                    LeavingView.class,
+                    LeavingView.class
+                            .getMethod(method.getName(), method.getParameterTypes())
+                            .getDeclaringClass(),
+                    method.getName());
         }
     }
 

@@ -5,11 +5,13 @@ import egoist.node.stream.rule.StreamRules;
 import egoist.protocol.PeerStatus;
 import egoist.protocol.message.Leaving;
 import egoist.protocol.overlay.Wiring;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -97,6 +99,22 @@ public final class FakeNode implements NodeView {
                         19, "entry", "127.0.0.1:40124", id(relay), 53, "", true, began, counts, 30_000, -1));
         CarriedFlows flows = new CarriedFlows(open, Map.of("entry", counts), Map.of("too-large", 3L));
         carried = new Carried(List.of(), List.of(), List.of(), Carried.NOTHING.sums(), flows);
+    }
+
+    /** The plans of all tests of routes. A test of any member but n2 fails. */
+    public final List<RouteTestPlan> tests = new CopyOnWriteArrayList<>();
+
+    @Override
+    public CompletableFuture<RouteTestResult> testRoutes(String member, RouteTestPlan plan) {
+        tests.add(plan);
+        return !member.equals(id(2))
+                ? CompletableFuture.failedFuture(new IOException("it does not allow tests"))
+                : CompletableFuture.completedFuture(new RouteTestResult(
+                        member,
+                        List.of(
+                                new RouteTestResult.Route("", 96_000, 400, 0.1025, 0, 60_000, 12_600_000, ""),
+                                new RouteTestResult.Route(id(3), 61_000, 0, -1, -1, 500_000, 500_000, ""),
+                                new RouteTestResult.Route(id(4), -1, 0, -1, -1, -1, -1, "no answer"))));
     }
 
     /** Sets the stream rules. */
