@@ -106,7 +106,7 @@ class StartRefusalsTest {
         Process process = trial(2);
         try (BufferedReader lines = process.inputReader()) {
             String line = lines.readLine();
-            while (line != null && !line.startsWith("Ctrl-C")) {
+            while (line != null && !line.contains("Ctrl-C")) {
                 line = lines.readLine();
             }
             process.destroy();
