@@ -193,10 +193,11 @@ class DataSetsTest {
         }
     }
 
-    @Test
-    void noProxyExemptsAHost() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"localhost, 127.0.0.1", "10.0.0.0/8,127.0.0.0/8"})
+    void noProxyExemptsAHost(String exempt) throws IOException {
         try (Mirror proxy = new Mirror()) {
-            fetch(Map.of("all_proxy", proxy.address(), "no_proxy", "localhost, 127.0.0.1"));
+            fetch(Map.of("all_proxy", proxy.address(), "no_proxy", exempt));
             assertEquals(List.of(), proxy.requests);
         }
     }
