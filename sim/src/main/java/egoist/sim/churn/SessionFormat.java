@@ -6,10 +6,12 @@ import egoist.sim.data.Records;
 import egoist.sim.data.Selection;
 import egoist.sim.data.Table;
 import egoist.sim.data.internal.HeapLimit;
+import egoist.sim.network.internal.PeerResolver;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,10 +88,24 @@ final class SessionFormat {
             sessions.sort(Comparator.comparingLong(Session::up).thenComparingLong(Session::down));
             node(node, sessions, begin, read);
         });
+        warnOfSpellings();
         Records source = table;
         int[] used = {name, start, end};
         return new SessionTrace(
                 file, "trace of sessions", read, begin, false, summary -> source.described(summary, used));
+    }
+
+    /** The ids of a trace may differ only in case, so such names are not merged. */
+    private void warnOfSpellings() {
+        Map<String, String> spellings = new HashMap<>();
+        for (String node : nodes.keySet()) {
+            String other = spellings.put(PeerResolver.key(node).replaceFirst("\\.$", ""), node);
+            if (other != null) {
+                table.warn(
+                        "'" + other + "' and '" + node + "' are read as two nodes; spell them alike if they are one");
+                return;
+            }
+        }
     }
 
     private void add(Table.Row row) {

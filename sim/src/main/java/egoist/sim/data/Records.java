@@ -46,7 +46,7 @@ public final class Records {
 
     private final Map<String, Long> leftOut = new LinkedHashMap<>();
     private final Map<Integer, Set<String>> cells = new HashMap<>();
-    private final List<String> namesWithHash = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private @Nullable List<Column> columns;
 
     private Records(
@@ -176,6 +176,7 @@ public final class Records {
      */
     public void forEach(int name, Predicate<Table.Row> valid, Consumer<Table.Row> consumer) {
         RowFilter filter = RowFilter.only(file, selection.where().isEmpty() ? List.of() : columns(), selection.where());
+        List<String> namesWithHash = new ArrayList<>();
         boolean kept = false;
         try (Table table = Table.ofRecords(file)) {
             for (Table.Row row = table.next(); row != null; row = table.next()) {
@@ -195,6 +196,10 @@ public final class Records {
         }
         if (!kept && !selection.where().isEmpty()) {
             throw filter.noRows(file);
+        }
+        if (!namesWithHash.isEmpty()) {
+            warn("lines that start with # are read as data (" + Messages.list(namesWithHash, 3)
+                    + "); put a space after the # of a comment");
         }
     }
 
@@ -230,6 +235,11 @@ public final class Records {
         header.requireWidth(row);
     }
 
+    /** Adds a warning to the summary. */
+    public void warn(String warning) {
+        warnings.add(warning);
+    }
+
     /** Counts an unused row for the summary. The reason follows the count, as in "2 without a name". */
     public void leaveOut(String reason) {
         leftOut.merge(reason, 1L, Long::sum);
@@ -254,9 +264,9 @@ public final class Records {
                 .toList();
         Understood all = read.withChoices(read.choices().withFormat(format).withLeftOut(rows, unused));
         all = original.part().isEmpty() ? all : all.noted(original.part());
-        return namesWithHash.isEmpty()
-                ? all
-                : all.warned("lines that start with # are read as data (" + Messages.list(namesWithHash, 3)
-                        + "); put a space after the # of a comment");
+        for (String warning : warnings) {
+            all = all.warned(warning);
+        }
+        return all;
     }
 }

@@ -17,6 +17,7 @@ record StakeColumns(int name, int value) {
     };
     private static final String[] VALUES = {"stake", "weight", "active_stake", "voting_power", "power"};
     private static final String[] COUNTS = {"count", "peers", "nodes"};
+    private static final String[] PLACES = {"city", "region", "country"};
     private static final Set<String> VALUE_WORDS = Set.of("stake", "stakes", "staked", "weight", "power");
     private static final Set<String> OTHER_WORDS =
             Set.of("rank", "ranking", "commission", "fee", "fees", "margin", "apr", "apy", "uptime", "change");
@@ -27,7 +28,8 @@ record StakeColumns(int name, int value) {
 
     static boolean isHeader(List<String> cells, Selection selection) {
         return Records.hasHeading(cells, selection.from(), NAMES)
-                || Records.hasHeading(cells, selection.value(), VALUES);
+                || Records.hasHeading(cells, selection.value(), VALUES)
+                || (Records.hasHeading(cells, null, COUNTS) && Records.hasHeading(cells, null, PLACES));
     }
 
     /**
@@ -38,6 +40,7 @@ record StakeColumns(int name, int value) {
      */
     static StakeColumns choose(Records table, Selection selection, boolean counts, boolean needsNames) {
         int name = table.column("name", selection.from(), NAMES);
+        name = name < 0 && counts ? table.column("name", null, PLACES) : name;
         int value = counts ? table.column("value", selection.value(), COUNTS) : -1;
         value = value >= 0 ? value : table.column("value", selection.value(), VALUES);
         name = name == value && selection.from() == null ? -1 : name;

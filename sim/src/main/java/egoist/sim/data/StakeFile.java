@@ -106,7 +106,7 @@ public record StakeFile(Path file, List<String> names, double[] stakes, String c
         table.forEach(label, row -> row.amount(chosen.value()).isNumber(), row -> {
             boolean total = Table.isTotal(row.text(label))
                     || (row.text(label).isEmpty()
-                            && (Table.isTotal(row.text(0)) || entries.isSum(row, chosen.value())));
+                            && (row.cells().stream().anyMatch(Table::isTotal) || entries.isSum(row, chosen.value())));
             if (total || row.isRemark(label)) {
                 table.leaveOut(total ? "with a total" : "without a " + entries.noun);
             } else {

@@ -47,7 +47,10 @@ record TableHeader(List<String> titles, int lastLine, List<String> firstRow) {
             if (!row.mayBeComment()) {
                 numbers |= IntStream.range(0, row.size())
                         .anyMatch(cell -> row.amount(cell).isNumber());
-                if (!numbers && row.isHeader() && (words < 0 || filled(row) > filled(rows.get(words)))) {
+                if (!numbers
+                        && row.isHeader()
+                        && !hasSpoiltValue(row)
+                        && (words < 0 || filled(row) > filled(rows.get(words)))) {
                     words = at;
                 }
             }
@@ -62,6 +65,14 @@ record TableHeader(List<String> titles, int lastLine, List<String> firstRow) {
         // A single cell above a wider table is a title.
         int title = main < 0 ? 0 : rows.get(main).line();
         return new TableHeader(commentedOut(dialect.above(), dialect.separator(), usualWidth), title, List.of());
+    }
+
+    /** Returns whether a row holds a missing value or unreadable digits, so that it is data with an error and no header. */
+    private static boolean hasSpoiltValue(Table.Row row) {
+        return row.size() == 2
+                && !row.text(1).isEmpty()
+                && (MissingValues.contains(row.text(1))
+                        || Amount.of(StakeFile.key(row.text(1))).isNumber());
     }
 
     /** @param main the index of the row that names the columns, or -1 */

@@ -11,6 +11,7 @@ import egoist.sim.data.DataException;
 import egoist.sim.data.FileSummary;
 import egoist.sim.data.LinkFile;
 import egoist.sim.data.LinkFile.Ends;
+import egoist.sim.data.Understood;
 import egoist.sim.data.internal.Numbers;
 import egoist.sim.network.Place;
 import egoist.sim.network.internal.PeerResolver;
@@ -70,6 +71,11 @@ public final class FixedWirings implements WiringPolicy {
             return links.numbers() == Numbers.PEERS && links.columns().contains("seed");
         }
 
+        /** Crawls often list a node as its own neighbour. In a file about the network's nodes, that is an error. */
+        boolean skips(Ends link) {
+            return random && link.from().equals(link.to());
+        }
+
         boolean isBothWays() {
             return direction.equals("auto")
                     ? links.links().entrySet().stream()
@@ -127,7 +133,13 @@ public final class FixedWirings implements WiringPolicy {
 
     /** Describes how the file was read. */
     public FileSummary summary() {
-        return source.links.summary();
+        long loops = source.links.links().values().stream()
+                .flatMap(List::stream)
+                .filter(source::skips)
+                .count();
+        Understood read = source.links.understood();
+        return new FileSummary(
+                source.links.file(), loops == 0 ? read : read.noted(loops + " from a node to itself are left out"));
     }
 
     /**
@@ -169,7 +181,7 @@ public final class FixedWirings implements WiringPolicy {
         PlacedLinks placed = new PlacedLinks(peers, request.members());
         int most = 0;
         for (Ends link : links) {
-            int owner = placed.add(link, ends);
+            int owner = source.skips(link) ? -1 : placed.add(link, ends);
             if (owner >= 0 && placed.size(owner) > degree(request.degree(), peers, owner)) {
                 if (!source.isOfRun() || !source.links.columns().contains("k")) {
                     throw new DataException(link.place() + ": peer " + link.from() + " has more than k = "
@@ -182,7 +194,9 @@ public final class FixedWirings implements WiringPolicy {
         }
         int unlinked = placed.unlinked();
         // A peer of a run may have been absent or isolated at its end.
-        if (unlinked >= 0 && !(source.isOfRun() && source.links.columns().contains("n"))) {
+        if (unlinked >= 0
+                && !source.random
+                && !(source.isOfRun() && source.links.columns().contains("n"))) {
             String name = request.peers().place(unlinked).name();
             int row = request.peers().row(unlinked);
             throw DataException.in(

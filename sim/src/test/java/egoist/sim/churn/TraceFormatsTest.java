@@ -113,6 +113,16 @@ class TraceFormatsTest {
     }
 
     @Test
+    void twoSpellingsOfANameAreReported() throws IOException {
+        assertEquals(
+                List.of("'Paris' and 'PARIS' are read as two nodes; spell them alike if they are one"),
+                read("node,up_s,down_s\nParis,0,5\nPARIS,7,9\n")
+                        .summary()
+                        .understood()
+                        .warnings());
+    }
+
+    @Test
     void aScenarioMayCountFromTheBeginningOrInUnixTime() throws IOException {
         SessionTrace trace = read("node,up_s,down_s\na,1700000000,1700000010\n");
         assertEquals(5_000_000, trace.since(5_000_000));

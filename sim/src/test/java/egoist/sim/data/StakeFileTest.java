@@ -80,6 +80,7 @@ class StakeFileTest {
             quoteCharacter = '"',
             value = {
                 "name,stake/a,1/b,-2 | is negative",
+                "a,NaN/b,1/c,2 | the stake is missing",
                 "name,commission/a,5/b,2 | unclear which column holds the numbers",
                 "name,bonded,blocks/a,5.2M,3/b,900K,8 | set 'value: bonded' or 'value: blocks'",
                 "{'on':[{'stake':1}],'off':[{'stake':2}]} | set 'sheet: on' or 'sheet: off'",
