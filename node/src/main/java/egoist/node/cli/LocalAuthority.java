@@ -133,6 +133,25 @@ final class LocalAuthority {
         return running != null && running.status().has("accessWarnings") ? running : null;
     }
 
+    /**
+     * Gives a starting node the list of the authority in the folder {@code ca} beside its trust store. If its data
+     * directory was deleted, no other member may be left to send the list.
+     */
+    static void restoreList(NodeConfig config) {
+        Path trustStore = config.security().authority();
+        if (trustStore == null) {
+            return;
+        }
+        try {
+            List<X509Certificate> authorities = CertificateAuthority.readCertificates(trustStore);
+            for (RevocationList list : RevocationStore.read(trustStore.resolveSibling("ca"), authorities)) {
+                RevocationStore.write(config.dataDirectory(), list);
+            }
+        } catch (IOException e) {
+            // The node's user may be kept out of that folder on purpose. Starting reports any other cause.
+        }
+    }
+
     /** Stores a list for this machine's node, which spreads it within a second or after its next start. */
     void handOver(RevocationList list) throws IOException {
         if (hasNode()) {

@@ -92,6 +92,7 @@ final class ServiceRun {
     private void serve() throws InterruptedException {
         LogSetup.apply(config.log());
         EventLog log = new EventLog(LOG, config.log().repeatMicros(), () -> System.nanoTime() / 1000);
+        LocalAuthority.restoreList(config);
         Node node;
         try {
             node = Node.start(config.nodeSettings(role), log, config.streams());

@@ -30,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -189,9 +188,8 @@ class RemoveCommandTest {
         assertContains(atServer("remove", "laptop").out(), "enforces it when it starts");
         CommandRun own = run("server", "", "remove", "server", "--force");
         assertEquals(NodeExitCodes.UNREACHABLE, own.code(), own::toString);
-        try (Stream<Path> files = Files.list(config("server").dataDirectory())) {
-            assertEquals(2, files.filter(one -> one.toString().endsWith(".crl")).count());
-        }
+        Files.move(config("server").dataDirectory(), directory.resolve("lost"));
+        LocalAuthority.restoreList(config("server"));
         serveApi(start("server"));
         assertContains(
                 CommandRun.of("status", "--api=" + config("server").api().listen())
