@@ -114,7 +114,8 @@ public final class MixedPolicy implements WiringPolicy {
 
     @Override
     public WiringPolicy forPeer(int peer) {
-        return policies.get(membership.of(peer));
+        // Links from a file may be one-way for some peers of a group and two-way for others.
+        return policies.get(membership.of(peer)).forPeer(peer);
     }
 
     @Override
