@@ -80,6 +80,13 @@ class PinnedAndTestedRoutesTest {
                 StreamOverlay.echoMillis(socket);
                 assertTrue(net.node(1).carried().streams().stream()
                         .allMatch(one -> one.pinned() && one.relay().equals(relay)));
+                net.follow(3, StreamRules.NONE);
+                await(
+                        "the end of relaying",
+                        () -> net.node(3).carried().streams().isEmpty());
+                socket.getOutputStream().write(7);
+                net.follow(3, StreamOverlay.rules("", "", "n1"));
+                assertEquals(7, socket.getInputStream().read(), "an open stream waits for its relay");
             }
             await(
                     "datagrams over the relay",

@@ -15,6 +15,8 @@ final class LossMeter {
     // Loss is ongoing if so many periods in this time had some. A single burst is no reason to look for another route.
     private static final int LOSSY_PERIODS = 3;
     private static final long ONGOING_NANOS = 15 * SECOND;
+    /** The same time if only pings show the loss, which are far fewer than data. */
+    private static final long ONGOING_PINGS_NANOS = 60 * SECOND;
 
     /** The recent past, oldest first. */
     private final List<Period> periods = new ArrayList<>();
@@ -60,7 +62,7 @@ final class LossMeter {
             periods.add(new Period(now, total));
         }
         total = total.plus(count);
-        periods.removeIf(period -> now - period.beganNanos >= ONGOING_NANOS);
+        periods.removeIf(period -> now - period.beganNanos >= ongoingNanos());
         return count.lost() > 0;
     }
 
@@ -94,6 +96,10 @@ final class LossMeter {
         return last != null && last.receipt != null;
     }
 
+    private long ongoingNanos() {
+        return countsData() ? ONGOING_NANOS : ONGOING_PINGS_NANOS;
+    }
+
     LossCount total() {
         return total;
     }
@@ -114,7 +120,7 @@ final class LossMeter {
     LossCount ongoing(long now) {
         int lossy = 0;
         LossCount after = total;
-        for (int i = periods.size() - 1; i >= 0 && now - periods.get(i).beganNanos < ONGOING_NANOS; i--) {
+        for (int i = periods.size() - 1; i >= 0 && now - periods.get(i).beganNanos < ongoingNanos(); i--) {
             LossCount before = periods.get(i).before;
             lossy += after.minus(before).lost() > 0 ? 1 : 0;
             if (lossy >= LOSSY_PERIODS && total.minus(before).lost() >= LOSSY_PERIODS) {

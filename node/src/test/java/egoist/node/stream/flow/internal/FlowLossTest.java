@@ -3,6 +3,7 @@ package egoist.node.stream.flow.internal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import egoist.node.Effort;
 import egoist.node.stream.way.internal.Choice;
@@ -14,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The routes of UDP flows under loss, in virtual time. */
@@ -33,7 +36,7 @@ class FlowLossTest {
         private final ModelNode vps;
         private byte[] voice = new byte[160];
         private Talk talk = Talk.BOTH;
-        private int datagramsPerTick = 1;
+        private int intervalMillis = 20;
 
         Call(int seed, int roundTripMillis) {
             world.random = new SplittableRandom(seed);
@@ -47,13 +50,13 @@ class FlowLossTest {
             nas.serviceEchoes = talk == Talk.BOTH;
             world.wire.clear();
             forward.answers(CLIENT).clear();
-            for (int i = 0; i < 50 * seconds * datagramsPerTick; i++) {
+            for (int i = 0; i < 1000 * seconds / intervalMillis; i++) {
                 if (talk == Talk.SERVICE && !nas.sockets.isEmpty()) {
                     nas.sockets.get(0).listener.received(ByteBuffer.wrap(voice));
                 } else {
                     forward.send(CLIENT, voice);
                 }
-                world.run((i + 1) % datagramsPerTick == 0 ? 20 : 0);
+                world.run(intervalMillis);
             }
             return laptop.events.stream().skip(before).map(NodeEvent::detail).toList();
         }
@@ -88,20 +91,26 @@ class FlowLossTest {
         assertEquals(List.of(), failures, failures.size() + " seeds fail");
     }
 
+    /** The round trip, the loss there and back, who talks, and the seconds in which the call must have moved. */
+    static Stream<Arguments> onsets() {
+        return Stream.of(
+                        arguments(100, 0.05, 0.05, Talk.BOTH, 15),
+                        arguments(100, 0.05, 0, Talk.CLIENT, 15),
+                        arguments(100, 0, 0.10, Talk.SERVICE, 15),
+                        arguments(300, 0.05, 0.05, Talk.BOTH, 15),
+                        arguments(20, 0.05, 0.05, Talk.BOTH, 15),
+                        arguments(100, 0.10, 0.10, Talk.BOTH, 15),
+                        arguments(100, 0.30, 0.30, Talk.BOTH, 15),
+                        arguments(100, 0.10, 0, Talk.BOTH, 15),
+                        arguments(100, 0, 0.10, Talk.BOTH, 15),
+                        arguments(100, 0.03, 0.03, Talk.BOTH, 15),
+                        arguments(100, 0.02, 0.02, Talk.BOTH, 20),
+                        arguments(100, 0.01, 0.01, Talk.BOTH, 60))
+                .limit(Effort.cases(4, Integer.MAX_VALUE));
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "100, 0.10, 0.10, BOTH, 15",
-        "20, 0.05, 0.05, BOTH, 15",
-        "300, 0.05, 0.05, BOTH, 15",
-        "100, 0.30, 0.30, BOTH, 15",
-        "100, 0.10, 0, BOTH, 15",
-        "100, 0, 0.10, BOTH, 15",
-        "100, 0.10, 0, CLIENT, 15",
-        "100, 0, 0.10, SERVICE, 15",
-        "100, 0.03, 0.03, BOTH, 15",
-        "100, 0.02, 0.02, BOTH, 20",
-        "100, 0.05, 0, CLIENT, 15"
-    })
+    @MethodSource("onsets")
     void aCallLeavesARouteThatBeginsToLose(int roundTripMillis, double there, double back, Talk talk, int seconds) {
         seeds(roundTripMillis, call -> {
             call.talk = talk;
@@ -132,16 +141,16 @@ class FlowLossTest {
     }
 
     @ParameterizedTest
-    @ValueSource(doubles = {0.03, 0.05})
+    @ValueSource(doubles = {0.05, 0.03})
     void aShorterRelayThatLosesIsLeftAndNotTakenAgain(double loss) {
         seeds(100, call -> {
             call.voice = new byte[4];
             call.world.delay(call.laptop, call.vps, 18);
             call.world.delay(call.vps, call.nas, 17);
             call.world.lose(call.vps, call.nas, loss, loss);
-            call.talk(30);
+            call.talk(20);
             assertEquals("direct", call.laptop.route());
-            assertEquals(List.of(), call.talk(Effort.cases(35, 120)));
+            assertEquals(List.of(), call.talk(Effort.cases(30, 120)));
         });
     }
 
@@ -153,7 +162,7 @@ class FlowLossTest {
             call.world.jitterMillis = 3;
             call.world.lose(call.laptop, call.nas, loss, loss);
             call.world.lose(call.laptop, call.vps, loss, loss);
-            assertEquals(List.of(), call.talk(Effort.cases(40, 120)));
+            assertEquals(List.of(), call.talk(Effort.cases(30, 120)));
             // The pings that detect a dead route take 1.1 %, and more when they are repeated.
             assertTrue(call.overhead() < (loss == 0 ? 0.012 : 0.032 + loss / 10), call.overhead() + " overhead");
         });
@@ -207,6 +216,7 @@ class FlowLossTest {
     @Test
     void aFlowThatOverloadsEveryRouteMovesEverMoreRarely() {
         Call call = new Call(1, 100);
+        call.intervalMillis = 100;
         call.talk(5);
         SplittableRandom random = new SplittableRandom(1);
         call.world.passes =
