@@ -58,6 +58,21 @@ class ReplacedMemberTest {
                 assertThrows(SocketException.class, () -> open.getInputStream().read(), "it must not wait for a route");
                 awaitFailure(first, "n2:80", here, () -> echoes(toSecond));
 
+                // With access to another UDP service, the refusal comes for the flow instead of for its carrier.
+                assertTrue(again.streams()
+                        .follow(StreamOverlay.rules(
+                                expose.formatted("n1"),
+                                "%1$d -> n1:80, %1$d/udp -> n1:54".formatted(toFirst),
+                                "nobody"))
+                        .isEmpty());
+                streams.follow(
+                        1,
+                        StreamOverlay.rules(
+                                expose.formatted("n2") + ", 55/udp to all",
+                                forward.formatted(toSecond, "n2"),
+                                "nobody"));
+                awaitFailure(again, "n1:54/udp", there, () -> UdpEcho.echoes(client, toFirst, new byte[1]));
+
                 assertTrue(first.forgetName("n2"));
                 Await.until("access", () -> echoes(toFirst) && echoes(toSecond), first.streams()::failures);
             }

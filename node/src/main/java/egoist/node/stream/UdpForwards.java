@@ -403,6 +403,11 @@ final class UdpForwards {
         }
 
         @Override
+        public String refusalText(GlobalId entry) {
+            return names.refusalText(entry);
+        }
+
+        @Override
         public @Nullable Endpoint exposed(GlobalId entry, int service) {
             return names.exposure(registry.rules(), entry, Protocol.UDP, service)
                     .map(Exposure::at)

@@ -188,7 +188,8 @@ final class ExitFlows implements ExitAssociation.Listener {
 
     private void refuse(ExitAssociation association, int service) {
         context.drop(FlowFailure.NOT_EXPOSED);
-        if (association.refuse(service, new Refusal(Refusal.Reason.NOT_EXPOSED, ""))) {
+        if (association.refuse(
+                service, new Refusal(Refusal.Reason.NOT_EXPOSED, network.refusalText(association.peer)))) {
             network.reject(
                     association.peer,
                     "flow-not-exposed",

@@ -104,6 +104,11 @@ public interface FlowNetwork {
     @Nullable
     Endpoint exposed(GlobalId entry, int service);
 
+    /** Returns what a member may learn about why a service is not exposed to it; usually nothing. */
+    default String refusalText(GlobalId entry) {
+        return "";
+    }
+
     /** Opens a socket that exchanges datagrams with a service. */
     ServiceSocket connect(Endpoint service, ServiceListener listener) throws IOException;
 
