@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import egoist.node.Await;
 import egoist.node.ClassPath;
 import egoist.node.Loopback;
+import egoist.node.TestService;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,124 +22,186 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows {@code docs/first-overlay.md} with its own commands. Both machines are this one, so the test replaces the
- * addresses and ports, and a socket stands in for the SSH server. {@code src/test/sh/first-overlay.sh} runs the commands
- * unchanged, with real ssh and NAT.
+ * Follows {@code docs/first-overlay.md} with its own commands. All machines are this one, so the test replaces the
+ * addresses and ports, and an echo service stands in for the SSH server. It installs no service, but runs the command
+ * of the printed unit. {@code src/test/sh/first-overlay.sh} runs the commands unchanged, with real ssh, NAT and systemd.
  */
-@Timeout(600)
+@Timeout(900)
 class FirstOverlayGuideTest {
-    private static final Pattern COMMAND = Pattern.compile("(?m)^(\\w+)\\$ (.*)\n((?:(?!```).*\n)*)");
+    private static final Pattern COMMAND = Pattern.compile("(?m)^(\\w+)\\$ (.*)\n((?:(?!```|\\w+\\$ ).*\n)*)");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
+    private static final String PROGRAM = "egoist-0.4.0/egoist node ";
+    private static final List<String> BOTH = List.of("server", "laptop");
+    private static final int FIRST_LOGIN = 4;
 
-    private final Map<String, Integer> apiPorts = Map.of("server", Loopback.freePort(), "laptop", Loopback.freePort());
-    private final int forwardPort = Loopback.freePort();
-    private final Map<String, ProcessHandle> nodes = new HashMap<>();
+    private final List<MatchResult> steps = COMMAND.matcher(Files.readString(Path.of("docs/first-overlay.md")))
+            .results()
+            .toList();
+    private final TestService sshd = new TestService(TestService.Work::echo);
+    private final Map<String, Integer> forwardPorts = new HashMap<>();
+    /** The command with which each machine's service starts its node. */
+    private final Map<String, String> units = new HashMap<>();
+
+    private String token = "";
 
     @TempDir
     private Path directory;
 
+    FirstOverlayGuideTest() throws IOException {}
+
     @AfterEach
-    void stopNodes() throws Exception {
-        nodes.values().forEach(ProcessHandle::destroyForcibly);
-        // The nodes are not children of this process, so it cannot wait for them; their ports close when they end.
-        for (int port : apiPorts.values()) {
-            Await.until(
-                    "the end of a node",
-                    () -> CommandRun.of("status", "--alive", "--api=127.0.0.1:" + port)
-                                    .code()
-                            == NodeExitCodes.UNREACHABLE,
-                    nodes::toString);
-        }
+    void stop() throws Exception {
+        sshd.close();
+        powerOff(List.of("server", "laptop", "desktop"));
     }
 
     @Test
-    void fourCommandsLeadToAConnection() throws Exception {
-        List<MatchResult> steps = COMMAND.matcher(Files.readString(Path.of("docs/first-overlay.md")))
-                .results()
-                .toList();
-        assertEquals(4, steps.size());
-        assertTrue(steps.get(0).group(2).startsWith("tar "));
-        assertTrue(steps.get(3).group(2).startsWith("ssh -p 2222 "));
-        try (ServerSocket sshd = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            String token = run(steps.get(1), "", sshd.getLocalPort());
-            run(steps.get(2), token, sshd.getLocalPort());
-            // The server admits the laptop by name once its own view includes it, which may be later.
-            assertEquals(
-                    0,
-                    CommandRun.of("status", "--wait=120", "--api=127.0.0.1:" + apiPorts.get("server"))
-                            .code());
-            connect(sshd);
-            Await.until(
-                    "the access log",
-                    () -> read("server", "node.log").contains("access member=\"laptop\""),
-                    () -> read("server", "node.log"));
-            for (String machine : nodes.keySet()) {
-                String visible = read(machine, "node.log")
-                        + read(machine, "err")
-                        + read(machine, "node.yaml")
-                        + nodes.get(machine).info();
-                assertFalse(visible.contains(token.strip())
-                        || visible.contains(read(machine, "overlay.key").strip()));
+    void fourCommandsLeadToAConnectionAndTheOthersExist() throws Exception {
+        follow(steps.subList(0, FIRST_LOGIN));
+        Await.until(
+                "the access log",
+                () -> read("server", "node.log").contains("access member=\"laptop\""),
+                () -> read("server", "node.log"));
+        for (String machine : BOTH) {
+            String visible = read(machine, "node.log")
+                    + read(machine, "err")
+                    + read(machine, "node.yaml")
+                    + NodePresence.process(data(machine)).orElseThrow().info();
+            assertFalse(visible.contains(token.strip())
+                    || visible.contains(read(machine, machine + ".password").strip()));
+        }
+        for (MatchResult step : steps.subList(FIRST_LOGIN, steps.size())) {
+            if (step.group(2).startsWith(PROGRAM)) {
+                TestCommands.commandLine(Map.of()).parseArgs(words(step).toArray(String[]::new));
             }
         }
-        Path apiToken = directory.resolve("laptop/egoist-data/api.token");
-        assertEquals(
-                0,
-                CommandRun.of("leave", "--api=127.0.0.1:" + apiPorts.get("laptop"), "--token-file=" + apiToken)
-                        .code());
     }
 
-    /** Runs a command of the guide in its machine's folder, compares its output, and returns its standard output. */
-    private String run(MatchResult step, String input, int sshdPort) throws Exception {
-        String machine = step.group(1);
+    /** Starts more processes than a default test may. */
+    @Test
+    @Tag("live")
+    void bothRebootAThirdJoinsAndOneIsRemoved() throws Exception {
+        follow(steps);
+        assertEquals(2, units.size());
+        assertFalse(logsIn("laptop"));
+        assertTrue(logsIn("desktop"));
+    }
+
+    private void follow(List<MatchResult> some) throws Exception {
+        for (MatchResult step : some) {
+            String machine = step.group(1);
+            String command = step.group(2);
+            if (command.startsWith("ssh -p 2222 ")) {
+                Await.until("a login from " + machine, () -> logsIn(machine), () -> read(machine, "node.log"));
+            } else if (command.equals(PROGRAM + "service install")) {
+                installAndReboot();
+            } else if (command.startsWith(PROGRAM)) {
+                run(step);
+            } else {
+                assertEquals("tar xzf " + PROGRAM.substring(0, PROGRAM.indexOf('/')) + ".tar.gz", command);
+            }
+        }
+    }
+
+    private List<String> words(MatchResult step) {
+        int forwardPort = forwardPorts.computeIfAbsent(step.group(1), machine -> Loopback.freePort());
         String command = step.group(2)
-                .replace("egoist-0.4.0/egoist node ", "")
-                .replace("'22 to", "'22=" + sshdPort + " to")
+                .replace(PROGRAM, "")
+                .replace("'22 to", "'22=" + sshd.port() + " to")
                 .replace("'2222 ", "'" + forwardPort + " ");
         List<String> words = new ArrayList<>();
         WORD.matcher(command).results().forEach(word -> words.add(word.group(word.group(1) == null ? 2 : 1)));
-        words.add("--listen=127.0.0.1:" + Loopback.freePort());
-        words.add("--api.listen=127.0.0.1:" + apiPorts.get(machine));
-        Path folder = Files.createDirectory(directory.resolve(machine));
-        Process process = new ProcessBuilder(ClassPath.nodeCommand(words.toArray(String[]::new)))
+        return words;
+    }
+
+    /** Runs a command of the guide in its machine's folder, and compares its output if the guide shows any. */
+    private void run(MatchResult step) throws Exception {
+        String machine = step.group(1);
+        List<String> words = words(step);
+        if (Files.notExists(directory.resolve(machine))) {
+            Files.createDirectory(directory.resolve(machine));
+            words.add("--listen=" + Loopback.freeEndpoint());
+            words.add("--api.listen=" + Loopback.freeEndpoint());
+        }
+        String out = run(machine, words);
+        if (words.get(0).equals("invite")) {
+            token = out;
+        }
+        if (!step.group(3).isEmpty()) {
+            assertEquals(stable(step.group(3)), stable(read(machine, "err") + out));
+        }
+    }
+
+    private String run(String machine, List<String> words) throws Exception {
+        Path folder = directory.resolve(machine);
+        ProcessBuilder builder = new ProcessBuilder(ClassPath.nodeCommand(words.toArray(String[]::new)))
                 .directory(folder.toFile())
-                .redirectError(folder.resolve("err").toFile())
-                .start();
+                .redirectError(folder.resolve("err").toFile());
+        Process process = builder.start();
         try (OutputStream in = process.getOutputStream()) {
-            in.write(input.getBytes(StandardCharsets.US_ASCII));
+            in.write(words.get(0).equals("join") ? token.getBytes(StandardCharsets.US_ASCII) : new byte[0]);
         }
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        int code = process.waitFor();
-        String err = read(machine, "err");
-        Pattern.compile("process ([0-9]+)")
-                .matcher(err)
-                .results()
-                .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid.group(1))).stream())
-                .forEach(node -> nodes.put(machine, node));
-        assertEquals(0, code, err);
-        assertEquals(stable(step.group(3)), stable(err + out));
+        assertEquals(0, process.waitFor(), () -> read(machine, "err"));
         return out;
+    }
+
+    private void installAndReboot() throws Exception {
+        for (String machine : BOTH) {
+            run(machine, List.of("service", "install", "--print"))
+                    .lines()
+                    .filter(line -> line.startsWith("ExecStart="))
+                    .forEach(line -> units.put(machine, asShellCommand(line)));
+        }
+        powerOff(BOTH);
+        assertFalse(logsIn("laptop"));
+        for (String machine : BOTH) {
+            new ProcessBuilder("sh", "-c", units.getOrDefault(machine, "false"))
+                    .directory(directory.resolve(machine).toFile())
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                            directory.resolve(machine + "/node.log").toFile()))
+                    .start();
+        }
+    }
+
+    /** Converts a unit's command, which is quoted as for a shell except for its dollar signs. */
+    private static String asShellCommand(String execStart) {
+        return execStart.replaceFirst("ExecStart=", "exec ").replace("$$", "\\$");
+    }
+
+    private void powerOff(List<String> machines) throws Exception {
+        for (String machine : machines) {
+            NodePresence.process(data(machine)).ifPresent(ProcessHandle::destroyForcibly);
+            Await.until("the end of " + machine, () -> !NodePresence.isRunning(data(machine)), () -> machine);
+        }
     }
 
     /** Removes the notes, and what differs from run to run. */
     private static String stable(String output) {
         return output.replaceAll(
-                "(?m)^(note:|Picked up) .*\n|[0-9.]+:[0-9]+|(port|process) [0-9]+|(?<=egoist_invite_1_).*", "");
+                "(?m)^(note:|Picked up) .*\n|[0-9.]+:[0-9]+|(port|process) [0-9]+|[0-9a-f]{32}|(?<=egoist_invite_1_).*",
+                "");
     }
 
-    private void connect(ServerSocket sshd) throws IOException {
-        sshd.setSoTimeout(Await.DEADLINE_MILLIS);
-        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), forwardPort);
-                Socket service = sshd.accept()) {
+    private boolean logsIn(String machine) {
+        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), forwardPorts.getOrDefault(machine, 0))) {
             client.setSoTimeout(Await.DEADLINE_MILLIS);
-            service.getOutputStream().write('S');
-            assertEquals('S', client.getInputStream().read());
+            client.getOutputStream().write('S');
+            return client.getInputStream().read() == 'S';
+        } catch (IOException e) {
+            return false;
         }
+    }
+
+    private Path data(String machine) {
+        return directory.resolve(machine).resolve("egoist-data");
     }
 
     private String read(String machine, String file) {
