@@ -3,19 +3,27 @@ package egoist.sim;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.tngtech.archunit.core.domain.InstanceofCheck;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.ReferencedClassObject;
 import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.network.VivaldiCosts;
 import egoist.sim.random.SeedStreams;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The rules that keep the simulator deterministic and its packages apart. */
@@ -74,6 +82,22 @@ class DependencyRulesTest {
                 .callMethodWhere(JavaCall.Predicates.target(
                         HasName.Predicates.nameMatching("next(Gaussian|Exponential|Float|Bytes)")))
                 .check(ALL_MODULES);
+    }
+
+    /** Code may ask for an ability, which is an interface, and may recognize the classes that contain other policies. */
+    @Test
+    void noCodeTestsAPolicysClass() {
+        Set<String> containers = Set.of("MixedPolicy", "CheckedPolicy");
+        List<String> found = new ArrayList<>();
+        for (JavaClass type : ALL_MODULES) {
+            Stream.concat(
+                            type.getInstanceofChecks().stream().map(InstanceofCheck::getRawType),
+                            type.getReferencedClassObjects().stream().map(ReferencedClassObject::getRawType))
+                    .filter(tested -> tested.isAssignableTo(WiringPolicy.class) && !tested.isInterface())
+                    .filter(tested -> !tested.equals(type) && !containers.contains(tested.getSimpleName()))
+                    .forEach(tested -> found.add(type.getSimpleName() + " tests for " + tested.getSimpleName()));
+        }
+        assertEquals(List.of(), found);
     }
 
     @Test

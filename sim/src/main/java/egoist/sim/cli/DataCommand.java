@@ -16,7 +16,7 @@ import egoist.sim.network.internal.Stakes;
 import egoist.sim.run.RunFolder;
 import egoist.sim.scenario.ScenarioCodes;
 import egoist.sim.scenario.ScenarioRegistries;
-import egoist.sim.wiring.FixedWirings;
+import egoist.sim.wiring.internal.LinksFromFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
@@ -140,7 +140,7 @@ final class DataCommand implements Callable<Integer> {
         ScenarioRegistries registries = ScenarioRegistries.standard();
         return switch (what) {
             case stakes -> ((Stakes) registries.preferences().get("stake").create(values)).summary();
-            case links -> ((FixedWirings) registries.policies().get("wirings").create(values)).summary();
+            case links -> ((LinksFromFile) registries.policies().get("wirings").create(values)).summary();
             case sessions ->
                 registries.churns().get("trace").create(values).data().get(0);
         };

@@ -24,7 +24,7 @@ import egoist.sim.policy.internal.PolicyProfile;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.RunSamples;
 import egoist.sim.scenario.Scenario;
-import egoist.sim.wiring.FixedWirings;
+import egoist.sim.wiring.internal.LinksFromFile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -191,7 +191,7 @@ final class GameRun {
         scenario.policies().stream()
                 // A policy with a fixed list of links has no links for peers that join later, so it cannot be used for
                 // them.
-                .filter(choice -> !(choice.made() instanceof FixedWirings))
+                .filter(choice -> !(choice.made() instanceof LinksFromFile))
                 .forEach(choice -> policies.put(choice.label(), choice.made()));
         return study.measure(policies, atMicros);
     }

@@ -80,6 +80,9 @@ final class LargeGameModel {
     /** A directed link in the overlay, with spare room, and its row of {@code wirings.csv}. */
     private static final double LINK_BYTES = 50;
 
+    /** An unused slot for a link, in the overlay and in one copy of it. */
+    private static final double SLOT_BYTES = 16;
+
     private static final double SEARCH_BYTES_PER_PEER = 1_000;
 
     private final GameConfig game;
@@ -87,6 +90,13 @@ final class LargeGameModel {
     /** The mean number of directed links of a peer. */
     private final double links;
 
+    /** The greatest number of directed links of a peer that opens them. */
+    private final int widest;
+
+    /** The number of searches that measure the groups at the end. */
+    private final double groupSearches;
+
+    private final boolean honest;
     private final List<Part> parts;
     /** The peers' work in the game that provides the first links; empty if there is none. */
     private final List<Part> before;
@@ -129,12 +139,18 @@ final class LargeGameModel {
                                 scenario.network().world(2, new SeedStreams(scenario.seed()).replication(0)))
                         .proximity()
                 != null;
-        this.parts = parts(
-                game,
-                peers,
-                shares,
-                shares.stream().noneMatch(each -> misbehaves(each, scenario, cell.peers())),
-                indexed);
+        this.honest = shares.stream().noneMatch(each -> misbehaves(each, scenario, cell.peers()));
+        this.parts = parts(game, peers, shares, honest, indexed);
+        this.widest = shares.stream()
+                .mapToInt(each -> directedLinks(each, cell.peers()))
+                .max()
+                .orElse(0);
+        this.groupSearches = scenario.groups().isEmpty()
+                ? 0
+                : shares.stream()
+                        .mapToDouble(each -> Math.min(
+                                each.share() * cell.peers(), scenario.game().sources()))
+                        .sum();
         String start = game.predecessorName(parts.stream().map(Part::policy).toList());
         this.before = start.isEmpty()
                 ? List.of()
@@ -196,6 +212,7 @@ final class LargeGameModel {
         int epochs = epochs(game, parts);
         int reported = Math.min(epochs, game.measureEpochs());
         double searches = (double) (epochs - reported) * EARLY_SOURCES + reported * Math.min(peers, game.sources());
+        searches += groupSearches;
         double work = 0;
         for (Part part : parts) {
             if (part.constant && ForwardingPolicy.unwrap(part.policy) instanceof BlockScoring scoring) {
@@ -264,7 +281,9 @@ final class LargeGameModel {
                 .mapToDouble(rule -> 2.0 * rule.landmarks() + 100)
                 .sum();
         boolean searches = parts.stream().anyMatch(part -> !part.constant && part.decision != Decision.ROW);
-        double own = vectors + (searches ? SEARCH_BYTES_PER_PEER : 0);
+        // Unless the overlay is compact, every peer has as many slots as the peer with most links.
+        boolean compact = honest && parts.stream().allMatch(part -> part.constant && !part.joins);
+        double own = vectors + (compact ? 0 : SLOT_BYTES * (widest - links)) + (searches ? SEARCH_BYTES_PER_PEER : 0);
         double costs = (double) Double.BYTES * game.measureEpochs();
         return (long) (FIXED_BYTES + peers * (PEER_BYTES + LINK_BYTES * links + own + costs));
     }

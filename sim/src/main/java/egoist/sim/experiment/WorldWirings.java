@@ -6,8 +6,8 @@ import egoist.sim.group.internal.Group;
 import egoist.sim.network.internal.NodePreference;
 import egoist.sim.network.internal.Stakes;
 import egoist.sim.scenario.Scenario;
-import egoist.sim.wiring.FixedWirings;
 import egoist.sim.wiring.internal.LinkRequest;
+import egoist.sim.wiring.internal.LinksFromFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -50,7 +50,7 @@ final class WorldWirings {
             int degree,
             Predicate<Group> follows,
             Supplier<Worlds.Shared> where) {
-        if (!(choice.made() instanceof FixedWirings wirings)) {
+        if (!(choice.made() instanceof LinksFromFile wirings)) {
             return choice;
         }
         Worlds.Shared shared = where.get();

@@ -47,11 +47,11 @@ final class Worlds {
         private final Map<String, CostTable> tables = new HashMap<>();
         private final Map<String, Long> penalties = new HashMap<>();
 
-        private Shared(World everyone, int members, SeedStreams seeds, Groups groups) {
-            this.everyone = everyone;
-            this.world = everyone.first(members);
+        private Shared(World modelled, int members, SeedStreams seeds, Groups groups) {
             this.seeds = seeds;
-            this.groups = groups.assign(world.resolver(), seeds);
+            this.groups = groups.assign(modelled.first(members).resolver(), seeds);
+            this.everyone = this.groups.withAccess(modelled);
+            this.world = everyone.first(members);
         }
 
         synchronized CostTable costs(Metric metric) {

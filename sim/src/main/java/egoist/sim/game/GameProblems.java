@@ -10,6 +10,7 @@ import egoist.protocol.policy.WiringProblem;
 import egoist.sim.measure.CostTable;
 import egoist.sim.random.SeedStreams;
 import egoist.sim.wiring.internal.Baselines;
+import egoist.sim.wiring.internal.LinksFromFile;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -169,7 +170,8 @@ final class GameProblems {
     /** Returns the peers that a peer may choose from; null for all that are present. */
     private int @Nullable [] candidates(int peer, int[] present, Wiring current, long seed) {
         int[] open = present == members ? accepting : LinkAcceptance.accepting(policy, present);
-        if (filter == null) {
+        // The links of a file are not chosen, so the filter must not remove any.
+        if (filter == null || policy.forPeer(peer) instanceof LinksFromFile) {
             return open.length == present.length ? null : open;
         }
         int[] row = filter.row(peer, 0, new int[members.length]);

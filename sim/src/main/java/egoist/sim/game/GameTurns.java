@@ -9,7 +9,6 @@ import egoist.protocol.policy.RingDonation;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
 import egoist.sim.engine.TraceHash;
-import egoist.sim.measure.CostTable;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -221,12 +220,12 @@ final class GameTurns {
      *
      * @param donated whether they close the links that were donated to a ring, instead of the others
      */
-    boolean enforceLimits(boolean donated, CostTable costs, long nowMicros) {
+    boolean enforceLimits(boolean donated, long nowMicros) {
         LinkLimits limits = links.limits();
         if (limits == null) {
             return false;
         }
-        List<LinkLimits.Closed> closable = limits.closable(donated, costs, nowMicros);
+        List<LinkLimits.Closed> closable = limits.closable(donated);
         for (LinkLimits.Closed link : closable) {
             if (limits.isExceeded(link.farEnd())) {
                 int peer = link.opener();

@@ -4,7 +4,6 @@ import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.TwoWayLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
-import egoist.sim.measure.CostTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -18,17 +17,26 @@ import org.jspecify.annotations.Nullable;
  * limit at the end of an epoch closes in-links, those of the ring last.
  */
 final class LinkLimits {
-    /** A link that its far end closes. */
-    record Closed(int opener, int farEnd) {}
+    /**
+     * A link that its far end closes.
+     *
+     * @param opened the number of the change that opened it
+     */
+    record Closed(int opener, int farEnd, long opened) {}
 
     /** The live wirings of the game. */
     private final Wiring[] wirings;
     /** For each peer, its limit minus the number of peers that it has a link to or from. */
     private final int[] room;
+    /** For each link of each wiring, the number of the change that opened it. */
+    private final long[][] opened;
+
+    private long changes;
 
     private LinkLimits(Wiring[] wirings, int[] limits) {
         this.wirings = wirings;
         this.room = limits;
+        this.opened = new long[wirings.length][];
     }
 
     /** Returns the limits of a game that has no links yet, or null if no peer has one. */
@@ -46,6 +54,14 @@ final class LinkLimits {
     void rewired(int peer, Wiring before) {
         addRoom(peer, before, 1);
         addRoom(peer, wirings[peer], -1);
+        changes++;
+        int[] earlier = before.toArray();
+        long[] numbers = new long[wirings[peer].size()];
+        for (int link = 0; link < numbers.length; link++) {
+            int at = Arrays.binarySearch(earlier, wirings[peer].neighbour(link));
+            numbers[link] = at < 0 ? changes : opened[peer][at];
+        }
+        opened[peer] = numbers;
     }
 
     private void addRoom(int peer, Wiring wiring, int change) {
@@ -91,23 +107,23 @@ final class LinkLimits {
     }
 
     /**
-     * Returns the in-links that peers over their limit can close, the most expensive first.
+     * Returns the in-links that peers over their limit can close. The newest come first, because a peer that had
+     * kept a slot free would have refused those.
      *
      * @param donated whether to return the links that were donated to a ring, instead of the others
      */
-    List<Closed> closable(boolean donated, CostTable costs, long nowMicros) {
+    List<Closed> closable(boolean donated) {
         List<Closed> links = new ArrayList<>();
         for (int peer = 0; peer < wirings.length; peer++) {
             Wiring wiring = wirings[peer];
             for (int link = 0; link < wiring.size(); link++) {
                 int farEnd = wiring.neighbour(link);
                 if (isExceeded(farEnd) && wiring.donated(link) == donated && !wirings[farEnd].contains(peer)) {
-                    links.add(new Closed(peer, farEnd));
+                    links.add(new Closed(peer, farEnd, opened[peer][link]));
                 }
             }
         }
-        long sign = costs.algebra().better(0, 1) ? -1 : 1;
-        links.sort(Comparator.comparingLong(link -> sign * costs.cost(link.opener, link.farEnd, nowMicros)));
+        links.sort(Comparator.comparingLong(Closed::opened).reversed());
         return links;
     }
 }

@@ -339,7 +339,7 @@ public final class WiringGame {
                 large
                         ? FirstLinks.completed(unlimited, opened, room, seen, links::opensBothWays, random)
                         : FirstWirings.limited(unlimited, room, problems::linkableAtStart, random));
-        turns.enforceLimits(false, world, 0);
+        turns.enforceLimits(false, 0);
         return true;
     }
 
@@ -361,13 +361,13 @@ public final class WiringGame {
         if (!complete) {
             return false;
         }
-        boolean changed = turns.enforceLimits(false, world, nowMicros) || epoch == 0 || turns.choices() > choicesBefore;
+        boolean changed = turns.enforceLimits(false, nowMicros) || epoch == 0 || turns.choices() > choicesBefore;
         // The ring can push peers over their limits, and the links that they close can make the ring necessary.
         while (changed && policy.connectivity() == WiringPolicy.Connectivity.RING) {
             turns.enforceRing(nowMicros);
-            changed = turns.enforceLimits(false, world, nowMicros);
+            changed = turns.enforceLimits(false, nowMicros);
         }
-        turns.enforceLimits(true, world, nowMicros);
+        turns.enforceLimits(true, nowMicros);
         return true;
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Places peers at coordinates. The delay between two peers is their Euclidean distance plus both access delays, so
  * memory is linear in n.
  */
-final class CoordinatePlacement implements Placement, Proximity.Indexed, Nodes.Source {
+final class CoordinatePlacement implements Placement, Proximity.Indexed, Nodes.Source, AccessLinks {
     private final double[][] axes;
     private final int[] accessMicros;
     private final int @Nullable [] rows;
@@ -51,6 +51,11 @@ final class CoordinatePlacement implements Placement, Proximity.Indexed, Nodes.S
         // sqrt is correctly rounded by IEEE 754, so this is the same on every machine.
         long micros = Math.round(Math.sqrt(square)) + accessMicros[from] + accessMicros[to];
         return (int) Math.max(1, Math.min(micros, PathAlgebra.MAX_LINK_COST));
+    }
+
+    @Override
+    public Placement withAccess(int[] micros) {
+        return new CoordinatePlacement(axes, AccessLinks.replaced(accessMicros, micros), rows, nodes);
     }
 
     @Override

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Places each peer on a node (a row) of a delay matrix, or of a time series of such matrices, without copying the
  * matrices.
  */
-final class MatrixPlacement implements Placement, Proximity.Indexed, Nodes.Source {
+final class MatrixPlacement implements Placement, Proximity.Indexed, Nodes.Source, AccessLinks {
     /** A time series of matrices: how long each applies, and whether the series repeats after the last. */
     record Series(List<Matrix> matrices, long periodMicros, boolean repeats) {
         /** Returns a series with a single matrix that never changes. */
@@ -98,6 +98,13 @@ final class MatrixPlacement implements Placement, Proximity.Indexed, Nodes.Sourc
         return core == PathAlgebra.NO_LINK
                 ? PathAlgebra.NO_LINK
                 : Math.max(1, Math.min(core + accessMicros[from] + accessMicros[to], PathAlgebra.MAX_LINK_COST));
+    }
+
+    @Override
+    public Placement withAccess(int[] micros) {
+        return accessMicros == null
+                ? AddedAccess.to(this, micros)
+                : new MatrixPlacement(series, rows, AccessLinks.replaced(accessMicros, micros), nodes, notes);
     }
 
     @Override

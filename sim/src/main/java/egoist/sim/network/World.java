@@ -45,6 +45,18 @@ public final class World {
     }
 
     /**
+     * Returns this world with other access delays for some peers. They replace those that the latency model gives to
+     * the peers, and are added to the delays of a model that has none.
+     *
+     * @param micros by id, the one-way delay at a peer's end of each of its links; negative or absent for no change
+     */
+    public World withAccess(int[] micros) {
+        Placement changed =
+                placement instanceof AccessLinks own ? own.withAccess(micros) : AddedAccess.to(placement, micros);
+        return new World(changed, jitter, loads, bandwidths, lossProbability);
+    }
+
+    /**
      * Returns, for each peer, the row of the measured data (one measured node) on which the peer is placed. In a
      * generated network, that number is the peer's id.
      */

@@ -62,6 +62,13 @@ final class GroupFormat {
                         0.1,
                         1e6,
                         "uplink rate of the group's peers in Mbit/s, for the application propagation")),
+                optional(Parameter.duration(
+                        "access",
+                        null,
+                        "0us",
+                        "1s",
+                        "one-way access delay of each of the group's peers; it replaces the one that the latency model gives"
+                                + " them, and is added to the delays of a model without access delays")),
                 Key.of(Parameter.number(
                         "weight",
                         1.0,
@@ -128,6 +135,7 @@ final class GroupFormat {
                 block.has("k") ? values.integer("k") : 0,
                 values.flag("accepts-links"),
                 block.has("uplink-mbps") ? values.number("uplink-mbps") : Double.NaN,
+                block.has("access") ? Math.toIntExact(values.micros("access")) : Group.MODELLED_ACCESS,
                 values.number("weight"),
                 block.has("churn") ? block.made("churn", registries.churns(), ChurnModel.class) : null,
                 misbehaviour(block));

@@ -8,7 +8,7 @@ import egoist.sim.churn.ChurnModel;
 import egoist.sim.churn.internal.NodeChurn;
 import egoist.sim.group.internal.Group;
 import egoist.sim.sweep.Point;
-import egoist.sim.wiring.FixedWirings;
+import egoist.sim.wiring.internal.LinksFromFile;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -82,7 +82,7 @@ final class GroupWorldChecks {
     private void world(SeedWorld world) {
         List<Group> groups = scenario.groups().all();
         boolean differs = groups.stream().anyMatch(group -> group.members().listed() || group.churn() != null)
-                || scenario.groups().policies().stream().anyMatch(policy -> policy.made() instanceof FixedWirings);
+                || scenario.groups().policies().stream().anyMatch(policy -> policy.made() instanceof LinksFromFile);
         if (world.replication > 0 && !differs) {
             return;
         }
@@ -113,7 +113,7 @@ final class GroupWorldChecks {
             int degree = group.degree(ofRun);
             if (own == null) {
                 scenario.policies().forEach(policy -> policy.made().admit(world.peers, degree));
-            } else if (own.made() instanceof FixedWirings wirings) {
+            } else if (own.made() instanceof LinksFromFile wirings) {
                 scenario.metrics().forEach(metric -> wirings.in(world.links(metric.name(), degree, point, members)));
             } else {
                 own.made().admit(world.peers, degree);

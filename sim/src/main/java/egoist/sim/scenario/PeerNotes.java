@@ -13,8 +13,8 @@ import egoist.sim.network.internal.PeerList;
 import egoist.sim.network.internal.PeerResolver;
 import egoist.sim.network.internal.Stakes;
 import egoist.sim.sweep.Point;
-import egoist.sim.wiring.FixedWirings;
 import egoist.sim.wiring.internal.LinkRequest;
+import egoist.sim.wiring.internal.LinksFromFile;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -145,7 +145,7 @@ final class PeerNotes {
 
     /** @param degree k of the peers that follow the policy; 0 for that of the run */
     private void links(String label, WiringPolicy policy, Predicate<Group> follows, int degree, SeedWorld world) {
-        if (!(policy instanceof FixedWirings wirings)) {
+        if (!(policy instanceof LinksFromFile wirings)) {
             return;
         }
         BitSet members = world.peersWith(follows);

@@ -31,7 +31,7 @@ import egoist.sim.network.internal.Stakes;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.sweep.Condition;
 import egoist.sim.sweep.Point;
-import egoist.sim.wiring.FixedWirings;
+import egoist.sim.wiring.internal.LinksFromFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -288,8 +288,8 @@ public final class ScenarioReader {
         return Stream.concat(
                         policies.stream().map(Scenario.Chosen::made),
                         groups.policies().stream().map(Group.Policy::made))
-                .filter(FixedWirings.class::isInstance)
-                .map(policy -> ((FixedWirings) policy).summary());
+                .filter(LinksFromFile.class::isInstance)
+                .map(policy -> ((LinksFromFile) policy).summary());
     }
 
     private static <T> List<Scenario.Chosen<T>> chosen(Section section, String key, Registry<T> registry) {

@@ -20,7 +20,7 @@ import egoist.sim.network.internal.Stakes;
 import egoist.sim.random.SeedStreams;
 import egoist.sim.sweep.Condition;
 import egoist.sim.sweep.Point;
-import egoist.sim.wiring.FixedWirings;
+import egoist.sim.wiring.internal.LinksFromFile;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -103,7 +103,7 @@ final class WorldChecks {
         }
         if (scenario.where() == Condition.ALL) {
             for (int i = 0; i < scenario.policies().size(); i++) {
-                if (scenario.policies().get(i).made() instanceof FixedWirings wirings) {
+                if (scenario.policies().get(i).made() instanceof LinksFromFile wirings) {
                     wirings(wirings, section, i, problems);
                 }
             }
@@ -170,7 +170,7 @@ final class WorldChecks {
     /**
      * Checks that a file of fixed links has valid links for the network of every seed and number of peers in the run.
      */
-    private void wirings(FixedWirings wirings, Section section, int policy, List<Problem> problems) {
+    private void wirings(LinksFromFile wirings, Section section, int policy, List<Problem> problems) {
         try {
             SeedWorld.all(scenario)
                     .forEach(world -> followers(world, group -> group.policy() == null)

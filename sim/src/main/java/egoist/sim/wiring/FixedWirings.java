@@ -18,6 +18,7 @@ import egoist.sim.network.internal.PeerResolver;
 import egoist.sim.network.internal.TableSettings;
 import egoist.sim.random.SeedStreams;
 import egoist.sim.wiring.internal.LinkRequest;
+import egoist.sim.wiring.internal.LinksFromFile;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Internal
-public final class FixedWirings implements WiringPolicy {
+public final class FixedWirings implements WiringPolicy, LinksFromFile {
     private static final List<Parameter> PARAMETERS = TableSettings.after(
             List.of(
                     Parameter.file(
@@ -131,7 +132,7 @@ public final class FixedWirings implements WiringPolicy {
         return new FixedWirings(source, source.isBothWays(), null, 0, new BitSet());
     }
 
-    /** Describes how the file was read. */
+    @Override
     public FileSummary summary() {
         long loops = source.links.links().values().stream()
                 .flatMap(List::stream)
@@ -166,11 +167,7 @@ public final class FixedWirings implements WiringPolicy {
                 wanted.metric, wanted.degree, wanted.seed, Map.of(), peers, all, new SeedStreams(wanted.seed)));
     }
 
-    /**
-     * Returns a policy that keeps the file's links for one world (the network of one seed).
-     *
-     * @throws DataException if the file has no links for that world, or has links that the world's peers cannot have
-     */
+    @Override
     public FixedWirings in(LinkRequest request) {
         List<Ends> links = LinkChoice.of(source.links, source.of, request.columns());
         LinkEnds ends = new LinkEnds(links, source.numbers, request.peers());
@@ -215,14 +212,14 @@ public final class FixedWirings implements WiringPolicy {
                 : new FixedWirings(source, false, all, mostOpened, new BitSet());
     }
 
-    /** Says what the file's numbers are taken for in one world, if they could also stand for other peers. */
+    @Override
     public Optional<String> ambiguity(LinkRequest request) {
         return source.numbers != Numbers.AUTO || source.random
                 ? Optional.empty()
                 : anyEnds(request).ambiguity().map(text -> text + "; set 'numbers' to nodes or peers to choose");
     }
 
-    /** Returns whether the file links the same peer ids with every seed. */
+    @Override
     public boolean hasSameIds(LinkRequest request) {
         return !source.random && sameNumbersForAllSeeds() && anyEnds(request).areIds();
     }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param degree k of its peers; 0 for the k of the run
  * @param acceptsLinks whether other peers may open links to its peers
  * @param uplinkMbps the uplink rate of its peers; NaN for the rate that the application sets
+ * @param accessMicros the one-way access delay of its peers; {@link #MODELLED_ACCESS} for that of the network
  * @param weight the factor on the weight of its peers as targets and as sources of messages
  * @param churn how its peers join and leave; null for the scenario's churn
  * @param misbehaviour how all its peers behave; null if the scenario's misbehaviour applies to them
@@ -25,11 +26,15 @@ public record Group(
         int degree,
         boolean acceptsLinks,
         double uplinkMbps,
+        int accessMicros,
         double weight,
         @Nullable ChurnModel churn,
         @Nullable Misbehaviour misbehaviour) {
     /** The name of the group of peers that belong to no other group. */
     public static final String OTHERS = "others";
+
+    /** The access delay of a group that sets none. */
+    public static final int MODELLED_ACCESS = -1;
 
     /** A policy, and the entry of the scenario from which it was created. */
     public record Policy(Selection selection, WiringPolicy made) {}
@@ -56,7 +61,17 @@ public record Group(
 
     /** Returns the group of the remaining peers, with no settings of its own. */
     public static Group others() {
-        return new Group(OTHERS, new Members(0, 0, List.of(), List.of()), null, 0, true, Double.NaN, 1, null, null);
+        return new Group(
+                OTHERS,
+                new Members(0, 0, List.of(), List.of()),
+                null,
+                0,
+                true,
+                Double.NaN,
+                MODELLED_ACCESS,
+                1,
+                null,
+                null);
     }
 
     /** Returns k of the group's peers in a run with the given k. */

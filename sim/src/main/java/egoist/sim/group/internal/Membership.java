@@ -6,6 +6,7 @@ import egoist.sim.churn.ChurnModel;
 import egoist.sim.churn.internal.NodeChurn;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.misbehaviour.Misbehaviour;
+import egoist.sim.network.World;
 import egoist.sim.network.internal.PeerResolver;
 import egoist.sim.network.internal.PeerWeights;
 import egoist.sim.random.SeedStreams;
@@ -87,6 +88,15 @@ public final class Membership {
                 preference,
                 IntStream.range(0, groupOf.length)
                         .mapToDouble(peer -> group(peer).weight())
+                        .toArray());
+    }
+
+    /** Returns a network in which the peers have the access delays that their groups set. */
+    public World withAccess(World world) {
+        return groups.stream().allMatch(group -> group.accessMicros() == Group.MODELLED_ACCESS)
+                ? world
+                : world.withAccess(IntStream.range(0, groupOf.length)
+                        .map(peer -> group(peer).accessMicros())
                         .toArray());
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import egoist.protocol.overlay.Overlay;
 import egoist.sim.checkpoint.CheckpointFile;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellWatch;
@@ -94,6 +95,36 @@ class GroupSettingsTest {
                 "applications={application: propagation, message-kbytes: 100, uplink-mbps: 1000, validation: 1h}");
         assertEquals(14 * 800, figure(run, "slow", GroupColumns.PROPAGATION_P90), 400);
         assertEquals(0, figure(run, "others", GroupColumns.PROPAGATION_P90), 400);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"geographic", "euclidean", "barabasi-albert"})
+    void anAccessDelayAppliesAtTheGroupsEndOfEachLink(String model) {
+        Overlay[] overlays = new Overlay[2];
+        Run run = null;
+        for (int i = 0; i < 2; i++) {
+            run = GroupRuns.one(
+                    GAME,
+                    "policies=full-mesh",
+                    "network.latency=" + model,
+                    "groups.far={count: 4, access: " + 30 * i + "ms}");
+            overlays[i] = run.result().overlay();
+        }
+        for (int from = 0; from < 16; from++) {
+            for (int to = 0; to < 16; to++) {
+                int ends = from == to ? 0 : (run.in("far", from) ? 1 : 0) + (run.in("far", to) ? 1 : 0);
+                assertEquals(30_000 * ends, overlays[1].cost(from, to) - overlays[0].cost(from, to));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {GAME, PROTOCOL, GAME + "sweep: {game.exact-up-to: [2]}"})
+    void anAccessDelayReplacesThatOfTheModel(String mode) {
+        String network = "network.latency={model: geographic, access-spread: 0, access: %s}";
+        Run common = GroupRuns.one(mode, "policies=close-random", network.formatted("2ms"));
+        Run own = GroupRuns.one(mode, "policies=close-random", network.formatted("40ms"), "groups.others.access=2ms");
+        assertEquals(common.result().figures(), own.result().figures());
     }
 
     @Test

@@ -114,7 +114,16 @@ class LinkLimitsTest {
             for (int peer = 0; peer < peers; peer++) {
                 int k = 1 + random.nextInt(peers - 1);
                 groups.add(new Group(
-                        "g", Group.others().members(), null, k, random.nextInt(3) > 0, Double.NaN, 1, null, null));
+                        "g",
+                        Group.others().members(),
+                        null,
+                        k,
+                        random.nextInt(3) > 0,
+                        Double.NaN,
+                        Group.MODELLED_ACCESS,
+                        1,
+                        null,
+                        null));
                 policies.add(new LimitedLinks(new KRandom(), k + random.nextInt(4), 0));
             }
             MixedPolicy policy = new MixedPolicy(

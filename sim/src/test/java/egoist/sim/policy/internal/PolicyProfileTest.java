@@ -25,6 +25,7 @@ class PolicyProfileTest {
             "PeerRecipe.java", "best-response", // the default of a peer
             "NodeFormat.java", "best-response", // the default of a node
             "DevCommand.java", "best-response", // the default of an option
+            "DataCommand.java", "wirings", // the policy whose reader shows a file of links
             "EngineAnswers.java", "best-response", // a query that scripts can send
             "GameConfig.java", "sampled-best-response"); // the policy that 'start: sampled' selects
 

@@ -1,0 +1,55 @@
+package egoist.sim.network;
+
+import egoist.protocol.metric.PathAlgebra;
+import egoist.sim.network.internal.Nodes;
+import java.util.List;
+
+/**
+ * Adds access delays to a placement that has none of its own.
+ *
+ * @param access the one-way delay at each peer's end of its links, in microseconds
+ */
+record AddedAccess(Placement core, int[] access) implements Placement, Nodes.Source {
+    /** See {@link World#withAccess}. */
+    static Placement to(Placement core, int[] micros) {
+        return new AddedAccess(core, AccessLinks.replaced(new int[core.peers()], micros));
+    }
+
+    @Override
+    public Nodes nodes() {
+        return core instanceof Nodes.Source source ? source.nodes() : Nodes.NONE;
+    }
+
+    @Override
+    public int peers() {
+        return core.peers();
+    }
+
+    @Override
+    public int row(int peer) {
+        return core.row(peer);
+    }
+
+    @Override
+    public Place place(int peer) {
+        return core.place(peer);
+    }
+
+    @Override
+    public int oneWayMicros(int from, int to, long atMicros) {
+        int micros = core.oneWayMicros(from, to, atMicros);
+        return from == to || micros == PathAlgebra.NO_LINK
+                ? micros
+                : (int) Math.min((long) micros + access[from] + access[to], PathAlgebra.MAX_LINK_COST);
+    }
+
+    @Override
+    public boolean changes() {
+        return core.changes();
+    }
+
+    @Override
+    public List<String> notes() {
+        return core.notes();
+    }
+}
