@@ -9,6 +9,8 @@ import egoist.protocol.policy.LimitedLinks;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.Effort;
+import egoist.sim.experiment.Experiment;
+import egoist.sim.experiment.Grid;
 import egoist.sim.group.internal.GroupRuns.Run;
 import egoist.sim.measure.Measured;
 import egoist.sim.result.ResultColumn;
@@ -89,6 +91,25 @@ class LinkLimitsTest {
         String limited = "groups.limited={count: 8, policy: {policy: close-random, most-links: 3}}";
         for (Run run : GroupRuns.all(mode, limited, "policies=[k-closest, hybrid-best-response, chord, bitcoin]")) {
             assertEquals(3, mostNeighbours(run, "limited"), run.result().cell().label());
+        }
+    }
+
+    @Test
+    void withAnOddKEachPeerKeepsItsOwnLimit() {
+        Run run = GroupRuns.one(GAME, "k=3", "policies={policy: best-response, links: both-ways, in-links: 1.5}");
+        for (int peer = 0; peer < 40; peer++) {
+            assertTrue(run.result().overlay().degree(peer) <= (peer % 2 == 0 ? 2 : 5), "peer " + peer);
+        }
+    }
+
+    @Test
+    void equalPeersThatExceedTheirLimitAreReported() {
+        for (int limit : new int[] {3, 40}) {
+            Grid grid = Grid.of(GroupRuns.read(GAME, "policies={policy: bitcoin, most-links: " + limit + "}"));
+            Experiment experiment = new Experiment(grid, grid.cells());
+            List<String> notes =
+                    experiment.run(grid.cells().get(0), () -> false, (run, world) -> experiment.notes(run));
+            assertEquals(limit == 3, String.valueOf(notes).contains("more links than their limit"));
         }
     }
 
