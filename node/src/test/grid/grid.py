@@ -118,7 +118,7 @@ class Grid:
                 return
             try:
                 self.record(self.measure(rig, cell))
-            except (RuntimeError, OSError, ValueError, subprocess.CalledProcessError) as error:
+            except (RuntimeError, LookupError, OSError, ValueError, subprocess.CalledProcessError) as error:
                 if not self.stopping.is_set():
                     print(f"{cell.name}: {error} {getattr(error, 'stderr', '')}", file=sys.stderr, flush=True)
 

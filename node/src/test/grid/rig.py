@@ -108,9 +108,13 @@ class Rig:
         ]
         (self.folder / f"{name}.yaml").write_text("\n".join(lines))
         with (self.folder / f"{name}.log").open("ab") as log:
-            command = self.on(machine, self.egoist, "node", "start", "-c", f"{name}.yaml")
+            # A start takes much CPU time, which the transfers of other cells need more.
+            command = self.on(machine, "nice", self.egoist, "node", "start", "-c", f"{name}.yaml")
             self.nodes[machine] = subprocess.Popen(command, cwd=self.folder, stdout=log, stderr=log)
         self.await_success(machine, "socket.create_connection(('127.0.0.1', 7100))")
+        for thread in os.listdir(f"/proc/{self.nodes[machine].pid}/task"):
+            with contextlib.suppress(ProcessLookupError):
+                os.setpriority(os.PRIO_PROCESS, int(thread), os.getpriority(os.PRIO_PROCESS, 0))
 
     def stop_node(self, machine: int) -> None:
         node = self.nodes.pop(machine, None)
@@ -119,10 +123,10 @@ class Rig:
             node.wait()
 
     def await_success(self, machine: int, statement: str) -> None:
-        deadline = time.monotonic() + SETUP_SECONDS
+        node, deadline = self.nodes[machine], time.monotonic() + SETUP_SECONDS
         command = self.on(machine, sys.executable, "-S", "-c", f"import socket; {statement}")
         while subprocess.run(command, capture_output=True, check=False).returncode:
-            if time.monotonic() > deadline or self.nodes[machine].poll() is not None:
+            if time.monotonic() > deadline or node.poll() is not None:
                 log = (self.folder / f"{NAMES[machine]}.log").read_text()
                 raise RuntimeError(f"the node {NAMES[machine]} does not work; its log ends with:\n{log[-2000:]}")
             time.sleep(1)

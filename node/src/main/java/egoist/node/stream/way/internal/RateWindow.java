@@ -7,6 +7,8 @@ import java.util.function.ToDoubleFunction;
 /** The latest samples of a transfer. Its time advances only with the samples, so pauses do not count. */
 final class RateWindow {
     private static final double MAX_SECONDS = 10;
+    private static final double LATEST_SECONDS = 2;
+    private static final double GROWTH = 1.1;
     /** Bounds the variation, so that a route with erratic throughput can still lose against a much faster one. */
     private static final double MAX_VARIATION = 0.5;
 
@@ -45,6 +47,11 @@ final class RateWindow {
     /** Returns the share of the latest seconds in which the network limited the transfer. */
     double limitedShare(double latest) {
         return mean(latest, sample -> sample.limited() ? sample.seconds() : 0);
+    }
+
+    /** Returns whether the latest rate exceeds the mean, as it does while TCP has not reached the route's limit. */
+    boolean isGrowing() {
+        return rate(LATEST_SECONDS) > GROWTH * rate(MAX_SECONDS);
     }
 
     /** Returns the standard deviation of the rate from second to second, as a share of its mean. */

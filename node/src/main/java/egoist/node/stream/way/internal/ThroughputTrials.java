@@ -36,7 +36,8 @@ public final class ThroughputTrials {
     /** The time over which the usual throughput is averaged. */
     private static final double USUAL_SECONDS = 15;
 
-    private static final int MAX_DEVIATIONS = 4;
+    private static final double MIN_DEVIATIONS = 0.5;
+    private static final double MAX_DEVIATIONS = 4;
     /** How long streams may take to reach a route before it counts as failed. */
     private static final double ARRIVAL_SECONDS = 6;
     /** The rate that slow start is assumed to reach on a route that has no measurement yet. */
@@ -64,7 +65,7 @@ public final class ThroughputTrials {
     private double secondsCollapsed;
     private double usualRate;
     /** The standard deviations by which a route must win. Each narrow win raises it, so that chance cannot go on moving streams. */
-    private int deviations = 1;
+    private double deviations = MIN_DEVIATIONS;
 
     /**
      * What the streams of the class achieved together in a short interval.
@@ -238,8 +239,10 @@ public final class ThroughputTrials {
 
     /** The direct route is tried at once, because a forward must never be much slower than a plain connection. */
     private boolean isDue(Candidate untried, double rate) {
+        // A connection that is still speeding up would lose its progress, and would set too low a baseline.
         return untried.route().isDirect()
-                || budget.allowsUntried(untried.maxBytesPerSecond() / rate, Trial.worstCost(untried, rate));
+                || (!window.isGrowing()
+                        && budget.allowsUntried(untried.maxBytesPerSecond() / rate, Trial.worstCost(untried, rate)));
     }
 
     /** Returns a trial of a route that has carried more than the one in use does now, or that is outdated. */
@@ -275,7 +278,7 @@ public final class ThroughputTrials {
             return;
         }
         if (ended.isDecisive()) {
-            deviations = 1;
+            deviations = MIN_DEVIATIONS;
             budget.reset();
         } else {
             deviations = Math.min(MAX_DEVIATIONS, deviations + 1);

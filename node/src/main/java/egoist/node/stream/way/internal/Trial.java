@@ -12,7 +12,9 @@ final class Trial {
     private static final double DECISIVE_GAIN = 3;
 
     private static final double DECISIVE_SECONDS = 4;
-    private static final double MAX_SECONDS = 10;
+    private static final double USUAL_SECONDS = 10;
+    /** A connection that has left slow start too early needs this long to show what its route carries. */
+    private static final double MAX_SECONDS = 20;
     /** The share of the baseline that a route must reach to stay on trial is this, plus the next for each period. */
     private static final double FIRST_SHARE = 0.3;
 
@@ -80,7 +82,8 @@ final class Trial {
         // The short window spares a route that is still speeding up, and the long one a route that waits for a packet.
         double atBest = Math.max(window.rate(3 * period), window.rate(Math.min(period, measuredSeconds / 2)));
         double required = Math.min(MAX_SHARE, FIRST_SHARE + SHARE_PER_PERIOD * measuredSeconds / period);
-        return atBest < required * baseline || measuredSeconds >= (isDecisive() ? DECISIVE_SECONDS : MAX_SECONDS);
+        double length = isDecisive() ? DECISIVE_SECONDS : window.isGrowing() ? MAX_SECONDS : USUAL_SECONDS;
+        return atBest < required * baseline || measuredSeconds >= length;
     }
 
     /**
@@ -88,7 +91,7 @@ final class Trial {
      *
      * @param deviations how many standard deviations of each route's throughput the gain must exceed
      */
-    boolean hasWon(int deviations) {
+    boolean hasWon(double deviations) {
         return isDecisive()
                 || (RouteRanking.carriesMore(route, rate(), baseline) && rate() > margin(deviations) * baseline);
     }
@@ -97,13 +100,13 @@ final class Trial {
         return rate() > DECISIVE_GAIN * margin(1) * baseline;
     }
 
-    private double margin(int deviations) {
+    private double margin(double deviations) {
         return (1 + deviations * window.variation()) * (1 + deviations * baselineVariation);
     }
 
     /** Returns the bytes per second in the second half of the trial. */
     double rate() {
-        return Math.min(candidate.maxBytesPerSecond(), window.rate(measuredSeconds / 2));
+        return Math.min(candidate.maxBytesPerSecond(), window.rate(window.seconds() / 2));
     }
 
     /** Returns the seconds by which the trial has delayed the transfer. */

@@ -186,6 +186,14 @@ class ThroughputTrialsTest {
     }
 
     @Test
+    void aConnectionThatIsStillSpeedingUpIsLeftAlone() {
+        Transfer transfer = new Transfer(0.1, 0, 0);
+        transfer.slowStart = false;
+        transfer.run(25);
+        assertEquals(List.of(), transfer.trialTimes);
+    }
+
+    @Test
     void aRouteThatHasRecoveredIsFoundAgain() {
         Transfer transfer = new Transfer(0.1, 0.01, 0.05);
         transfer.run(60);
