@@ -185,6 +185,13 @@
                 <configurationFile><path>${root}/node/target/egoist-node-${project.version}.jar</path></configurationFile>
                 <configurationFile><path>${root}/benchmarks/target/egoist-benchmarks-${project.version}.jar</path></configurationFile>
               </newVersions>
+              <!-- japicmp forgets excluded types. Unless it finds them here, a class that implements one seems to have lost all its interfaces. -->
+              <dependencies>
+                <dependency><systemPath>${root}/protocol/target/egoist-protocol-${project.version}.jar</systemPath></dependency>
+                <dependency><systemPath>${root}/protocol/common/target/egoist-common-${project.version}.jar</systemPath></dependency>
+                <dependency><systemPath>${root}/sim/target/egoist-sim-${project.version}.jar</systemPath></dependency>
+                <dependency><systemPath>${root}/node/target/egoist-node-${project.version}.jar</systemPath></dependency>
+              </dependencies>
               <parameter>
                 <skipPomModules>false</skipPomModules>
                 <onlyModified>true</onlyModified>
