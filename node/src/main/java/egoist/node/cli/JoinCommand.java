@@ -43,6 +43,8 @@ import tools.jackson.databind.JsonNode;
         })
 @SuppressWarnings("NullAway.Init") // picocli injects the fields
 final class JoinCommand implements Callable<Integer> {
+    private static final Duration MEMBER_LIST_WAIT = Duration.ofSeconds(3);
+
     private final InputStream in;
 
     @Spec
@@ -168,6 +170,7 @@ final class JoinCommand implements Callable<Integer> {
      */
     private String start(NodeSetup setup, NodeConfig config, boolean returns, PrintWriter err)
             throws IOException, InterruptedException {
+        boolean hadMembers = !StoredMembers.in(config.dataDirectory()).isEmpty();
         NodeRunner node = setup.start(config);
         if (config.api().listen() == null) {
             return "started " + config.name() + "; it has no API, so see its log for whether it joins";
@@ -176,16 +179,25 @@ final class JoinCommand implements Callable<Integer> {
         ApiClient client = new ApiClient(LocalNode.of(config, true).address(), timeout);
         JsonNode status = JoinWait.await(node, config, client, timeout);
         if (config.security().authority() == null) {
-            NameClaim claim =
-                    new NameClaim(config.name(), client.get("/v1/members").path("members"));
+            NameClaim claim = claim(config, client);
+            // A node with stored members is ready as soon as one of them answers, which may be before it knows all.
+            long end = System.nanoTime() + (hadMembers && !returns ? MEMBER_LIST_WAIT.toNanos() : 0);
+            while (!claim.isTaken() && System.nanoTime() - end < 0) {
+                node.pause();
+                claim = claim(config, client);
+            }
             if (claim.isTaken() && !returns) {
-                NodeStop.stop(
-                        config, false); // otherwise the name would be ambiguous until this node is declared failed
+                // If it were killed, the name would be ambiguous until this node is declared failed.
+                NodeStop.stop(config, false);
                 throw new UserError(ExitCodes.ERROR, claim.refusal());
             }
             claim.note(returns).ifPresent(note -> err.println("note: " + note));
         }
         return "joined overlay " + config.overlay() + " as " + config.name() + ", one of "
                 + status.path("members").asInt() + " members";
+    }
+
+    private static NameClaim claim(NodeConfig config, ApiClient client) {
+        return new NameClaim(config.name(), client.get("/v1/members").path("members"));
     }
 }
