@@ -4,6 +4,8 @@ description: >
   Can a tenth of the peers cut honest ones off from each other? In one attack, each attacker opens k links and announces a hundredth
   of their cost, to attract links and routes. In the other, each opens a link to every honest peer that has room, to occupy its
   slots. With k links and true costs, the attackers are nearly ordinary peers. The measures are in measures-summary.csv.
+# Limits on links are the systems' own: 20 in-links in Perigee, a mesh of 12 in GossipSub, 125 links in Bitcoin and 512 in Cardano.
+# Other policies that use links both ways get ten links. eclipse-limits.yaml varies the limit.
 mode: game
 peers: 100
 k: 6
@@ -23,14 +25,14 @@ policies:
   - kademlia
   - kademlia-pns
   - mercury
-  - {policy: perigee-subset, in-links: 2.5}
-  - {policy: perigee-vanilla, in-links: 2.5}
-  - {policy: perigee-ucb, in-links: 2.5}
+  - {policy: perigee-subset, most-links: 23}
+  - {policy: perigee-vanilla, most-links: 23}
+  - {policy: perigee-ucb, most-links: 23}
   - {policy: scramble, in-links: 2.5}
   - {policy: close-random, in-links: 2.5}
   - {policy: x-bot, in-links: 2.5}
-  - {policy: gossipsub, in-links: 2.5}
-  - {policy: cardano, in-links: 2.5}
+  - {policy: gossipsub, most-links: 12}
+  - {policy: cardano, most-links: 512}
   - gossipsub-unscored
   - bitcoin
   - short-random-rings

@@ -2,7 +2,8 @@
 name: rivals-messages
 description: >
   Which policy spreads a flooded message to all peers fastest? Every policy has k directed links for each peer; a link used in
-  both directions counts twice. A peer needs 50 ms to validate a message, and sends copies of 62 kB one after another.
+  both directions counts twice. A peer needs 50 ms to validate a message, and sends copies of 62 kB one after another;
+  the measures labelled 'shared' are for a peer that sends all copies at once.
 # As in Perigee, in-links: 2.5 lets a peer accept at most 2.5 incoming links for each link that it opens. With validation: 50ms,
 # policies that evaluate paths or deliveries take the time to validate into account. In the results, without-size is the time for a
 # message that takes no time to send. To test the differences:
@@ -35,4 +36,5 @@ network:
   latency: geographic
 applications:
   - {application: propagation, message-kbytes: 62}
+  - {application: propagation, message-kbytes: 62, sending: shared, as: shared}
 game: {epochs: 60, warmup-epochs: 20, measure-epochs: 20}
