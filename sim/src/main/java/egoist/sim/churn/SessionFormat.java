@@ -24,10 +24,10 @@ import java.util.Map;
 final class SessionFormat {
     private static final String[] NODE = {"node", "node_id", "host", "peer", "user", "id", "name"};
     private static final String[] UP = {
-        "up_s", "up", "up_ms", "start_s", "start", "start_ms", "begin", "from", "join", "login"
+        "up_s", "up", "up_ms", "start_s", "start", "start_ms", "begin", "from", "join", "login", "start_days"
     };
     private static final String[] DOWN = {
-        "down_s", "down", "down_ms", "end_s", "end", "end_ms", "stop", "to", "leave", "logout"
+        "down_s", "down", "down_ms", "end_s", "end", "end_ms", "stop", "to", "leave", "logout", "end_days"
     };
 
     private record Session(long up, long down, int line) {}
@@ -89,6 +89,13 @@ final class SessionFormat {
             node(node, sessions, begin, read);
         });
         warnOfSpellings();
+        if (nodes.containsKey("")) {
+            table.warn("the sessions without a name are read as those of one node");
+        }
+        if (up.mayBeSerials() && down.mayBeSerials()) {
+            table.warn("the times are read as seconds, but look like a spreadsheet's dates, which count days;"
+                    + " use the headings start_days and end_days, or start_s and end_s");
+        }
         Records source = table;
         int[] used = {name, start, end};
         return new SessionTrace(

@@ -2,6 +2,7 @@ package egoist.sim.churn;
 
 import egoist.sim.data.Amount;
 import egoist.sim.data.Quantity;
+import egoist.sim.data.Records;
 import egoist.sim.data.Table;
 import egoist.sim.data.Unit;
 import java.time.DateTimeException;
@@ -38,22 +39,40 @@ final class TimeColumn {
      */
     private static final double MILLIS_FROM = 1e11;
 
+    /** A heading that ends in a unit longer than a second. The groups are minutes, hours and days. */
+    private static final Pattern LONG_UNIT = Pattern.compile(
+            "(?:.*(?:[\\s_(\\[-]|\\p{Ll}(?=\\p{Lu})))(?i:(mins?|minutes?)|(h|hrs?|hours?)|(d|days?))[)\\]]?");
+
+    /** The days from 1982 to 2064 as spreadsheets count them. */
+    private static final double FIRST_SERIAL = 30_000;
+
+    private static final double LAST_SERIAL = 60_000;
+
     private final int column;
     private final double micros;
     private final boolean unitInHeading;
+    private boolean onlySerials = true;
 
-    /**
-     * Creates the parser for one column.
-     *
-     * @param header the table's headings; that of the column may end in a unit, as in {@code up_s} or
-     *     {@code start_ms}
-     */
+    /** Creates the parser for one column, whose heading may have a unit, as in {@code up_s} or {@code Start (ms)}. */
     TimeColumn(List<String> header, int column) {
         this.column = column;
         String name = header.get(column);
         Unit unit = Unit.of(name.substring(name.lastIndexOf('_') + 1));
-        this.unitInHeading = unit != null && unit.quantity() == Quantity.LATENCY;
-        this.micros = unitInHeading && unit != null ? unit.factor() : Unit.SECONDS.factor();
+        unit = unit != null ? unit : Records.unit(name);
+        Matcher longer = LONG_UNIT.matcher(name);
+        if (unit != null && unit.quantity() == Quantity.LATENCY) {
+            this.unitInHeading = true;
+            this.micros = unit.factor();
+        } else {
+            this.unitInHeading = longer.matches();
+            int seconds = !unitInHeading ? 1 : longer.group(1) != null ? 60 : longer.group(2) != null ? 3_600 : 86_400;
+            this.micros = seconds * Unit.SECONDS.factor();
+        }
+    }
+
+    /** Returns whether the times so far have no unit and could all be dates that a spreadsheet wrote as numbers. */
+    boolean mayBeSerials() {
+        return onlySerials && !unitInHeading;
     }
 
     /** Returns whether a row's cell looks like a time. */
@@ -64,10 +83,11 @@ final class TimeColumn {
     /** Returns a row's time in microseconds. */
     long of(Table.Row row) {
         String text = row.text(column);
+        Amount amount = row.amount(column);
+        onlySerials &= amount.unit() == null && amount.number() >= FIRST_SERIAL && amount.number() <= LAST_SERIAL;
         if (DATE.matcher(text).matches()) {
             return date(row, text);
         }
-        Amount amount = row.amount(column);
         Unit written = amount.unit();
         if (written != null) {
             return micros(

@@ -35,6 +35,9 @@ final class LinkTable {
         if (table.preview().isEmpty()) {
             throw DataException.in(table.file().path(), "has no links");
         }
+        if (!table.hasHeader() && selection.from() == null && selection.to() == null) {
+            checkOneLinkPerRow(table);
+        }
         EndColumns ends = ends(table, selection);
         List<String> titles = table.titles();
         boolean ofRun = titles.containsAll(List.of("seed", "peer", "neighbour"));
@@ -87,6 +90,46 @@ final class LinkTable {
                 axes,
                 ofRun ? Numbers.PEERS : Numbers.AUTO,
                 table.described(read, used));
+    }
+
+    /** Without a header, an adjacency list or matrix looks like links with weights, and would lose most of its links. */
+    private static void checkOneLinkPerRow(Records table) {
+        List<List<String>> rows = table.preview().stream()
+                .map(row -> row.cells().stream()
+                        .takeWhile(cell -> !cell.isEmpty() && !cell.startsWith("{") && !cell.startsWith("#"))
+                        .toList())
+                .filter(cells -> cells.size() > 1)
+                .toList();
+        if (table.titles().size() <= 2 || rows.stream().noneMatch(cells -> cells.size() > 2)) {
+            return;
+        }
+        String advice = "write one link in each row, or set 'from: 1' and 'to: 2' if the other fields are no links";
+        if (rows.stream().flatMap(List::stream).allMatch(cell -> cell.matches("[01](\\.0+(e\\+00)?)?"))) {
+            throw DataException.in(table.file().path(), "looks like an adjacency matrix; " + advice);
+        }
+        List<String> third = rows.stream()
+                .filter(cells -> cells.size() > 2)
+                .map(cells -> cells.get(2))
+                .toList();
+        List<Column> columns = table.columns();
+        if (EndColumns.isRowLabels(columns.get(0), columns) && columns.get(0).overlaps(columns.get(1))) {
+            throw DataException.in(
+                    table.file().path(),
+                    "it is unclear whether the first column numbers the rows or holds nodes; set 'from' and 'to',"
+                            + " as in 'from: 1' and 'to: 2'");
+        }
+        if (!third.stream()
+                .allMatch(
+                        cell -> table.cells(0).contains(cell) || table.cells(1).contains(cell))) {
+            return;
+        }
+        if (rows.stream().map(List::size).distinct().count() > 1) {
+            throw DataException.in(table.file().path(), "looks like an adjacency list; " + advice);
+        }
+        if (rows.stream().map(cells -> cells.get(0)).distinct().count() == rows.size()
+                && third.stream().distinct().count() > 1) {
+            table.warn("only two columns are read, although the third also holds nodes; " + advice);
+        }
     }
 
     private static EndColumns ends(Records table, Selection selection) {

@@ -142,6 +142,11 @@ public final class Records {
         return given == null ? Table.column(titles(), usual) : Column.require(file, columns(), key, given).index;
     }
 
+    /** Returns the unit in a heading, such as {@code Start (ms)}, or null. */
+    public static @Nullable Unit unit(String heading) {
+        return Heading.of(heading).unit();
+    }
+
     boolean hasHeader() {
         return header.isPresent();
     }

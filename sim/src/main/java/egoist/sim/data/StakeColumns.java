@@ -19,8 +19,38 @@ record StakeColumns(int name, int value) {
     private static final String[] COUNTS = {"count", "peers", "nodes"};
     private static final String[] PLACES = {"city", "region", "country"};
     private static final Set<String> VALUE_WORDS = Set.of("stake", "stakes", "staked", "weight", "power");
-    private static final Set<String> OTHER_WORDS =
-            Set.of("rank", "ranking", "commission", "fee", "fees", "margin", "apr", "apy", "uptime", "change");
+    private static final Set<String> OTHER_WORDS = Set.of(
+            "rank",
+            "ranking",
+            "commission",
+            "fee",
+            "fees",
+            "margin",
+            "apr",
+            "apy",
+            "uptime",
+            "change",
+            "cumulative",
+            "index");
+
+    /** Words with which a heading names a part of the stake, or something else about it. */
+    private static final Set<String> PART_WORDS = Set.of(
+            "self",
+            "own",
+            "owner",
+            "min",
+            "minimum",
+            "max",
+            "maximum",
+            "accounts",
+            "count",
+            "rewards",
+            "pending",
+            "activating",
+            "deactivating",
+            "inactive",
+            "delta",
+            "growth");
 
     /** Matches an amount as block explorers show it, such as 5.2M, 300 coins or $12. */
     private static final Pattern WRITTEN_AMOUNT =
@@ -73,6 +103,9 @@ record StakeColumns(int name, int value) {
         if (found.size() != 1) {
             throw unclear(table, "value", "numbers", found.isEmpty() ? null : found);
         }
+        if (possible.size() > 1 && found.get(0).heading.hasAny(PART_WORDS)) {
+            throw unclear(table, "value", "numbers", possible);
+        }
         return found.get(0);
     }
 
@@ -94,6 +127,7 @@ record StakeColumns(int name, int value) {
     private static int name(Records table, int value, boolean needed) {
         List<Column> texts = table.columns().stream()
                 .filter(column -> column.index != value && column.isText())
+                .filter(column -> !column.distinct().stream().allMatch(cell -> cell.matches("(?i)true|false")))
                 .toList();
         if (texts.size() > 1 && needed) {
             throw unclear(table, "name", "names", texts);

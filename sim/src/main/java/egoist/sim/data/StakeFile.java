@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,10 @@ import org.jspecify.annotations.Nullable;
 public record StakeFile(Path file, List<String> names, double[] stakes, String columns, Understood understood) {
     private static final int MAX_ENTRIES = 5_000_000;
     private static final int BYTES_PER_ENTRY = 200;
+    private static final Pattern TOTAL = Pattern.compile("(?i)(grand |sub-?)?(totals?|sum)\\b.*");
+    /** Like the number itself, 010 and 10.0 name the node 10. */
+    private static final Pattern PADDED_NUMBER = Pattern.compile("^0*(\\d{1,9})(?:\\.0+)?$");
+
     private static final Pattern SPACES = Pattern.compile("\\s+");
 
     /** Creates a table for which the reader left out no rows or columns. */
@@ -105,9 +110,11 @@ public record StakeFile(Path file, List<String> names, double[] stakes, String c
         int label = Math.max(0, chosen.name());
         table.forEach(label, row -> row.amount(chosen.value()).isNumber(), row -> {
             boolean total = Table.isTotal(row.text(label))
+                    || entries.isLabelledSum(row, chosen.value())
                     || (row.text(label).isEmpty()
                             && (row.cells().stream().anyMatch(Table::isTotal) || entries.isSum(row, chosen.value())));
             if (total || row.isRemark(label)) {
+                entries.leaveOut(row.text(label), row.amount(chosen.value()).number());
                 table.leaveOut(total ? "with a total" : "without a " + entries.noun);
             } else {
                 table.requireWidth(row);
@@ -153,6 +160,10 @@ public record StakeFile(Path file, List<String> names, double[] stakes, String c
         private final List<Double> stakes = new ArrayList<>();
         private final Map<String, Integer> indices = new HashMap<>();
         private final Set<String> repeated = new LinkedHashSet<>();
+        private final NumberStyles styles = new NumberStyles();
+        /** The names of rows that were left out as totals, but that no sum explains, by the number of rows above. */
+        private final Map<Integer, String> doubtful = new TreeMap<>();
+
         private int rows;
         private double sum;
 
@@ -164,12 +175,45 @@ public record StakeFile(Path file, List<String> names, double[] stakes, String c
 
         /** Returns whether a row holds only the sum of the rows above it, as spreadsheets add it without a label. */
         boolean isSum(Table.Row row, int cell) {
-            return rows > 1
-                    && sum > 0
-                    && Math.abs(row.amount(cell).number() - sum) <= 1e-9 * sum
+            return isSum(row.amount(cell).number(), 1e-9)
                     && IntStream.range(0, row.size())
                             .allMatch(other -> row.text(other).isEmpty()
                                     || row.amount(other).isNumber());
+        }
+
+        /** Returns whether a row has a label such as "Total stake" and the sum of the rows above, perhaps rounded. */
+        boolean isLabelledSum(Table.Row row, int cell) {
+            Amount amount = row.amount(cell);
+            return isSum(amount.unit() == Unit.PERCENT ? amount.number() / 100 : amount.number(), 0.005)
+                    && row.cells().stream().anyMatch(text -> TOTAL.matcher(text).matches());
+        }
+
+        private boolean isSum(double number, double tolerance) {
+            return rows > 1 && sum > 0 && Math.abs(number - sum) <= tolerance * sum;
+        }
+
+        /** Remembers a row that is left out although it may be data: a pool may have the ticker SUM. */
+        void leaveOut(String name, double number) {
+            if (rows > 0 && !name.isEmpty() && number > 0 && number < sum * 0.995) {
+                doubtful.putIfAbsent(rows, name);
+            }
+        }
+
+        private void reportTotals(Records table, double[] all) {
+            doubtful.entrySet().stream()
+                    .filter(row -> row.getKey() < rows)
+                    .findFirst()
+                    .ifPresent(row -> table.warn("the row '" + row.getValue()
+                            + "' is left out as a total, although it is not the sum of the rows above it;"
+                            + " rename it if it is a " + noun));
+            // Among a few round numbers, one is often the sum of the others by chance.
+            if (all.length > 4) {
+                IntStream.of(0, all.length - 1)
+                        .filter(entry -> Math.abs(2 * all[entry] - sum) <= 1e-9 * sum)
+                        .findFirst()
+                        .ifPresent(entry -> table.warn("the " + (entry == 0 ? "first " : "last ") + noun
+                                + " is the sum of all others; remove its row if it is a total"));
+            }
         }
 
         void add(@Nullable String name, Table.Row row, int cell) {
@@ -182,11 +226,14 @@ public record StakeFile(Path file, List<String> names, double[] stakes, String c
                 throw row.wrong(
                         cell, "the " + noun + " '" + row.text(cell) + "' is " + (stake < 0 ? "negative" : "too large"));
             }
+            styles.add(row.text(cell), stake);
             if (++rows > MAX_ENTRIES) {
                 throw row.wrong("has more than " + MAX_ENTRIES + " " + noun + "s");
             }
             HeapLimit.require(file, (long) BYTES_PER_ENTRY * stakes.size());
-            Integer before = name == null || !byName ? null : indices.putIfAbsent(key(name), stakes.size());
+            Integer before = name == null || !byName
+                    ? null
+                    : indices.putIfAbsent(PADDED_NUMBER.matcher(key(name)).replaceFirst("$1"), stakes.size());
             if (before != null) {
                 stakes.set(before, stakes.get(before) + stake);
                 repeated.add("'" + names.get(before) + "'");
@@ -203,6 +250,8 @@ public record StakeFile(Path file, List<String> names, double[] stakes, String c
             if (Arrays.stream(all).noneMatch(stake -> stake > 0)) {
                 throw DataException.in(file, "has no " + noun + " above 0");
             }
+            styles.report(table);
+            reportTotals(table, all);
             Understood read = table.described(understood(noun + "s", names, all, columns), used);
             if (!repeated.isEmpty()) {
                 read = read.warned("the " + noun + "s of repeated names are added up ("

@@ -105,7 +105,21 @@ record TableDialect(
         for (int line = titles - 1; line >= 0 && !isData(lines.get(line)); line--) {
             first = isHashRow(lines.get(line), separator, width) ? line : first;
         }
-        return new TableDialect(separator, decimal, first, titleText, above, sample, cellUnit, numberedRows);
+        int comments = percentComments(lines);
+        return new TableDialect(
+                separator, decimal, comments > 0 ? comments : first, titleText, above, sample, cellUnit, numberedRows);
+    }
+
+    /**
+     * Returns the number of lines above an edge list of KONECT or Matrix Market, whose comments start with a per cent
+     * sign. In Matrix Market, a line with the size of the matrix follows them.
+     */
+    private int percentComments(List<String> lines) {
+        int comments = (int) lines.stream()
+                .takeWhile(line -> line.startsWith("%")
+                        && (separator == ' ' || split(line, separator).size() == 1))
+                .count();
+        return comments > 0 && lines.get(0).startsWith("%%MatrixMarket") ? comments + 1 : comments;
     }
 
     /** Returns whether a line such as {@code #1 Pool,500} has the shape of a row. A comment has a space after its sign. */
@@ -328,7 +342,8 @@ record TableDialect(
                 if (DECIMAL_COMMA.matcher(cell).matches()) {
                     commas++;
                     thousands += THOUSANDS.matcher(cell).matches() ? 1 : 0;
-                } else if (WHOLE.matcher(cell).matches()) {
+                } else if (WHOLE.matcher(cell).matches()
+                        || THOUSANDS.matcher(cell).matches()) {
                     without++;
                 }
             }

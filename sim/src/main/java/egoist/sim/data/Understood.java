@@ -66,7 +66,7 @@ public record Understood(
         return new Understood(form, nodes, names, unit, spread, missing, all, warnings, choices);
     }
 
-    Understood warned(String warning) {
+    public Understood warned(String warning) {
         List<String> all = new ArrayList<>(warnings);
         all.add(warning);
         return new Understood(form, nodes, names, unit, spread, missing, notes, all, choices);

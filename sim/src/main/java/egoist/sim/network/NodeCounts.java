@@ -4,7 +4,6 @@ import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.data.FileSummary;
-import egoist.sim.data.Selection;
 import egoist.sim.data.StakeFile;
 import egoist.sim.network.internal.NamedShares;
 import egoist.sim.network.internal.PeerResolver;
@@ -12,20 +11,22 @@ import egoist.sim.network.internal.TableSettings;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Places virtual peers on the nodes of a matrix in proportion to a file of counts. */
 final class NodeCounts {
-    static final List<Parameter> PARAMETERS = List.of(
-            Parameter.file(
-                    "counts",
-                    null,
-                    "a table of nodes or regions and their counts, in proportion to which choose: virtual places the peers"),
-            TableSettings.column("counts-name", "nodes or regions in the file of counts"),
-            TableSettings.column("counts-value", "counts in that file"));
+    static final List<Parameter> PARAMETERS = TableSettings.prefixed(
+            List.of(
+                    Parameter.file(
+                            "counts",
+                            null,
+                            "a table of nodes or regions and their counts, in proportion to which choose: virtual places the peers"),
+                    TableSettings.column("counts-name", "nodes or regions in the file of counts"),
+                    TableSettings.column("counts-value", "counts in that file")),
+            "counts-",
+            "the file of counts");
 
     private final StakeFile read;
     /** For each row, the sum of the counts up to and including its own. */
@@ -82,7 +83,7 @@ final class NodeCounts {
         }
         String name = TableSettings.given(parameters, "counts-name");
         String value = TableSettings.given(parameters, "counts-value");
-        return StakeFile.counts(Path.of(file), new Selection(null, name, null, value, Map.of(), null, null, null));
+        return StakeFile.counts(Path.of(file), TableSettings.selection(parameters, "counts-", name, null, value));
     }
 
     FileSummary summary() {

@@ -60,13 +60,15 @@ public final class FixedWirings implements WiringPolicy, LinksFromFile {
                             List.of("auto", "nodes", "peers"),
                             "whether numbers are nodes of the network's data or ids of peers; auto: nodes if they fit,"
                                     + " and ids in a file that Egoist wrote"),
+                    RelayLimit.PARAMETER,
                     TableSettings.column("from", "the peers that own the links"),
                     TableSettings.column("to", "their neighbours")),
             "graphml",
             "gml");
 
     /** The file and the settings that say how to use it. */
-    private record Source(LinkFile links, String of, String direction, boolean random, Numbers numbers) {
+    private record Source(
+            LinkFile links, String of, String direction, boolean random, Numbers numbers, RelayLimit relays) {
         /** Returns whether a run wrote the file, which then has the links that its peers really had. */
         boolean isOfRun() {
             return links.numbers() == Numbers.PEERS && links.columns().contains("seed");
@@ -111,10 +113,10 @@ public final class FixedWirings implements WiringPolicy, LinksFromFile {
         Registry<WiringPolicy> all = new Registry<>(policies.kind());
         policies.entries()
                 .forEach(entry -> all.add(entry.name(), entry.description(), entry.parameters(), entry.factory()));
-        return all.add("wirings", "fixed links from a file", PARAMETERS, FixedWirings::read);
+        return all.add("wirings", "fixed links from a file", PARAMETERS, parameters -> read(parameters, policies));
     }
 
-    private static FixedWirings read(Parameters parameters) {
+    private static FixedWirings read(Parameters parameters, Registry<WiringPolicy> policies) {
         String file = parameters.file("file");
         if (file == null) {
             throw new IllegalArgumentException("'file' must be given: the links, such as wirings.csv of a run");
@@ -128,7 +130,8 @@ public final class FixedWirings implements WiringPolicy, LinksFromFile {
                 parameters.text("of"),
                 parameters.choice("links"),
                 parameters.choice("assign").equals("random"),
-                numbers == Numbers.AUTO ? links.numbers() : numbers);
+                numbers == Numbers.AUTO ? links.numbers() : numbers,
+                RelayLimit.of(parameters.choice("relays"), links, parameters.text("of"), policies));
         return new FixedWirings(source, source.isBothWays(), null, 0, new BitSet());
     }
 
@@ -138,7 +141,7 @@ public final class FixedWirings implements WiringPolicy, LinksFromFile {
                 .flatMap(List::stream)
                 .filter(source::skips)
                 .count();
-        Understood read = source.links.understood();
+        Understood read = source.relays.explanation().apply(source.links.understood());
         return new FileSummary(
                 source.links.file(), loops == 0 ? read : read.noted(loops + " from a node to itself are left out"));
     }
@@ -271,6 +274,11 @@ public final class FixedWirings implements WiringPolicy, LinksFromFile {
     @Override
     public Connectivity connectivity() {
         return Connectivity.SELFISH;
+    }
+
+    @Override
+    public int mostRelays() {
+        return source.relays.most();
     }
 
     @Override

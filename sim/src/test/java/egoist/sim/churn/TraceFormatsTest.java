@@ -2,6 +2,7 @@ package egoist.sim.churn;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.sim.PublicData;
 import egoist.sim.data.Selection;
@@ -89,6 +90,7 @@ class TraceFormatsTest {
                 "node,up_s,down_s|a,0,10|#a,12,15|a,20,30|",
                 "[{\"node\":\"a\",\"start\":0,\"end\":10},{\"node\":\"a\",\"start\":20,\"end\":30}]",
                 "node, up_s, down_s\r|a, 0, 10\r|a, 20, 30\r|\r|",
+                "node,Start (ms),End (ms)|a,0,10000|a,20000,30000|",
                 "node;up_s;down_s|a;0,0;10,0|a;20,0;30,0|",
                 "node\tup_ms\tdown_ms|a\t20000\t30000|a\t0\t10000|",
                 "\"Node\",\"Start\",\"End\"|a,1700000000,1700000010|a,1700000020,|b,1700000000,1700000030|",
@@ -110,6 +112,43 @@ class TraceFormatsTest {
                 TraceFile.read(file, new Selection(null, "seen", "4", "relay", Map.of("net", "tor"), null, null, null));
         assertEquals(1, trace.nodes().size());
         assertArrayEquals(new long[] {9_000_000}, trace.nodes().get(0).downMicros());
+    }
+
+    @Test
+    void spreadsheetDatesAreReportedUnlessTheHeadingHasAUnit() throws IOException {
+        String rows = "\na,45292.5,45292.75\nb,45292.25,45293.5\n";
+        assertTrue(read("node,start,end" + rows)
+                .summary()
+                .understood()
+                .warnings()
+                .get(0)
+                .contains("spreadsheet's dates"));
+        assertEquals(
+                List.of(),
+                read("node,start_s,end_s" + rows).summary().understood().warnings());
+        SessionTrace.Node node = read("node,start_days,end_days" + rows).nodes().get(0);
+        assertArrayEquals(new long[] {6 * 3_600_000_000L}, node.upMicros());
+        assertArrayEquals(new long[] {12 * 3_600_000_000L}, node.downMicros());
+    }
+
+    @Test
+    void aHeadingMayGiveMinutesOrHours() throws IOException {
+        Path file = Files.writeString(folder.resolve("own.csv"), "node,Joined (min),leftHours\na,30,2\n");
+        SessionTrace.Node node = TraceFile.read(file, new Selection(null, "2", "3", null, Map.of(), null, null, null))
+                .nodes()
+                .get(0);
+        assertArrayEquals(new long[] {1_800_000_000L}, node.upMicros());
+        assertArrayEquals(new long[] {7_200_000_000L}, node.downMicros());
+    }
+
+    @Test
+    void sessionsWithoutANameAreReported() throws IOException {
+        assertEquals(
+                List.of("the sessions without a name are read as those of one node"),
+                read("node,up_s,down_s\n,0,5\n,7,9\na,0,9\n")
+                        .summary()
+                        .understood()
+                        .warnings());
     }
 
     @Test

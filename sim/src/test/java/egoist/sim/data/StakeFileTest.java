@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,10 @@ class StakeFileTest {
                 "```csv/name,stake/a,1500.5/b,0/c,20/```",
                 "name;stake/a;1.500,5/b;0/c;20",
                 "a,b,c/1500.5,0,20",
+                "name,stake/a,1500.5/b,0/c,20/Total stake,1521",
+                "Rank,name,stake/1,a,1500.5/2,b,0/3,c,20/Total,3 pools,1520.5",
+                "Validator,Bonded,Cumulative stake/a,1500.5,1500.5/b,0,1500.5/c,20,1520.5",
+                "key,delinquent,activatedStake/a,false,1500.5/b,true,0/c,false,20",
                 "name,stake/a,1000/b,0/c,20/A,500.5",
                 "name,stake/a,1500.5/b,0/c,20/,1520.5",
                 "name,stake/a,1500.5/#b,7/# c,3/b,0/c,20",
@@ -67,6 +72,36 @@ class StakeFileTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "name;stake/a;1.500/b;900 | 1.5 | '1.500' is read as a number below 2, but may mean 1500",
+                "name;stake;fee/a;1,500;0,5/b;900;1,5 | 1.5 | '1,500' is read as a number below 2",
+                "name;stake/a;1,500/b;900 | 1500 | '1,500' is read as 1500, but may mean a number below 2",
+                "name,stake/a,50%/b,20 | 0.5 | only 1 of 2 numbers have a per cent sign",
+                "name,stake/a,500/SUM,7/b,20 | 500 | the row 'SUM' is left out as a total",
+                "name,stake/a,7/b,3/c,9/d,4/Gesamt,23 | 7 | the last stake is the sum of all others",
+                "name;stake/a;1.500/b;2.250/c;0 | 1.5 |",
+                "name;stake/a;1.500/b;0.25/c;9 | 1.5 |",
+                "name;stake/a;1,500,000/b;900,000 | 1500000 |",
+                "name,stake/a,1.500/b,900 | 1.5 |"
+            })
+    void onlyDoubtfulRatiosAreReported(String text, double first, @Nullable String warning) throws IOException {
+        StakeFile read = read(text, "", "");
+        List<String> warnings = read.understood().warnings();
+        assertEquals(first, read.stakes()[0]);
+        assertEquals(warning == null ? 0 : 1, warnings.size(), warnings.toString());
+        assertTrue(warning == null || warnings.get(0).contains(warning), warnings.toString());
+    }
+
+    @Test
+    void twoSpellingsOfANumberAreOneName() throws IOException {
+        assertArrayEquals(
+                new double[] {12, 1}, read("node,stake/10,5/010,7/20,1", "", "").stakes());
+    }
+
     @Test
     void columnsCanBeSelected() throws IOException {
         StakeFile read = read("name,city,stake,pledge/x,Rome,1,7/y,Oslo,2,8", "City", "pledge");
@@ -87,6 +122,8 @@ class StakeFileTest {
                 "name,stake/a,1/b, | the stake is missing",
                 "name,stake/a,many/b,1 | 'many' is not a number",
                 "name,stake/a,0/b,0 | has no stake above 0",
+                "name,delegated,self stake/a,500,1/b,300,2 | set 'value: delegated' or 'value: self stake'",
+                "index,pubkey/0,0xab/1,0xac | unclear which column holds the numbers",
                 "name,stake | has no stakes",
                 "pool,pledge,blocks/a,1,2/b,3,4 | set 'value: pledge' or 'value: blocks'",
                 "ticker,city,stake/a,Rome,2/b,Oslo,4 | set 'name: ticker' or 'name: city'"

@@ -45,6 +45,9 @@ public final class PeerResolver {
     /** The lookup tables, which most scenarios never need. */
     private final class Index {
         final Set<String> names = new HashSet<>();
+        /** The names of the nodes as the network's data spell them. */
+        final Set<String> spellings;
+
         final Map<String, List<Integer>> byName = new HashMap<>();
         final Map<Integer, List<Integer>> byRow = new HashMap<>();
         final boolean numbered;
@@ -64,6 +67,7 @@ public final class PeerResolver {
                 }
                 inOrder &= row(peer) == peer;
             }
+            spellings = keys.keySet();
             names.addAll(byName.keySet());
             names.remove("");
             numbered = !names.isEmpty() && names.stream().allMatch(name -> number(name) >= 0);
@@ -162,8 +166,21 @@ public final class PeerResolver {
                 : number >= 0 && number < count && number(place(number).name()) < 0;
     }
 
-    /** Returns the ids of the peers that a name or number means, ascending. */
+    /**
+     * Returns the ids of the peers that a name or number means, ascending. Among nodes whose names differ only in
+     * spelling, such as {@code a} and {@code A}, the one that is spelt exactly so is meant.
+     */
     public int[] peers(String name, Numbers numbers) {
+        int[] alike = alike(name, numbers);
+        return (numbers == Numbers.PEERS && number(name) >= 0)
+                        || !index().spellings.contains(name)
+                ? alike
+                : IntStream.of(alike)
+                        .filter(peer -> place(peer).name().equals(name))
+                        .toArray();
+    }
+
+    private int[] alike(String name, Numbers numbers) {
         int number = number(name);
         if (numbers == Numbers.PEERS && number >= 0) {
             return number < count ? new int[] {number} : NOBODY;
@@ -239,7 +256,7 @@ public final class PeerResolver {
         for (boolean numbers : new boolean[] {false, true}) {
             for (int entry = 0; entry < keys.size(); entry++) {
                 if (numbers == (number(keys.get(entry)) >= 0)) {
-                    for (int peer : peers(keys.get(entry), Numbers.NODES)) {
+                    for (int peer : alike(keys.get(entry), Numbers.NODES)) {
                         entries[peer] = entry;
                     }
                 }

@@ -32,6 +32,15 @@ public final class TableSettings {
      * @param formats the formats that the model reads besides tables
      */
     public static List<Parameter> after(List<Parameter> own, String... formats) {
+        return declare(own, "", "the file", formats);
+    }
+
+    /** Returns the parameters of a model's second table, whose keys start with a prefix. */
+    public static List<Parameter> prefixed(List<Parameter> own, String prefix, String file) {
+        return declare(own, prefix, file);
+    }
+
+    private static List<Parameter> declare(List<Parameter> own, String prefix, String file, String... formats) {
         List<String> choices = Stream.of(List.of(AUTO), Records.FORMATS, List.of(formats))
                 .flatMap(List::stream)
                 .toList();
@@ -39,14 +48,16 @@ public final class TableSettings {
                         own.stream(),
                         Stream.of(
                                 Parameter.choice(
-                                        "format",
+                                        prefix + "format",
                                         AUTO,
                                         choices,
-                                        "format of the file; auto: detected from its contents"),
+                                        "format of " + file + "; auto: detected from its contents"),
                                 Parameter.text(
-                                        "where", AUTO, "keep only rows with these values, such as status=active"),
+                                        prefix + "where",
+                                        AUTO,
+                                        "keep only rows with these values, such as status=active"),
                                 position(
-                                        "sheet",
+                                        prefix + "sheet",
                                         "sheet of a workbook, by name or by number from 1, or the list in JSON that has"
                                                 + " several, such as result.current")))
                 .toList();
@@ -55,14 +66,20 @@ public final class TableSettings {
     /** Returns the settings that {@link #after} declares, with the given columns. */
     public static Selection selection(
             Parameters parameters, @Nullable String from, @Nullable String to, @Nullable String value) {
-        String format = parameters.choice("format");
+        return selection(parameters, "", from, to, value);
+    }
+
+    /** Returns the settings that {@link #prefixed} declares, with the given columns. */
+    public static Selection selection(
+            Parameters parameters, String prefix, @Nullable String from, @Nullable String to, @Nullable String value) {
+        String format = parameters.choice(prefix + "format");
         return new Selection(
                 format.equals(AUTO) ? null : format,
                 from,
                 to,
                 value,
-                conditions(given(parameters, "where")),
-                given(parameters, "sheet"),
+                conditions(given(parameters, prefix + "where")),
+                given(parameters, prefix + "sheet"),
                 null,
                 null);
     }
