@@ -16,11 +16,8 @@ import egoist.node.wire.StreamPing;
 import egoist.node.wire.StreamPong;
 import egoist.protocol.Bootstrap;
 import egoist.protocol.annotation.Internal;
-import egoist.protocol.message.Chirp;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.PathEcho;
-import egoist.protocol.message.Ping;
-import egoist.protocol.message.Pong;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -50,6 +47,7 @@ public class NodeTransport implements AutoCloseable {
     private final Chirper chirper;
     private final Outbound outbound;
     private final MessageSender messages;
+    private final ProbeSender probeSender;
     private final Snapshots snapshots;
     private final OwnRecord own;
     private final Legs legs;
@@ -140,6 +138,7 @@ public class NodeTransport implements AutoCloseable {
                 timeoutMicros,
                 settings.peer().config().probing().patience());
         this.chirper = new Chirper(context, probes, delivery);
+        this.probeSender = new ProbeSender(context, reach, probes, pinger, chirper, outbound, messages);
         receiver.hooks(new Learned());
         context.directory().onRenewal(renewed::passOn);
         context.directory().onReplacement(sightings::renewed);
@@ -204,43 +203,8 @@ public class NodeTransport implements AutoCloseable {
             return;
         }
         switch (message.kind()) {
-            case PING, PONG, CHIRP, PATH_ECHO -> probe(to, message);
+            case PING, PONG, CHIRP, PATH_ECHO -> probeSender.send(to, message);
             default -> messages.send(to, message);
-        }
-    }
-
-    private void probe(int to, Message message) {
-        KnownNode node = context.directory().record(to);
-        if (node == null) {
-            context.counters().rejected("no-record");
-        } else if (reach.isUnproven(node)) {
-            if (message instanceof Ping ping) {
-                pinger.pingOnConnection(to, ping);
-            } else if (message instanceof Chirp) {
-                outbound.sendFrame(to, LinkFrames.ping(0, 0));
-            }
-        } else if (message instanceof Ping ping) {
-            pinger.ping(to, node, ping);
-        } else if (message instanceof Pong pong) {
-            pinger.pong(to, node, pong);
-        } else if (message instanceof Chirp chirp) {
-            chirper.send(to, node, chirp);
-        } else if (message instanceof PathEcho echo) {
-            echo(to, node, echo);
-        }
-    }
-
-    /**
-     * Sends an echo, the confirmation that a path probe has passed this node. The echo travels as a datagram, or over
-     * a connection if UDP is blocked.
-     */
-    private void echo(int to, KnownNode node, PathEcho echo) {
-        if (pinger.streams(to)) {
-            messages.send(to, echo);
-        } else {
-            GlobalId self = context.directory().self().id();
-            ProbeRecord record = new ProbeRecord(ProbeRecord.PATH_ECHO, self, echo.nonce(), 0, 0);
-            probes.send(node, record, ProbeRecord.BYTES, false);
         }
     }
 

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the route of datagrams from the entry to one exit. It measures the route in use, the direct route, and the
- * most promising other relay, and asks the node's {@link RouteRanking} which of them is best. Any route that carries datagrams is preferred to the carrier, in which one lost packet
- * delays all flows.
+ * most promising other relay, and asks the node's {@link RouteRanking} which of them is best. Any route that
+ * carries datagrams is preferred to the carrier, in which one lost packet delays all flows.
  */
 final class Routes {
     static final long IN_USE_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -1,0 +1,72 @@
+package egoist.node.transport;
+
+import egoist.node.identity.GlobalId;
+import egoist.protocol.message.Chirp;
+import egoist.protocol.message.Message;
+import egoist.protocol.message.PathEcho;
+import egoist.protocol.message.Ping;
+import egoist.protocol.message.Pong;
+
+/** Sends the peer's measuring messages: as datagrams where they pass, and otherwise over a connection. */
+final class ProbeSender {
+    private final LinkContext context;
+    private final Reach reach;
+    private final ProbeSocket probes;
+    private final Pinger pinger;
+    private final Chirper chirper;
+    private final Outbound outbound;
+    private final MessageSender messages;
+
+    ProbeSender(
+            LinkContext context,
+            Reach reach,
+            ProbeSocket probes,
+            Pinger pinger,
+            Chirper chirper,
+            Outbound outbound,
+            MessageSender messages) {
+        this.context = context;
+        this.reach = reach;
+        this.probes = probes;
+        this.pinger = pinger;
+        this.chirper = chirper;
+        this.outbound = outbound;
+        this.messages = messages;
+    }
+
+    /** Sends a ping, a pong, a bandwidth probe or a path echo. Must be called on the peer's thread. */
+    void send(int to, Message message) {
+        KnownNode node = context.directory().record(to);
+        if (node == null) {
+            context.counters().rejected("no-record");
+        } else if (reach.isUnproven(node)) {
+            if (message instanceof Ping ping) {
+                pinger.pingOnConnection(to, ping);
+            } else if (message instanceof Chirp) {
+                outbound.sendFrame(to, LinkFrames.ping(0, 0));
+            }
+        } else if (message instanceof Ping ping) {
+            pinger.ping(to, node, ping);
+        } else if (message instanceof Pong pong) {
+            pinger.pong(to, node, pong);
+        } else if (message instanceof Chirp chirp) {
+            chirper.send(to, node, chirp);
+        } else if (message instanceof PathEcho echo) {
+            echo(to, node, echo);
+        }
+    }
+
+    /**
+     * Sends an echo, the confirmation that a path probe has passed this node. The echo travels as a datagram, or over
+     * a connection if UDP is blocked.
+     */
+    private void echo(int to, KnownNode node, PathEcho echo) {
+        if (pinger.streams(to)) {
+            messages.send(to, echo);
+        } else {
+            GlobalId self = context.directory().self().id();
+            ProbeRecord record = new ProbeRecord(ProbeRecord.PATH_ECHO, self, echo.nonce(), 0, 0);
+            probes.send(node, record, ProbeRecord.BYTES, false);
+        }
+    }
+}
