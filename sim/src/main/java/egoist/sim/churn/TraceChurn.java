@@ -90,7 +90,8 @@ record TraceChurn(
         int[] followers = (pool.size() < peers ? members.stream() : IntStream.range(0, peers)).toArray();
         if (pool.size() < followers.length) {
             throw new IllegalArgumentException(trace.file() + ": " + pool.size()
-                    + " nodes are up at some time of the run; that is too few for " + followers.length + " peers");
+                    + " nodes are up at some time of the run; that is too few for " + followers.length
+                    + " peers; if it lists only some of the network's nodes, set 'assign: by-name'");
         }
         List<ChurnEvent> events = new ArrayList<>();
         SplitMix64 draw = seeds.random("churn-nodes");

@@ -35,7 +35,7 @@ public record LinkFile(
      */
     public static final List<String> SETTING = List.of("policy", "metric", "n", "k", "seed");
 
-    static final long BYTES_PER_LINK = 250;
+    static final long BYTES_PER_LINK = 320;
 
     /**
      * The two ends of a link.
@@ -84,10 +84,14 @@ public record LinkFile(
     static Understood understood(Map<List<String>, List<Ends>> links) {
         Set<String> nodes = new HashSet<>();
         DoubleStream.Builder degrees = DoubleStream.builder();
+        long repeated = 0;
         for (List<Ends> overlay : links.values()) {
+            Set<Map.Entry<String, String>> seen = new HashSet<>();
             Map<String, Integer> owned = new HashMap<>();
             for (Ends link : overlay) {
-                owned.merge(link.from, 1, Integer::sum);
+                boolean first = seen.add(Map.entry(link.from, link.to));
+                repeated += first ? 0 : 1;
+                owned.merge(link.from, first && !link.from.equals(link.to) ? 1 : 0, Integer::sum);
                 owned.putIfAbsent(link.to, 0);
             }
             nodes.addAll(owned.keySet());
@@ -95,7 +99,8 @@ public record LinkFile(
         }
         String count =
                 Messages.count(links.values().stream().mapToLong(List::size).sum(), "link")
-                        + (links.size() > 1 ? " of " + links.size() + " overlays" : "");
+                        + (links.size() > 1 ? " of " + links.size() + " overlays" : "")
+                        + (repeated > 0 ? ", including " + repeated + " repeated" : "");
         return Understood.ofNodes(
                 "links",
                 nodes.size(),

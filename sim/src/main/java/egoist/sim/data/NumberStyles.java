@@ -7,6 +7,9 @@ final class NumberStyles {
     /** A number whose one mark may be a decimal separator or may group thousands. */
     private static final Pattern AMBIGUOUS = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}");
 
+    /** A number whose point cannot group thousands. */
+    private static final Pattern DECIMAL_POINT = Pattern.compile("(0|\\d{4,})\\.\\d+|\\d+\\.\\d{4,}");
+
     /** The positive cells with a point, or those with a comma. */
     private static final class Mark {
         final char sign;
@@ -25,8 +28,18 @@ final class NumberStyles {
     private int positive;
     private int percentages;
 
-    /** Records a cell and the number that it was read as. */
-    void add(String cell, double number) {
+    /**
+     * Records a cell and the number that it was read as.
+     *
+     * @throws DataException if its decimal point was dropped because other cells have decimal commas
+     */
+    void add(Table.Row row, int column, double number) {
+        String cell = row.text(column);
+        if (DECIMAL_POINT.matcher(cell).matches() && Double.parseDouble(cell) != number) {
+            throw row.wrong(
+                    column,
+                    "'" + cell + "' has a decimal point, but other cells seem to have decimal commas; write all alike");
+        }
         if (number == 0) {
             return;
         }

@@ -226,7 +226,7 @@ public record StakeFile(Path file, List<String> names, double[] stakes, String c
                 throw row.wrong(
                         cell, "the " + noun + " '" + row.text(cell) + "' is " + (stake < 0 ? "negative" : "too large"));
             }
-            styles.add(row.text(cell), stake);
+            styles.add(row, cell, stake);
             if (++rows > MAX_ENTRIES) {
                 throw row.wrong("has more than " + MAX_ENTRIES + " " + noun + "s");
             }

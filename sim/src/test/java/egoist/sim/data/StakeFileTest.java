@@ -124,6 +124,7 @@ class StakeFileTest {
                 "name,stake/a,0/b,0 | has no stake above 0",
                 "name,delegated,self stake/a,500,1/b,300,2 | set 'value: delegated' or 'value: self stake'",
                 "index,pubkey/0,0xab/1,0xac | unclear which column holds the numbers",
+                "name;stake;fee/a;0.125;0,5/b;2;1,5 | '0.125' has a decimal point",
                 "name,stake | has no stakes",
                 "pool,pledge,blocks/a,1,2/b,3,4 | set 'value: pledge' or 'value: blocks'",
                 "ticker,city,stake/a,Rome,2/b,Oslo,4 | set 'name: ticker' or 'name: city'"
