@@ -10,6 +10,7 @@ import egoist.node.identity.internal.AuthorityFolder;
 import egoist.node.identity.internal.RevocationList;
 import egoist.node.identity.internal.RevocationStore;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -73,6 +74,14 @@ final class LocalAuthority {
         return trusted;
     }
 
+    /** Warns, while one authority replaces another, that a revocation may not outlast the replacement. */
+    void noteOtherAuthorities(PrintWriter out) {
+        if (trusted.size() > 1) {
+            out.println("note: this overlay trusts several authorities. A revocation list ends with the trust in its"
+                    + " authority, so run this command with the one that stays (--ca)");
+        }
+    }
+
     boolean hasNode() {
         return config.security().authority() != null;
     }
@@ -104,6 +113,9 @@ final class LocalAuthority {
         }
         AuthorityFolder folder = AuthorityFolder.open(authority, directory, InstantSource.system());
         folder.learn(certificates, lists);
+        if (trusted.size() > 1) {
+            folder.shareOverlay();
+        }
         return folder;
     }
 

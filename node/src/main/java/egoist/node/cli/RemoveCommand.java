@@ -120,10 +120,8 @@ final class RemoveCommand implements Callable<Integer> {
             return ExitCodes.OK;
         }
         local.handOver(list);
-        if (local.trusted().size() > 1 && name != null) {
-            out().println(
-                            "note: this overlay trusts several authorities. A list ends with the trust in its authority, so"
-                                    + " run this command with the one that stays (--ca)");
+        if (name != null) {
+            local.noteOtherAuthorities(out());
         }
         out().flush();
         return report(local, list, revoked);
@@ -134,8 +132,8 @@ final class RemoveCommand implements Callable<Integer> {
         if (member.isBlank() || member.length() > MAX_NAME) {
             throw new UserError("NAME must have 1 to " + MAX_NAME + " characters");
         }
-        if (!force && folder.certificates(member).isEmpty()) {
-            throw new UserError(unknown(member, folder));
+        if (folder.certificates(member).isEmpty()) {
+            checkUnknown(member, folder);
         }
         if (!force && local.isOwnName(member, folder)) {
             throw new UserError(member + " is this machine's own node. Members that know no other open member would be"
@@ -148,19 +146,29 @@ final class RemoveCommand implements Callable<Integer> {
         return list;
     }
 
-    private static String unknown(String word, AuthorityFolder folder) {
+    /** Refuses a word that is no known name. Even with --force, an id would revoke nobody and still report success. */
+    private void checkUnknown(String word, AuthorityFolder folder) {
         List<X509Certificate> known = folder.certificates();
-        String hint = known.stream()
-                .filter(one -> NameMatching.isPrefix(word, Identity.idIn(one).toString()))
-                .findFirst()
-                .map(one -> "; that id belongs to " + Identity.nameIn(one) + ", and this command takes the name")
-                .or(() -> Nearest.of(word, known.stream().map(Identity::nameIn).toList())
-                        .map(near -> "; did you mean '" + near + "'?"))
-                .orElse("");
-        return "no certificate for '" + word + "' is on record" + hint
-                + (folder.isComplete()
-                        ? ""
-                        : "\nVersions before 0.4 kept no record. If one of them invited that name, add --force");
+        String unknown = "no certificate for '" + word + "' is on record";
+        if (!force || word.length() >= NameMatching.SAFE_DIGITS) {
+            for (X509Certificate one : known) {
+                if (NameMatching.isPrefix(word, Identity.idIn(one).toString())) {
+                    throw new UserError(unknown + "; that id belongs to " + Identity.nameIn(one)
+                            + ", and this command takes the name");
+                }
+            }
+        }
+        if (word.length() == NameMatching.ID_DIGITS && NameMatching.looksLikeId(word)) {
+            throw new UserError(unknown + "; this command takes a member's name, not its id");
+        }
+        if (!force) {
+            String hint = Nearest.of(word, known.stream().map(Identity::nameIn).toList())
+                    .map(near -> "; did you mean '" + near + "'?")
+                    .orElse("");
+            String unrecorded = "\nAdd --force if that name was invited by a version before 0.4, by another authority,"
+                    + " or after a backup from which this one was restored";
+            throw new UserError(unknown + hint + (folder.isComplete() && !hint.isEmpty() ? "" : unrecorded));
+        }
     }
 
     private int report(LocalAuthority local, RevocationList list, List<GlobalId> revoked)

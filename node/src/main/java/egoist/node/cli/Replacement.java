@@ -61,6 +61,8 @@ record Replacement(
      */
     void spread(PrintWriter err) throws IOException, GeneralSecurityException, InterruptedException {
         handOver();
+        local.noteOtherAuthorities(err);
+        err.flush();
         if (list == null || !listIsNew || (former.isEmpty() && local.hasNode())) {
             return;
         }

@@ -173,6 +173,20 @@ class RemoveCommandTest {
         CommandRun own = atServer("remove", "old-phone", "--force", WAIT);
         assertContains(own.out(), "this command contacts the others itself");
         assertContains(own.out(), "confirmed: nas, server\n");
+
+        // A machine with only the authority has no configuration, and here has lost its list too.
+        Path offline = Files.move(directory.resolve("server/ca"), directory.resolve("offline"));
+        Files.delete(offline.resolve("ca.crl"));
+        CommandRun alone = CommandRun.of(
+                "remove",
+                "nas",
+                "--ca=" + offline,
+                "--overlay.bootstrap=" + config("server").listen(),
+                WAIT);
+        assertEquals(0, alone.code(), alone::toString);
+        assertContains(alone.out(), "confirmed: server\n");
+        assertEquals(2, server.access().lists().size(), "the earlier list stays in effect");
+        assertFalse(server.access().members().toString().contains(back.id().toString()));
     }
 
     @Test
@@ -180,6 +194,7 @@ class RemoveCommandTest {
         atServer("invite", "--name=server", "--for=laptop");
         assertContains(run("server", "", "remove").err(), "either the NAME");
         assertContains(run("server", "", "remove", "labtop").err(), "did you mean 'laptop'?");
+        assertContains(run("server", "", "remove", "0a".repeat(16), "--force").err(), "not its id");
         assertContains(run("server", "", "remove", "server").err(), "this machine's own node");
         assertContains(run("server", "", "invite", "--for=Server").err(), "this machine's own node");
         assertContains(atServer("remove", "--check").out(), "no member has been removed");

@@ -21,12 +21,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +42,10 @@ public final class AuthorityFolder implements Closeable {
 
     /** The maximum number of standard entries, which leaves more than half of a list for the revocations. */
     private static final int MAX_SERIALS = 500;
+    /** The maximum number of ids that replacements add for a name, so that a name invited daily cannot fill the list. */
+    private static final int MAX_REPLACED_IDS = 16;
+    /** The range of the step from one list's number to the next while the clock is behind those numbers. */
+    private static final int NUMBER_SPREAD = 10_000;
 
     private final CertificateAuthority authority;
     private final Path folder;
@@ -53,6 +57,7 @@ public final class AuthorityFolder implements Closeable {
     private final Map<String, Revocation> revocations = new TreeMap<>();
     private final List<RevocationList> known = new ArrayList<>();
     private @Nullable RevocationList latest;
+    private boolean otherAuthorities;
 
     private AuthorityFolder(
             CertificateAuthority authority, Path folder, InstantSource clock, @Nullable FileChannel lock) {
@@ -128,9 +133,16 @@ public final class AuthorityFolder implements Closeable {
         }
     }
 
-    /** Returns whether every certificate of this authority is on record. */
+    /** Notes that the overlay trusts other authorities too, whose certificates need not be on record. */
+    public void shareOverlay() {
+        otherAuthorities = true;
+    }
+
+    /** Returns whether every certificate that the overlay accepts is on record. */
     public boolean isComplete() {
-        return !issued.isEmpty() && issued.iterator().next().equals(authority.certificate());
+        return !otherAuthorities
+                && !issued.isEmpty()
+                && issued.iterator().next().equals(authority.certificate());
     }
 
     /** Returns the known certificates of nodes, including expired and revoked ones. */
@@ -152,6 +164,14 @@ public final class AuthorityFolder implements Closeable {
                 .map(Identity::idIn)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the ids of a name's holders including expired ones, which a renewal or a slower clock would admit. */
+    private Set<GlobalId> unrevoked(String name) {
+        return certificates(name).stream()
+                .filter(one -> !isRevoked(one))
+                .map(Identity::idIn)
+                .collect(Collectors.toSet());
     }
 
     private boolean hasExpired(X509Certificate certificate) {
@@ -183,9 +203,11 @@ public final class AuthorityFolder implements Closeable {
 
     /** Creates a member that replaces all earlier holders of its name. If there may be any, signs a new list. */
     public Identity replace(String name, Duration validity) throws GeneralSecurityException, IOException {
-        boolean mayBeHeld = !isComplete() || !holders(name).isEmpty();
-        if (mayBeHeld) {
-            revoke(name, true, Set.of());
+        Set<GlobalId> former = unrevoked(name);
+        if (!isComplete() || !former.isEmpty()) {
+            Revocation earlier = revocations.get(NameMatching.key(name));
+            boolean hasRoom = earlier == null || earlier.ids().size() < MAX_REPLACED_IDS;
+            revoke(name, true, hasRoom ? former : Set.of());
         }
         return issue(name, validity);
     }
@@ -209,7 +231,7 @@ public final class AuthorityFolder implements Closeable {
 
     /** Revokes all certificates that were issued for a name so far, and returns the new list. */
     public RevocationList remove(String name) throws GeneralSecurityException, IOException {
-        return revoke(name, false, new HashSet<>(holders(name)));
+        return revoke(name, false, unrevoked(name));
     }
 
     /** Returns the start of a new certificate's validity, which no revocation of its name reaches. */
@@ -244,8 +266,7 @@ public final class AuthorityFolder implements Closeable {
         newest = earlier == null ? newest : later(newest, earlier.cutoff());
         revocations.merge(key, new Revocation(key, newest.plusSeconds(1), replaced, ids), Revocation::merge);
 
-        long number = Math.max(now.toEpochMilli(), latest == null ? 0 : latest.number() + 1);
-        RevocationList list = RevocationList.sign(authority, number, now, revocations.values(), serials());
+        RevocationList list = RevocationList.sign(authority, nextNumber(now), now, revocations.values(), serials());
         if (list.der().length > RevocationList.MAX_BYTES) {
             throw new IOException("the revocation list is full with " + revocations.size()
                     + " names; replace the authority with a new one");
@@ -255,6 +276,15 @@ public final class AuthorityFolder implements Closeable {
         }
         learn(List.of(), List.of(list));
         return list;
+    }
+
+    /**
+     * Returns the number of a new list. Nodes recognize a list by its number alone, so it depends on the time even if
+     * the clock was set back: counting up would repeat a number after the folder is restored from a backup.
+     */
+    private long nextNumber(Instant now) {
+        long millis = now.toEpochMilli();
+        return latest == null || latest.number() < millis ? millis : latest.number() + 1 + millis % NUMBER_SPREAD;
     }
 
     private List<BigInteger> serials() {

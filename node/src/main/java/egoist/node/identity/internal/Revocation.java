@@ -14,7 +14,7 @@ import java.util.Set;
  * @param name the name, in the spelling of {@code NameMatching.key}
  * @param cutoff certificates for the name are revoked if their validity begins before this time
  * @param replaced whether the name was given to a new member
- * @param ids the removed holders of the name, which no later certificate admits again
+ * @param ids the former holders of the name, which no later certificate admits again
  */
 public record Revocation(String name, Instant cutoff, boolean replaced, Set<GlobalId> ids) {
     public Revocation {

@@ -80,7 +80,7 @@ public final class RevocationList {
         this.number = number;
         for (Revocation one : revocations) {
             byName.put(one.name(), one);
-            one.ids().forEach(id -> byId.put(id, new Revocation(one.name(), one.cutoff(), false, Set.of())));
+            one.ids().forEach(id -> byId.put(id, one));
         }
     }
 

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * file still shows which list is missing.
  */
 public final class RevocationStore {
-    /** The maximum number of lists. There is more than one only with several authorities, or copies of one. */
+    /** The maximum number of lists that a node confirms. There is more than one only with several authorities, or copies of one. */
     public static final int MAX_LISTS = 16;
 
     private static final Pattern OWN_NAME = Pattern.compile("revoked-([0-9]{1,18})-([0-9a-f]{8})\\.crl");
@@ -67,7 +67,7 @@ public final class RevocationStore {
         return lists;
     }
 
-    /** Returns the numbers of the lists in effect that are also on disk. */
+    /** Returns the numbers of the latest lists in effect that are also on disk. */
     public List<Long> stored() {
         return stored;
     }
@@ -199,7 +199,10 @@ public final class RevocationStore {
                 problems.add(e);
             }
         }
-        return numbers.stream().sorted().limit(MAX_LISTS).toList();
+        return numbers.stream()
+                .sorted()
+                .skip(Math.max(0, numbers.size() - MAX_LISTS))
+                .toList();
     }
 
     @GuardedBy("this")
@@ -219,7 +222,8 @@ public final class RevocationStore {
                 missing = true;
                 problems.add(new IOException(file + " is damaged or unreadable. This node carries no streams or flows"
                         + " until another member has sent it the revocation list again, or you copy ca.crl from the"
-                        + " authority's folder into " + file.getParent()));
+                        + " authority's folder into " + file.getParent()
+                        + ". If that authority has been replaced, delete the file"));
             } else if (safe.stream().allMatch(list -> list.number() != number(file))
                     && safe.stream().anyMatch(list -> list.number() > number(file))) {
                 obsolete.add(file);

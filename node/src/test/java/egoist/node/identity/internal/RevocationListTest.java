@@ -2,15 +2,18 @@ package egoist.node.identity.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import egoist.node.identity.CertificateAuthority;
+import egoist.node.identity.GlobalId;
 import egoist.node.identity.Identity;
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -26,6 +29,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -121,6 +125,67 @@ class RevocationListTest {
             assertNotNull(
                     list.revocationOf(next.renew(laptop, now, now.plus(YEAR)).certificate()));
         }
+    }
+
+    private void assertNoRenewalAdmits(Identity former, RevocationList list) throws GeneralSecurityException {
+        assertNotNull(list.revocationOf(former.certificate()));
+        // An authority that has lost its list, or a new one, renews without knowing of the revocation.
+        assertNotNull(
+                list.revocationOf(authority.renew(former, now, now.plus(YEAR)).certificate()));
+    }
+
+    @Test
+    void expiredAndReplacedHoldersStayOutAfterARenewal() throws Exception {
+        AuthorityFolder.beginRecord(authority, folder.resolve(AuthorityFolder.ISSUED));
+        try (AuthorityFolder open = open()) {
+            Identity expired = open.replace("z\u00fcrich", Duration.ofDays(1));
+            Identity phone = open.replace("phone", Duration.ofDays(1));
+            now = now.plus(Duration.ofDays(2));
+            Identity second = open.replace("xn--zrich-kva", YEAR);
+            Identity third = open.replace("ZU\u0308RICH", YEAR);
+            RevocationList list = open.remove("phone");
+            for (Identity former : List.of(expired, second, phone)) {
+                assertNoRenewalAdmits(former, list);
+            }
+            assertThrows(IllegalArgumentException.class, () -> open.renew(expired, YEAR));
+            assertNull(list.revocationOf(third.certificate()));
+        }
+    }
+
+    @Test
+    void aNewAuthorityReplacesAHolderThatOnlyTheOldOneKnows() throws Exception {
+        Identity former = CertificateAuthority.create("o", YEAR).issue("laptop", YEAR);
+        now = Instant.now();
+        AuthorityFolder.beginRecord(authority, folder.resolve(AuthorityFolder.ISSUED));
+        try (AuthorityFolder open = open()) {
+            open.shareOverlay();
+            open.replace("laptop", YEAR);
+            assertNotNull(open.list().revocationOf(former.certificate()));
+        }
+    }
+
+    @Test
+    void aRestoredAuthorityWithASlowClockRepeatsNoNumber() throws Exception {
+        RevocationList first = remove("a");
+        now = now.minus(Duration.ofDays(1));
+        RevocationList lost = remove("b");
+        Files.write(folder.resolve("ca.crl"), first.pem());
+        RevocationList forked = remove("c");
+        assertTrue(lost.number() > first.number() && forked.number() > first.number());
+        assertNotEquals(lost.number(), forked.number());
+    }
+
+    @Test
+    void aListHolds700RemovedMembers() throws Exception {
+        List<Revocation> names = IntStream.range(0, 700)
+                .mapToObj(i -> new Revocation("workstation-" + i, now, false, Set.of(new GlobalId(i, i))))
+                .toList();
+        BigInteger serial = authority.issue("a", YEAR).certificate().getSerialNumber();
+        List<BigInteger> serials = IntStream.range(0, 500)
+                .mapToObj(i -> serial.add(BigInteger.valueOf(i)))
+                .toList();
+        RevocationStore.write(data, RevocationList.sign(authority, 1, now, names, serials));
+        assertEquals(700, store().lists().get(0).revocations().size());
     }
 
     @Test
