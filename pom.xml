@@ -36,6 +36,7 @@
     <elki.version>0.8.0</elki.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <immutables.version>2.12.3</immutables.version>
     <protobuf.version>4.36.2</protobuf.version>
     <jackson.version>3.2.4</jackson.version>
     <spark.version>4.2.0</spark.version>
@@ -92,6 +93,12 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>1.0.1</version>
+      </dependency>
+      <dependency><!-- @Value.Builder generates the builders that copy records; only the compiler needs it -->
+        <groupId>org.immutables</groupId>
+        <artifactId>value-annotations</artifactId>
+        <version>${immutables.version}</version>
+        <scope>provided</scope>
       </dependency>
       <dependency><!-- wire format: documented, evolvable, no parser of our own -->
         <groupId>com.google.protobuf</groupId>
@@ -275,6 +282,10 @@
       <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.immutables</groupId>
+      <artifactId>value-annotations</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
@@ -305,7 +316,7 @@
                 <!-- InvalidBlockTag rejects the standard Javadoc tag @hidden on types. -->
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=egoist -XepOpt:NullAway:UnannotatedSubPackages=egoist.protocol.wire,egoist.node.wire -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec -Xep:InvalidBlockTag:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:EnumOrdinal:OFF -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF -Xep:NarrowCalculation:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</arg>
               </compilerArgs>
-              <annotationProcessorPaths>
+              <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>
@@ -709,6 +720,13 @@
         <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
+          <annotationProcessorPaths>
+            <path>
+              <groupId>org.immutables</groupId>
+              <artifactId>value</artifactId>
+              <version>${immutables.version}</version>
+            </path>
+          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin><!-- writes the version into the poms that are installed, because Maven 3 does not resolve it for their users -->

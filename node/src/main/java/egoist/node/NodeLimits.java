@@ -1,6 +1,7 @@
 package egoist.node;
 
 import java.time.Duration;
+import org.immutables.value.Value;
 
 /**
  * Resource limits and timeouts of a node. Every rejection caused by a limit is counted.
@@ -20,6 +21,7 @@ import java.time.Duration;
  * @param joinsPerSecond the maximum rate at which join requests are served
  * @param clockSkew the maximum accepted difference between a connecting node's clock and this node's
  */
+@Value.Builder
 public record NodeLimits(
         int members,
         int connections,
@@ -54,77 +56,40 @@ public record NodeLimits(
 
     /** Returns a copy with different limits on members and join requests. */
     public NodeLimits withMembers(int maxMembers, int joins) {
-        return new NodeLimits(
-                maxMembers,
-                connections,
-                handshakes,
-                perAddress,
-                outboxBytes,
-                handshakeTime,
-                frameTime,
-                silence,
-                writeTime,
-                controlBitsPerSecond,
-                controlBurstBytes,
-                verificationsPerSecond,
-                joins,
-                clockSkew);
+        return new NodeLimitsBuilder()
+                .from(this)
+                .members(maxMembers)
+                .joinsPerSecond(joins)
+                .build();
     }
 
     /** Returns a copy with different connection limits, for example to run many nodes on one address. */
     public NodeLimits withConnections(int open, int maxHandshakes, int fromOneAddress) {
-        return new NodeLimits(
-                members,
-                open,
-                maxHandshakes,
-                fromOneAddress,
-                outboxBytes,
-                handshakeTime,
-                frameTime,
-                silence,
-                writeTime,
-                controlBitsPerSecond,
-                controlBurstBytes,
-                verificationsPerSecond,
-                joinsPerSecond,
-                clockSkew);
+        return new NodeLimitsBuilder()
+                .from(this)
+                .connections(open)
+                .handshakes(maxHandshakes)
+                .perAddress(fromOneAddress)
+                .build();
     }
 
     /** Returns a copy with a different rate limit for control traffic. */
     public NodeLimits withControl(int bitsPerSecond, int burstBytes) {
-        return new NodeLimits(
-                members,
-                connections,
-                handshakes,
-                perAddress,
-                outboxBytes,
-                handshakeTime,
-                frameTime,
-                silence,
-                writeTime,
-                bitsPerSecond,
-                burstBytes,
-                verificationsPerSecond,
-                joinsPerSecond,
-                clockSkew);
+        return new NodeLimitsBuilder()
+                .from(this)
+                .controlBitsPerSecond(bitsPerSecond)
+                .controlBurstBytes(burstBytes)
+                .build();
     }
 
     /** Returns a copy with different timeouts. */
     public NodeLimits withTimes(Duration handshake, Duration frame, Duration silent, Duration write) {
-        return new NodeLimits(
-                members,
-                connections,
-                handshakes,
-                perAddress,
-                outboxBytes,
-                handshake,
-                frame,
-                silent,
-                write,
-                controlBitsPerSecond,
-                controlBurstBytes,
-                verificationsPerSecond,
-                joinsPerSecond,
-                clockSkew);
+        return new NodeLimitsBuilder()
+                .from(this)
+                .handshakeTime(handshake)
+                .frameTime(frame)
+                .silence(silent)
+                .writeTime(write)
+                .build();
     }
 }

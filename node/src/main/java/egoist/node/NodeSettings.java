@@ -5,6 +5,7 @@ import egoist.protocol.PeerRecipe;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param hidden whether other members must ask this node to call back instead of dialling it
  * @param httpProxy the proxy through which this node dials other nodes, or null
  */
+@Value.Builder
 public record NodeSettings(
         Role role,
         String overlay,
@@ -192,167 +194,49 @@ public record NodeSettings(
     }
 
     public NodeSettings withRole(Role as) {
-        return new NodeSettings(
-                as,
-                overlay,
-                listen,
-                advertise,
-                further,
-                bootstraps,
-                dataDirectory,
-                credentials,
-                peer,
-                limits,
-                underlay,
-                journal,
-                hidden,
-                httpProxy);
+        return new NodeSettingsBuilder().from(this).role(as).build();
     }
 
     public NodeSettings withAdvertise(@Nullable Endpoint at) {
-        return new NodeSettings(
-                role,
-                overlay,
-                listen,
-                at,
-                List.of(),
-                bootstraps,
-                dataDirectory,
-                credentials,
-                peer,
-                limits,
-                underlay,
-                journal,
-                hidden,
-                httpProxy);
+        return new NodeSettingsBuilder()
+                .from(this)
+                .advertise(at)
+                .further(List.of())
+                .build();
     }
 
     /** Returns a copy that advertises these endpoints, in order of preference. An empty list enables detection. */
     public NodeSettings withAdvertised(List<Endpoint> at) {
-        return new NodeSettings(
-                role,
-                overlay,
-                listen,
-                at.isEmpty() ? null : at.get(0),
-                at.isEmpty() ? List.of() : at.subList(1, at.size()),
-                bootstraps,
-                dataDirectory,
-                credentials,
-                peer,
-                limits,
-                underlay,
-                journal,
-                hidden,
-                httpProxy);
+        return new NodeSettingsBuilder()
+                .from(this)
+                .advertise(at.isEmpty() ? null : at.get(0))
+                .further(at.isEmpty() ? List.of() : at.subList(1, at.size()))
+                .build();
     }
 
     public NodeSettings withBootstraps(List<Endpoint> through) {
-        return new NodeSettings(
-                role,
-                overlay,
-                listen,
-                advertise,
-                further,
-                through,
-                dataDirectory,
-                credentials,
-                peer,
-                limits,
-                underlay,
-                journal,
-                hidden,
-                httpProxy);
+        return new NodeSettingsBuilder().from(this).bootstraps(through).build();
     }
 
     public NodeSettings withLimits(NodeLimits within) {
-        return new NodeSettings(
-                role,
-                overlay,
-                listen,
-                advertise,
-                further,
-                bootstraps,
-                dataDirectory,
-                credentials,
-                peer,
-                within,
-                underlay,
-                journal,
-                hidden,
-                httpProxy);
+        return new NodeSettingsBuilder().from(this).limits(within).build();
     }
 
     public NodeSettings withUnderlay(Underlay over) {
-        return new NodeSettings(
-                role,
-                overlay,
-                listen,
-                advertise,
-                further,
-                bootstraps,
-                dataDirectory,
-                credentials,
-                peer,
-                limits,
-                over,
-                journal,
-                hidden,
-                httpProxy);
+        return new NodeSettingsBuilder().from(this).underlay(over).build();
     }
 
     public NodeSettings withJournal(@Nullable Path file) {
-        return new NodeSettings(
-                role,
-                overlay,
-                listen,
-                advertise,
-                further,
-                bootstraps,
-                dataDirectory,
-                credentials,
-                peer,
-                limits,
-                underlay,
-                file,
-                hidden,
-                httpProxy);
+        return new NodeSettingsBuilder().from(this).journal(file).build();
     }
 
     /** Returns a copy in which the node detects whether it is hidden, or is declared hidden or open. */
     public NodeSettings withHidden(Hidden as) {
-        return new NodeSettings(
-                role,
-                overlay,
-                listen,
-                advertise,
-                further,
-                bootstraps,
-                dataDirectory,
-                credentials,
-                peer,
-                limits,
-                underlay,
-                journal,
-                as,
-                httpProxy);
+        return new NodeSettingsBuilder().from(this).hidden(as).build();
     }
 
     /** Returns a copy that dials other nodes through an HTTP proxy, or directly if it is null. */
     public NodeSettings withHttpProxy(@Nullable HttpProxy through) {
-        return new NodeSettings(
-                role,
-                overlay,
-                listen,
-                advertise,
-                further,
-                bootstraps,
-                dataDirectory,
-                credentials,
-                peer,
-                limits,
-                underlay,
-                journal,
-                hidden,
-                through);
+        return new NodeSettingsBuilder().from(this).httpProxy(through).build();
     }
 }

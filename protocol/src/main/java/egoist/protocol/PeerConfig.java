@@ -6,6 +6,7 @@ import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.Preference;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.List;
+import org.immutables.value.Value;
 
 /**
  * A peer's configuration. {@link #parameters()} describes the {@code protocol:} block, which is the same in a scenario
@@ -19,6 +20,7 @@ import java.util.List;
  * @param ring the order of peers for policies that build rings
  * @param bias the operator's preferences for or against individual peers
  */
+@Value.Builder
 public record PeerConfig(
         int degree,
         WiringPolicy policy,
@@ -302,40 +304,17 @@ public record PeerConfig(
 
     /** Returns a copy with a different policy, degree and settings for partners. */
     public PeerConfig withPolicy(WiringPolicy other, int k, Partnership partners) {
-        return new PeerConfig(
-                k,
-                other,
-                metric,
-                preference,
-                joining,
-                probing,
-                partners,
-                announcing,
-                rewiring,
-                auditing,
-                coordinates,
-                trying,
-                ring,
-                bias);
+        return new PeerConfigBuilder()
+                .from(this)
+                .degree(k)
+                .policy(other)
+                .partnership(partners)
+                .build();
     }
 
     /** Returns a copy with different settings for checking the link costs that other peers announce. */
     public PeerConfig withAuditing(Auditing other) {
-        return new PeerConfig(
-                degree,
-                policy,
-                metric,
-                preference,
-                joining,
-                probing,
-                partnership,
-                announcing,
-                rewiring,
-                other,
-                coordinates,
-                trying,
-                ring,
-                bias);
+        return new PeerConfigBuilder().from(this).auditing(other).build();
     }
 
     /** Returns a copy with different contacts for join requests: {@link Bootstrap#ID}, or any member. */
@@ -360,21 +339,12 @@ public record PeerConfig(
     }
 
     private PeerConfig with(Joining asking, RingOrder order, LinkBias.Source source) {
-        return new PeerConfig(
-                degree,
-                policy,
-                metric,
-                preference,
-                asking,
-                probing,
-                partnership,
-                announcing,
-                rewiring,
-                auditing,
-                coordinates,
-                trying,
-                order,
-                source);
+        return new PeerConfigBuilder()
+                .from(this)
+                .joining(asking)
+                .ring(order)
+                .bias(source)
+                .build();
     }
 
     /** Returns the keys of the {@code protocol:} block. */

@@ -46,6 +46,7 @@ class DependencyRulesTest {
                         "org.jgrapht..",
                         "org.apache.commons.math3..",
                         "com.google.protobuf..",
+                        "org.immutables.value", // annotations that only the compiler reads
                         "org.jspecify.."));
     }
 

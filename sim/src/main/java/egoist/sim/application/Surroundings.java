@@ -10,6 +10,7 @@ import egoist.sim.network.Place;
 import java.util.BitSet;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Internal
+@Value.Builder
 public record Surroundings(
         Overlay overlay,
         LinkCosts delays,
@@ -106,154 +108,46 @@ public record Surroundings(
 
     /** Returns a copy with the given seed for the application's random numbers. */
     public Surroundings drawing(long from) {
-        return new Surroundings(
-                overlay,
-                delays,
-                bandwidths,
-                weights,
-                atMicros,
-                present,
-                from,
-                places,
-                carriage,
-                silent,
-                stakes,
-                groups,
-                outbursts,
-                routing);
+        return new SurroundingsBuilder().from(this).seed(from).build();
     }
 
     /** Returns a copy with the given locations of the peers. */
     public Surroundings sitting(IntFunction<Place> where) {
-        return new Surroundings(
-                overlay,
-                delays,
-                bandwidths,
-                weights,
-                atMicros,
-                present,
-                seed,
-                where,
-                carriage,
-                silent,
-                stakes,
-                groups,
-                outbursts,
-                routing);
+        return new SurroundingsBuilder().from(this).places(where).build();
     }
 
     /** Returns a copy in which only the given peers are online and messages travel through the running simulation. */
     public Surroundings alive(int[] online, Carriage transport) {
-        return new Surroundings(
-                overlay,
-                delays,
-                bandwidths,
-                weights,
-                atMicros,
-                online,
-                seed,
-                places,
-                transport,
-                silent,
-                stakes,
-                groups,
-                outbursts,
-                routing);
+        return new SurroundingsBuilder()
+                .from(this)
+                .present(online)
+                .carriage(transport)
+                .build();
     }
 
     /** Returns a copy in which the given peers relay nothing. */
     public Surroundings withSilent(BitSet peers) {
-        return new Surroundings(
-                overlay,
-                delays,
-                bandwidths,
-                weights,
-                atMicros,
-                present,
-                seed,
-                places,
-                carriage,
-                peers,
-                stakes,
-                groups,
-                outbursts,
-                routing);
+        return new SurroundingsBuilder().from(this).silent(peers).build();
     }
 
     /** Returns a copy with the given weight of each peer. */
     public Surroundings withStakes(double[] byPeer) {
-        return new Surroundings(
-                overlay,
-                delays,
-                bandwidths,
-                weights,
-                atMicros,
-                present,
-                seed,
-                places,
-                carriage,
-                silent,
-                byPeer,
-                groups,
-                outbursts,
-                routing);
+        return new SurroundingsBuilder().from(this).stakes(byPeer).build();
     }
 
     /** Returns a copy in which the source of a message also sends it to peers that are not its neighbours. */
     public Surroundings withOutbursts(IntFunction<int[]> bySource) {
-        return new Surroundings(
-                overlay,
-                delays,
-                bandwidths,
-                weights,
-                atMicros,
-                present,
-                seed,
-                places,
-                carriage,
-                silent,
-                stakes,
-                groups,
-                bySource,
-                routing);
+        return new SurroundingsBuilder().from(this).outbursts(bySource).build();
     }
 
     /** Returns a copy with the given groups of peers. */
     public Surroundings grouped(Membership membership) {
-        return new Surroundings(
-                overlay,
-                delays,
-                bandwidths,
-                weights,
-                atMicros,
-                present,
-                seed,
-                places,
-                carriage,
-                silent,
-                stakes,
-                membership,
-                outbursts,
-                routing);
+        return new SurroundingsBuilder().from(this).groups(membership).build();
     }
 
     /** Returns a copy in which the peers route as given. */
     public Surroundings routedBy(Routing rules) {
-        return new Surroundings(
-                overlay,
-                delays,
-                bandwidths,
-                weights,
-                atMicros,
-                present,
-                seed,
-                places,
-                carriage,
-                silent,
-                stakes,
-                groups,
-                outbursts,
-                rules);
+        return new SurroundingsBuilder().from(this).routing(rules).build();
     }
 
     /**

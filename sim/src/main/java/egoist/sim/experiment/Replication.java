@@ -11,6 +11,7 @@ import egoist.sim.result.internal.GroupResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Internal
+@Value.Builder
 public record Replication(
         Cell cell,
         Map<ResultColumn, Double> figures,
@@ -91,46 +93,24 @@ public record Replication(
 
     /** Returns a copy with the given maximum number of intermediate peers on a route. */
     Replication routed(int relays) {
-        return new Replication(
-                cell, figures, samples, wirings, overlay, traceHash, traffic, measures, relays, pathQuantiles, groups);
+        return new ReplicationBuilder().from(this).mostRelays(relays).build();
     }
 
     Replication withPathQuantiles(long @Nullable [] quantiles) {
+        // The builder does not accept null for an array.
         return new Replication(
                 cell, figures, samples, wirings, overlay, traceHash, traffic, measures, mostRelays, quantiles, groups);
     }
 
     Replication withGroups(List<GroupResult> results) {
-        return new Replication(
-                cell,
-                figures,
-                samples,
-                wirings,
-                overlay,
-                traceHash,
-                traffic,
-                measures,
-                mostRelays,
-                pathQuantiles,
-                results);
+        return new ReplicationBuilder().from(this).groups(results).build();
     }
 
     /** Returns a copy with additional measures. */
     public Replication with(List<Measured> more) {
         List<Measured> all = new ArrayList<>(measures);
         all.addAll(more);
-        return new Replication(
-                cell,
-                figures,
-                samples,
-                wirings,
-                overlay,
-                traceHash,
-                traffic,
-                List.copyOf(all),
-                mostRelays,
-                pathQuantiles,
-                groups);
+        return new ReplicationBuilder().from(this).measures(List.copyOf(all)).build();
     }
 
     /**
@@ -138,18 +118,7 @@ public record Replication(
      * executed.
      */
     Replication as(Cell twin) {
-        return new Replication(
-                twin,
-                figures,
-                samples,
-                wirings,
-                overlay,
-                traceHash,
-                traffic,
-                measures,
-                mostRelays,
-                pathQuantiles,
-                groups);
+        return new ReplicationBuilder().from(this).cell(twin).build();
     }
 
     /**

@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * A validated experiment: the settings of a scenario file with overrides and defaults applied, and the objects that
@@ -61,6 +62,7 @@ import java.util.stream.Stream;
  * @hidden
  */
 @Internal
+@Value.Builder
 public record Scenario(
         String name,
         String description,
@@ -208,36 +210,11 @@ public record Scenario(
 
     /** Returns a copy with other policy objects and preferences. */
     public Scenario with(List<Chosen<WiringPolicy>> others, Preference weights) {
-        return new Scenario(
-                name,
-                description,
-                assertions,
-                simulated,
-                floods,
-                peers,
-                degrees,
-                metrics,
-                others,
-                weights,
-                penalty,
-                seeds,
-                seed,
-                network,
-                game,
-                protocol,
-                timing,
-                quick,
-                churn,
-                faults,
-                misbehaviour,
-                applications,
-                axes,
-                where,
-                files,
-                data,
-                text,
-                settings,
-                groups);
+        return new ScenarioBuilder()
+                .from(this)
+                .policies(others)
+                .preference(weights)
+                .build();
     }
 
     /**

@@ -6,6 +6,7 @@ import egoist.sim.result.ResultColumn;
 import egoist.sim.sweep.Point;
 import java.util.List;
 import java.util.Map;
+import org.immutables.value.Value;
 
 /**
  * Record types for the rows of a run's CSV files. Costs are in the metric's unit, and values that do not apply are
@@ -148,6 +149,7 @@ public final class ResultRows {
      * @hidden
      */
     @Internal
+    @Value.Builder
     public record RewiringRow(
             Treatment treatment,
             int seed,
@@ -164,20 +166,7 @@ public final class ResultRows {
             List<Link> back) {
         /** Returns a copy of this row with the given costs for the reverse directions of its two-way links. */
         public RewiringRow withBack(List<Link> others) {
-            return new RewiringRow(
-                    treatment,
-                    seed,
-                    epoch,
-                    timeSeconds,
-                    peer,
-                    cause,
-                    before,
-                    after,
-                    costBefore,
-                    costAfter,
-                    unreachableBefore,
-                    unreachableAfter,
-                    others);
+            return new RewiringRowBuilder().from(this).back(others).build();
         }
     }
 }
