@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -138,7 +139,9 @@ final class ConfigOptions {
     Map<String, String> flags() {
         Map<String, String> flags = new LinkedHashMap<>();
         for (NodeFormat.Setting setting : NodeFormat.settings()) {
-            String value = command.findOption(setting.flag()).getValue();
+            // findOption would search all options for each setting.
+            String value = Objects.requireNonNull(command.optionsMap().get(setting.flag()))
+                    .getValue();
             if (value != null) {
                 flags.put(setting.path(), value);
             }

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.PBEParameterSpec;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -313,7 +315,12 @@ public final class Credentials {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, unused);
             Certificate[] chain = identity.chain().toArray(new Certificate[0]);
-            store.setKeyEntry("egoist", identity.privateKey(), unused, chain);
+            // This store never leaves memory, so the default of 10,000 rounds of key derivation would only cost time.
+            PBEParameterSpec oneRound = new PBEParameterSpec(new byte[16], 1, new IvParameterSpec(new byte[16]));
+            store.setEntry(
+                    "egoist",
+                    new KeyStore.PrivateKeyEntry(identity.privateKey(), chain),
+                    new KeyStore.PasswordProtection(unused, "PBEWithHmacSHA256AndAES_256", oneRound));
             KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             factory.init(store, unused);
             return List.of(factory.getKeyManagers());
