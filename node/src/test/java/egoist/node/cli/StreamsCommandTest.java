@@ -90,12 +90,12 @@ class StreamsCommandTest {
 
     @Test
     void lossThroughputAndReasonsAreShownForStreamsFlowsAndRoutes() {
-        node.measure(2, 4);
+        node.measureRoutes(2, 4);
         assertTrue(
                 run("streams").get(1).endsWith("96.0 ms direct | 88.0 Mbit/s | throughput"),
                 run("streams").get(1));
         node.carryFlows(2, 4);
-        node.measure(2, 4);
+        node.measureRoutes(2, 4);
         assertTrue(
                 run("streams").get(1).endsWith("96.0 ms direct | 0.1 % | 128 kbit/s | loss"),
                 run("streams").get(1));
@@ -111,7 +111,7 @@ class StreamsCommandTest {
 
     @Test
     void theSeriesOfARouteComeAndGoWithIt() throws IOException {
-        node.measure(2, 4);
+        node.measureRoutes(2, 4);
         List<String> series = routeSeries();
         assertTrue(
                 series.containsAll(List.of(

@@ -79,7 +79,7 @@ class MapPageTest {
 
             node.drain(6);
             node.carry(2, 4);
-            node.measure(2, 4);
+            node.measureRoutes(2, 4);
             node.call(0, "a-node-with-a-long-name");
             node.streamRules(StreamRules.of(
                     "22 to n1 n2, 80=8080 proxy-protocol to all",
@@ -118,7 +118,7 @@ class MapPageTest {
             browser.picture(PICTURES.resolve("dark.png"));
 
             node.carryFlows(2, 4);
-            node.measure(2, 4);
+            node.measureRoutes(2, 4);
             browser.await("document.querySelectorAll('#streams tbody tr').length === 2");
             assertTrue(rows(browser, "streams").startsWith("127.0.0.1:40124|n4:53/udp|direct over TCP, 30 ms|"));
 

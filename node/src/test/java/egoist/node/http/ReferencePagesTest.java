@@ -74,7 +74,7 @@ class ReferencePagesTest {
         About about = new About("1.2.3", List::of, PeerRecipe.bestResponse(2).config());
         Token token = Token.keptIn(directory.resolve("api.token"));
         FakeNode node = FakeNode.ring(6);
-        node.measure(2, 4);
+        node.measureRoutes(2, 4);
         try (StatusServer server = StatusServer.start(new Endpoint("127.0.0.1", 0), node, about, token)) {
             URI uri = URI.create("http://127.0.0.1:" + server.port() + path);
             return HttpClient.newHttpClient()

@@ -58,7 +58,7 @@ public final class FakeNode implements NodeView {
     }
 
     /** Adds measurements to what the node carries: the direct route loses packets, so all traffic takes the relay. */
-    public void measure(int to, int relay) {
+    public void measureRoutes(int to, int relay) {
         List<MeasuredRoute> measured = List.of(
                 new MeasuredRoute(
                         id(to),
