@@ -13,6 +13,7 @@ import egoist.sim.wiring.internal.Baselines;
 import egoist.sim.wiring.internal.LinksFromFile;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -107,12 +108,15 @@ final class GameProblems {
         if (limits == null || limits.admitted(problem, choice).size() == choice.size()) {
             return new TurnsAhead.Decision(problem, choice, 0);
         }
+        IntPredicate hasRoom = other -> limits.admits(other, problem);
+        // The peers that refused took places on the shortlist, which the next nearest ones must fill.
+        WiringProblem again = shortlists == null ? problem : posed(peer, current, present, seed, hasRoom, nowMicros);
         Wiring second = shortlists != null && findsCandidates(peer)
-                ? shortlists.choiceOfBaseline(asked, other -> limits.admits(other, problem), nowMicros)
-                : policy.choose(limits.withRoom(problem));
+                ? shortlists.choiceOfBaseline(asked, hasRoom, nowMicros)
+                : policy.choose(limits.withRoom(again));
         // A policy with a fixed pattern may ignore the candidates.
-        Wiring admitted = limits.admitted(problem, second);
-        return new TurnsAhead.Decision(problem, admitted, Math.max(0, choice.size() - admitted.size()));
+        Wiring admitted = limits.admitted(again, second);
+        return new TurnsAhead.Decision(again, admitted, Math.max(0, choice.size() - admitted.size()));
     }
 
     /** Returns whether a peer's policy finds its few candidates itself, among all members. */
@@ -129,11 +133,16 @@ final class GameProblems {
 
     /** Returns the problem that a peer with its chosen links faces now. */
     WiringProblem posed(int peer, Wiring current, int[] present, long seed, long nowMicros) {
+        return posed(peer, current, present, seed, other -> true, nowMicros);
+    }
+
+    private WiringProblem posed(
+            int peer, Wiring current, int[] present, long seed, IntPredicate hasRoom, long nowMicros) {
         int[] linkCosts = shortlists == null ? row(peer, nowMicros) : NO_COSTS;
         WiringProblem whole = problem(peer, linkCosts, present, current, seed, nowMicros);
         return shortlists == null
                 ? whole
-                : shortlists.of(whole, policy.forPeer(peer).nearestNeeded(degrees[peer]), nowMicros);
+                : shortlists.of(whole, policy.forPeer(peer).nearestNeeded(degrees[peer]), hasRoom, nowMicros);
     }
 
     /** Stores what the policy remembers of a decision that was applied. */

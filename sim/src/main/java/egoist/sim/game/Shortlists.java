@@ -89,8 +89,9 @@ final class Shortlists {
      *
      * @param whole the problem with all members; its link costs are not read
      * @param nearest the number of nearest peers to list
+     * @param hasRoom whether a peer's own limit lets it be among the nearest
      */
-    WiringProblem of(WiringProblem whole, int nearest, long nowMicros) {
+    WiringProblem of(WiringProblem whole, int nearest, IntPredicate hasRoom, long nowMicros) {
         for (int peer : listed) {
             linkCosts[peer] = PathAlgebra.NO_LINK;
         }
@@ -101,7 +102,7 @@ final class Shortlists {
         list[count++] = self;
         list[count++] = successor(self, nowMicros);
         if (nearest > 0 && proximity != null) {
-            NearestPeers found = new NearestPeers(whole, nearest, nowMicros);
+            NearestPeers found = new NearestPeers(whole, nearest, hasRoom, nowMicros);
             proximity.search(self, withRoom, found);
             System.arraycopy(found.peers, 0, list, count, found.count);
             count += found.count;
@@ -165,12 +166,14 @@ final class Shortlists {
     private final class NearestPeers implements Proximity.Nearest {
         private final WiringProblem problem;
         private final long nowMicros;
+        private final IntPredicate hasRoom;
         private final int ownLimit;
         private final int[] peers;
         private final int[] delays;
         private int count;
 
-        NearestPeers(WiringProblem problem, int wanted, long nowMicros) {
+        NearestPeers(WiringProblem problem, int wanted, IntPredicate hasRoom, long nowMicros) {
+            this.hasRoom = hasRoom;
             this.problem = problem;
             this.nowMicros = nowMicros;
             this.ownLimit = limit(policy.forPeer(problem.self()), problem.degree());
@@ -191,7 +194,7 @@ final class Shortlists {
             }
             boolean connected = policy.forPeer(problem.self()).linkUse() == WiringPolicy.LinkUse.BOTH_WAYS
                     && TwoWayLinks.linksHere(problem, peer);
-            if (connected || overlay.degree(peer) >= ownLimit) {
+            if (connected || overlay.degree(peer) >= ownLimit || !hasRoom.test(peer)) {
                 return;
             }
             count = Math.min(count + 1, peers.length);
