@@ -43,6 +43,7 @@ class NetworkXTest {
     private static final Set<String> OTHER_MEASURES = Set.of(
             "directed-links",
             "in-degree",
+            "links-without-room",
             "path-cost",
             "stretch",
             "graph-sample",
