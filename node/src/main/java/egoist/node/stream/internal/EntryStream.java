@@ -35,6 +35,7 @@ public final class EntryStream extends StreamEnd {
      */
     private long connectingUntilNanos;
 
+    private boolean droppedBacklog;
     private @Nullable Refusal refusal;
     private String dialFailure = "no answer";
 
@@ -334,7 +335,7 @@ public final class EntryStream extends StreamEnd {
     void detached(Attachment closed, boolean wasCurrent) {
         long now = overlay.nanos();
         connectingUntilNanos = now;
-        if (wasCurrent) {
+        if (wasCurrent && !droppedBacklog) {
             selector.broke(peer, closed.circuit.route());
         } else if (!closed.chosen && search != null) {
             dialFailure = "the connection broke";
@@ -349,10 +350,29 @@ public final class EntryStream extends StreamEnd {
     @Override
     void maintain(long now) {
         super.maintain(now);
+        dropBacklog(now);
         if (!open && now - beganNanos > OPEN_TIMEOUT_NANOS) {
             finish(refusal == null ? Outcome.UNREACHABLE : Outcome.REFUSED);
         }
         updateSearch(now);
+    }
+
+    /**
+     * Closes the circuit of a cancelled download. The route's buffers may hold megabytes that nobody will read. They
+     * would take bandwidth from the next transfer for seconds, and make its route look slow. If the reset is lost with
+     * the circuit, the stream recovers as usual and sends it again.
+     */
+    private void dropBacklog(long now) {
+        Attachment used = current;
+        boolean cancelled = isAborted() && resumable && used != null && used.circuit.hasSentLast();
+        if (used != null
+                && cancelled
+                && !droppedBacklog
+                && acknowledged() >= sentBytes()
+                && gauge.isInboundQueued(now)) {
+            droppedBacklog = true;
+            used.circuit.close();
+        }
     }
 
     @Override

@@ -83,6 +83,20 @@ class StreamSteeringTest {
         assertEquals(SLOW, report().routes().get(0).throughput().get(traffic), 0.5 * SLOW);
     }
 
+    /** Draining the buffers would take 100 s. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCancelledDownloadStopsUsingItsRouteAtOnce(boolean reports) {
+        network.reports = reports;
+        network.relays.clear();
+        network.circuitBuffer = 3_000_000;
+        Plan cancelling = new Plan(ModelApp.Start.AT_ONCE, 100, ModelApp.Ending.RESET, Map.of(1, 10), Map.of());
+        Pair pair = network.forward(cancelling, ENDLESS);
+        network.run(12);
+        assertEquals(new ModelApp.Observed(100, ModelApp.Ending.RESET), pair.service.observed());
+        assertEquals(0, network.entries.circuitsInUse());
+    }
+
     @Test
     void aShorterRelayThatCarriesLessKeepsOnlyTheInteractiveStreams() {
         network.relays.add(NEAR);
