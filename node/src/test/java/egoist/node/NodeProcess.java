@@ -23,7 +23,8 @@ final class NodeProcess implements AutoCloseable {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
     /** The JVM option that release 3876b80 does not have. */
-    static final String OPTIMIZE_STREAMS = "-XX:CompileCommand=CompileThresholdScaling,egoist.node.stream.*::*,0.02";
+    private static final String OPTIMIZE_STREAMS =
+            "-XX:CompileCommand=CompileThresholdScaling,egoist.node.stream.*::*,0.02";
     /** The JVM options of node processes. */
     static final List<String> OPTIONS = List.of(
             "-Xms8m",

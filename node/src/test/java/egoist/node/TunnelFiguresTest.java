@@ -180,16 +180,14 @@ class TunnelFiguresTest {
 
     @Test
     void besideTheReleasedVersion() throws Exception {
-        String jar = ReleasedJar.of("3876b80");
+        String jar = ReleasedJar.of("bdcdcf1");
         Map<ForcedRelay.Role, String> jars =
                 Map.of(ForcedRelay.Role.ENTRY, jar, ForcedRelay.Role.EXIT, jar, ForcedRelay.Role.RELAY, jar);
         List<String> java = new ArrayList<>(NodeProcess.OPTIONS);
         java.add("-Xmx192m"); // the heap limit of the packaged node
-        List<String> releasedJava = new ArrayList<>(java);
-        releasedJava.remove(NodeProcess.OPTIMIZE_STREAMS); // each version runs as it is packaged
         try (TestService service = new TestService(TunnelFiguresTest::serve);
                 ForcedRelay released = new ForcedRelay(
-                        Files.createDirectory(directory.resolve("released")), 132, jars, releasedJava, service.port());
+                        Files.createDirectory(directory.resolve("released")), 132, jars, java, service.port());
                 ForcedRelay current = new ForcedRelay(directory, java, service.port())) {
             List<Figures> both = List.of(new Figures(released.relayed()), new Figures(current.relayed()));
             for (Figures one : both) {

@@ -130,9 +130,9 @@ class BaselineRunsTest {
         assertEquals(gains[0], gains[1], 0.05);
     }
 
-    /** The CPU times are those in {@code sim/docs/large-games.md}. */
+    /** The CPU times are those in {@code benchmarks/docs/large-games.md}. */
     @ParameterizedTest
-    @CsvSource({"kademlia-pns, 15", "mercury, 18"})
+    @CsvSource({"kademlia-pns, 14", "mercury, 17"})
     void theEstimateOfALargeGameIsWithinAFactorOfTwo(String policy, double measuredSeconds) throws IOException {
         Path scenario = Files.writeString(folder.resolve("large.yaml"), """
                 {peers: 20000, k: 8, policies: [%s], seeds: 1, network: {latency: geographic}}
