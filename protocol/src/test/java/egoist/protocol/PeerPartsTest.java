@@ -92,11 +92,14 @@ class PeerPartsTest {
                 .check(CLASSES);
     }
 
-    /** Groups the classes of the package by source file, so that ArchUnit checks the dependencies between files. */
+    /**
+     * Groups the classes of the package by source file, so that ArchUnit checks the dependencies between files.
+     * A generated builder belongs to the file of its record.
+     */
     private static final class TopLevelClass implements SliceAssignment {
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {
-            String name = type.getName().split("[$\\[;]", 2)[0];
+            String name = type.getName().split("[$\\[;]", 2)[0].replaceFirst("Builder$", "");
             return type.getPackageName().equals(CORE) ? SliceIdentifier.of(name) : SliceIdentifier.ignore();
         }
 
