@@ -11,6 +11,8 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.protocol.policy.WiringProblem;
+import egoist.sim.engine.internal.ObservedPeers;
+import egoist.sim.engine.internal.PeerView;
 import egoist.sim.measure.internal.DeliveryCosts;
 import egoist.sim.network.LinkCosts;
 import egoist.sim.network.World;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Internal
-public final class Simulator implements AutoCloseable {
+public final class Simulator implements ObservedPeers, AutoCloseable {
     /**
      * Maximum number of peers. Events store ids in 16 bits, and one id is reserved for the roster, the service from
      * which joining peers learn the members.
@@ -322,11 +324,13 @@ public final class Simulator implements AutoCloseable {
     // Accessors for observers.
 
     /** Returns the virtual time. */
+    @Override
     public long nowMicros() {
         return queue.nowMicros();
     }
 
     /** Returns the number of peer ids, online or not. */
+    @Override
     public int peers() {
         return population.size();
     }
@@ -337,6 +341,7 @@ public final class Simulator implements AutoCloseable {
     }
 
     /** Returns whether the peer is online. */
+    @Override
     public boolean present(int id) {
         return population.present(id);
     }
@@ -369,6 +374,7 @@ public final class Simulator implements AutoCloseable {
     }
 
     /** Returns the peer's open links, or {@link Wiring#EMPTY} if it is offline. */
+    @Override
     public Wiring wiring(int id) {
         return population.wiring(id);
     }
@@ -376,21 +382,35 @@ public final class Simulator implements AutoCloseable {
     /**
      * Returns the current links between online peers, at their true costs. Links that have no true cost are omitted.
      */
+    @Override
     public Overlay overlay() {
         return population.overlay(truth, nowMicros());
     }
 
+    @Override
+    public Overlay view(int id) {
+        return PeerView.of(life(id), peers());
+    }
+
+    @Override
+    public Carriage carriage() {
+        return new LiveOverlay(this);
+    }
+
     /** Returns the number of peers whose decisions changed a link since the last sample. */
+    @Override
     public int rewiredPeers() {
         return rewirings.peers();
     }
 
     /** Returns the number of new links that decisions chose since the last sample. */
+    @Override
     public long linksChanged() {
         return rewirings.links();
     }
 
     /** Returns the bits and messages sent so far, by message kind. */
+    @Override
     public Traffic traffic() {
         return delivery.traffic();
     }
@@ -409,6 +429,7 @@ public final class Simulator implements AutoCloseable {
     }
 
     /** Returns the number of messages that arrived, including duplicates and messages to offline peers. */
+    @Override
     public long messages() {
         return delivery.messages();
     }
@@ -439,6 +460,7 @@ public final class Simulator implements AutoCloseable {
     }
 
     /** Returns a fingerprint of the run so far; see {@link TraceHash}. */
+    @Override
     public long traceHash() {
         return trace.value();
     }

@@ -13,10 +13,10 @@ import egoist.sim.application.Surroundings;
 import egoist.sim.application.graph.Eclipse;
 import egoist.sim.churn.ChurnEvent;
 import egoist.sim.churn.ChurnRate;
-import egoist.sim.engine.LiveOverlay;
 import egoist.sim.engine.Setting;
 import egoist.sim.engine.Simulator;
 import egoist.sim.engine.SimulatorOptions;
+import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.fault.FaultModels;
 import egoist.sim.game.EpochSample;
 import egoist.sim.game.GameWatch;
@@ -347,10 +347,9 @@ public final class Experiment implements CellRun {
                                     / observations.afterWarmup().size()))
                     .routed(relays);
             observed = observed.with(RouteCosts.of(scenario, observed, present, shared.seeds, 1, () -> false));
-            IntFunction<Overlay> views =
-                    claims.honest() ? null : peer -> RoutingViews.view(simulator.life(peer), cell.peers());
+            IntFunction<Overlay> views = claims.honest() ? null : simulator::view;
             Surroundings end = surroundings(scenario, cell, observed, timing.durationMicros(), views)
-                    .alive(present, new LiveOverlay(simulator));
+                    .alive(present, simulator.carriage());
             return finished(
                     scenario,
                     observed.with(overhead(observed)),
@@ -417,7 +416,7 @@ public final class Experiment implements CellRun {
      * @param epochs the number of samples per epoch, which converts rewirings per sample to rewirings per epoch
      */
     static Replication observed(
-            Scenario scenario, Cell cell, Simulator simulator, Observations observations, double epochs) {
+            Scenario scenario, Cell cell, ObservedPeers simulator, Observations observations, double epochs) {
         List<EpochSample> measured = observations.afterWarmup();
         double seconds = (scenario.timing().durationMicros() - scenario.timing().warmupMicros()) / 1e6;
         double bits = observations.measured(simulator).bits() / seconds;

@@ -4,9 +4,8 @@ import egoist.protocol.message.Message;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
-import egoist.sim.engine.Observer;
-import egoist.sim.engine.Simulator;
 import egoist.sim.engine.Traffic;
+import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.game.EpochSample;
 import egoist.sim.game.Rewiring;
 import egoist.sim.game.RewiringLog;
@@ -22,8 +21,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Samples a simulation at regular times: the true costs over the open links, the rewirings, and the traffic. */
-final class Observations implements Observer {
+/** Samples a running cell at regular times: the true costs over the open links, the rewirings, and the traffic. */
+final class Observations {
     private static final Message.Kind[] KINDS = Message.Kind.values();
     /**
      * The minimum number of peers for computing a sample's best paths on a background thread. With fewer peers, that
@@ -123,18 +122,18 @@ final class Observations implements Observer {
         return seen.views;
     }
 
-    @Override
-    public void sample(long nowMicros, Simulator simulator) {
+    /** Takes the sample that is due at {@code nowMicros}. */
+    void sample(long nowMicros, ObservedPeers running) {
         int[] present =
-                IntStream.range(0, simulator.peers()).filter(simulator::present).toArray();
-        Overlay now = simulator.overlay();
+                IntStream.range(0, running.peers()).filter(running::present).toArray();
+        Overlay now = running.overlay();
         // seen() waits until the previous sample has been computed in the background, because that computation may
         // still be using the log of rewirings.
         List<EpochSample> samples = seen().samples;
-        Supplier<OverlayCosts> costs = costs(nowMicros, simulator, now, present);
-        Supplier<List<Rewiring>> rewirings = rewirings(simulator, now, present);
-        int rewired = simulator.rewiredPeers();
-        int changed = Math.toIntExact(simulator.linksChanged());
+        Supplier<OverlayCosts> costs = costs(nowMicros, running, now, present);
+        Supplier<List<Rewiring>> rewirings = rewirings(running, now, present);
+        int rewired = running.rewiredPeers();
+        int changed = Math.toIntExact(running.linksChanged());
         Supplier<EpochSample> sample = () -> new EpochSample(nowMicros, costs.get(), rewired, changed, rewirings.get());
         if (inBackground && present.length >= MIN_BACKGROUND_PEERS) {
             pending = new BackgroundValue<>("sample", sample);
@@ -142,13 +141,13 @@ final class Observations implements Observer {
             samples.add(sample.get());
         }
         if (nowMicros > warmupMicros && seen.views != null) {
-            seen.views.sample(simulator, now, present, metric.algebra());
+            seen.views.sample(running, now, present, metric.algebra());
         }
         if (nowMicros <= warmupMicros) {
-            seen.warmup = simulator.traffic().copy();
-            seen.warmupMessages = simulator.messages();
+            seen.warmup = running.traffic().copy();
+            seen.warmupMessages = running.messages();
         } else {
-            seen.donatedLinks += RingLinks.count(simulator.peers(), simulator::wiring);
+            seen.donatedLinks += RingLinks.count(running.peers(), running::wiring);
         }
     }
 
@@ -156,18 +155,12 @@ final class Observations implements Observer {
      * Returns a supplier of the sample's costs. With misbehaviour they are computed at once, because they depend on
      * the peers' current views.
      */
-    private Supplier<OverlayCosts> costs(long nowMicros, Simulator simulator, Overlay now, int[] present) {
+    private Supplier<OverlayCosts> costs(long nowMicros, ObservedPeers running, Overlay now, int[] present) {
         if (claims == null) {
             return () -> OverlayCosts.of(now, metric.algebra(), present, weights, penalty, mostRelays);
         }
-        OverlayCosts costs = OverlayCosts.routed(
-                peer -> RoutingViews.view(simulator.life(peer), now.peers()),
-                now,
-                metric.algebra(),
-                present,
-                silent,
-                weights,
-                penalty);
+        OverlayCosts costs =
+                OverlayCosts.routed(running::view, now, metric.algebra(), present, silent, weights, penalty);
         if (nowMicros > warmupMicros) {
             seen.misled.add(costs, present, claims);
         }
@@ -175,25 +168,23 @@ final class Observations implements Observer {
     }
 
     /** Returns a search for the paths that a sample measures in the simulation's current overlay. */
-    SampledCosts.Paths paths(Simulator simulator, Overlay now) {
+    SampledCosts.Paths paths(ObservedPeers running, Overlay now) {
         if (claims == null) {
             return SampledCosts.shortest(now, metric.algebra(), mostRelays);
         }
         RoutedPaths search = new RoutedPaths();
-        return (source, costs) -> search.from(
-                RoutingViews.view(simulator.life(source), now.peers()), now, metric.algebra(), source, silent, costs);
+        return (source, costs) -> search.from(running.view(source), now, metric.algebra(), source, silent, costs);
     }
 
-    private Supplier<List<Rewiring>> rewirings(Simulator simulator, Overlay now, int[] present) {
+    private Supplier<List<Rewiring>> rewirings(ObservedPeers running, Overlay now, int[] present) {
         RewiringLog kept = log;
         if (kept == null) {
             return List::of;
         }
         Wiring[] before = seen.wirings;
         Overlay overlayBefore = seen.overlay;
-        Wiring[] after = IntStream.range(0, simulator.peers())
-                .mapToObj(simulator::wiring)
-                .toArray(Wiring[]::new);
+        Wiring[] after =
+                IntStream.range(0, running.peers()).mapToObj(running::wiring).toArray(Wiring[]::new);
         seen.wirings = after;
         seen.overlay = now;
         return () -> {
@@ -213,18 +204,18 @@ final class Observations implements Observer {
     }
 
     /** Returns the traffic sent since the last observation of the warm-up. */
-    Traffic measured(Simulator simulator) {
-        return simulator.traffic().since(seen.warmup);
+    Traffic measured(ObservedPeers running) {
+        return running.traffic().since(seen.warmup);
     }
 
     /** Returns the number of messages delivered since the last observation of the warm-up. */
-    long delivered(Simulator simulator) {
-        return simulator.messages() - seen.warmupMessages;
+    long delivered(ObservedPeers running) {
+        return running.messages() - seen.warmupMessages;
     }
 
     /** Returns the traffic since the warm-up for each message type that was sent. */
-    List<KindTraffic> byKind(Simulator simulator, double peerSeconds) {
-        Traffic measured = measured(simulator);
+    List<KindTraffic> byKind(ObservedPeers running, double peerSeconds) {
+        Traffic measured = measured(running);
         List<KindTraffic> shares = new ArrayList<>();
         for (Message.Kind kind : KINDS) {
             long messages = measured.originatedMessages(kind) + measured.forwardedMessages(kind);

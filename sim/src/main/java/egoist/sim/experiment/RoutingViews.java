@@ -1,10 +1,8 @@
 package egoist.sim.experiment;
 
-import egoist.protocol.Peer;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
-import egoist.protocol.overlay.Wiring;
-import egoist.sim.engine.Simulator;
+import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.measure.RoutedPaths;
 import java.util.BitSet;
 
@@ -28,7 +26,7 @@ final class RoutingViews {
      *
      * @param present the ids of the peers present, ascending
      */
-    void sample(Simulator simulator, Overlay truth, int[] present, PathAlgebra algebra) {
+    void sample(ObservedPeers peers, Overlay truth, int[] present, PathAlgebra algebra) {
         if (present.length < 2) {
             return;
         }
@@ -38,7 +36,7 @@ final class RoutingViews {
         long undelivered = 0;
         for (int i = 0; i < sources; i++) {
             int source = present[(int) ((long) i * present.length / sources)];
-            Overlay view = view(simulator.life(source), truth.peers());
+            Overlay view = peers.view(source);
             paths.from(view, truth, algebra, source, NOBODY, costs);
             for (int target : present) {
                 boolean arrives = costs[target] != algebra.unreachable();
@@ -50,26 +48,6 @@ final class RoutingViews {
         efficiencySum += efficiency / pairs;
         undeliveredSum += undelivered / pairs;
         samples++;
-    }
-
-    /** Returns the overlay as a peer sees it: the links announced to it, and its own. */
-    static Overlay view(Peer peer, int peers) {
-        Overlay heard = peer.countedLinks();
-        Overlay view = new Overlay(peers, Math.max(1, heard.stride()));
-        for (int from = 0; from < heard.peers(); from++) {
-            int first = from * heard.stride();
-            for (int link = first; from != peer.id() && link < first + heard.degree(from); link++) {
-                view.add(from, heard.targets()[link], heard.costs()[link]);
-            }
-        }
-        Wiring own = peer.carrying();
-        for (int i = 0; i < own.size(); i++) {
-            int cost = peer.linkCost(own.neighbour(i));
-            if (cost != PathAlgebra.NO_LINK) {
-                view.add(peer.id(), own.neighbour(i), cost);
-            }
-        }
-        return view;
     }
 
     /** Returns the mean efficiency over the samples, in 1/ms; NaN before the first sample. */

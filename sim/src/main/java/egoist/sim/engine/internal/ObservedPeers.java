@@ -1,0 +1,48 @@
+package egoist.sim.engine.internal;
+
+import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.Wiring;
+import egoist.sim.engine.Carriage;
+import egoist.sim.engine.Traffic;
+
+/**
+ * The peers of a running cell, as the measuring code sees them. The simulator is one implementation. All ids are those
+ * of the scenario, from 0 to {@link #peers} - 1.
+ */
+public interface ObservedPeers {
+    /** Returns the time since the start of the run. */
+    long nowMicros();
+
+    /** Returns the number of peer ids, online or not. */
+    int peers();
+
+    /** Returns whether the peer is online. */
+    boolean present(int id);
+
+    /** Returns the open links that the peer chose, or {@link Wiring#EMPTY} if it is offline. */
+    Wiring wiring(int id);
+
+    /** Returns the links that carry traffic between online peers, at their true costs. */
+    Overlay overlay();
+
+    /** Returns the overlay as an online peer knows it: the links announced to it, and its own. */
+    Overlay view(int id);
+
+    /** Returns the number of peers whose decisions changed a link since the last sample. */
+    int rewiredPeers();
+
+    /** Returns the number of new links that decisions chose since the last sample. */
+    long linksChanged();
+
+    /** Returns the bits and messages sent so far, by message kind. */
+    Traffic traffic();
+
+    /** Returns the number of messages that have arrived. */
+    long messages();
+
+    /** Returns a fingerprint of the run so far, or 0 if the run cannot be repeated. */
+    long traceHash();
+
+    /** Returns the overlay for applications that send messages over it after the last sample. */
+    Carriage carriage();
+}

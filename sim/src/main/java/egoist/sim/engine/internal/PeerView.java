@@ -1,0 +1,31 @@
+package egoist.sim.engine.internal;
+
+import egoist.protocol.Peer;
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.Wiring;
+
+/** Reads from a peer the overlay by which it routes. */
+public final class PeerView {
+    private PeerView() {}
+
+    /** Returns the overlay as a peer sees it: the links announced to it, and its own. */
+    public static Overlay of(Peer peer, int peers) {
+        Overlay heard = peer.countedLinks();
+        Overlay view = new Overlay(peers, Math.max(1, heard.stride()));
+        for (int from = 0; from < heard.peers(); from++) {
+            int first = from * heard.stride();
+            for (int link = first; from != peer.id() && link < first + heard.degree(from); link++) {
+                view.add(from, heard.targets()[link], heard.costs()[link]);
+            }
+        }
+        Wiring own = peer.carrying();
+        for (int i = 0; i < own.size(); i++) {
+            int cost = peer.linkCost(own.neighbour(i));
+            if (cost != PathAlgebra.NO_LINK) {
+                view.add(peer.id(), own.neighbour(i), cost);
+            }
+        }
+        return view;
+    }
+}
