@@ -7,6 +7,7 @@ import egoist.node.stream.Distances;
 import egoist.node.stream.StreamGround;
 import egoist.node.stream.Streams;
 import egoist.node.stream.rule.StreamRules;
+import egoist.node.stream.rule.TopicRules;
 import egoist.node.stream.rule.internal.RuleWarnings;
 import egoist.node.transport.NodeTransport;
 import egoist.node.transport.WallClock;
@@ -77,6 +78,7 @@ public final class Node implements NodeView, AutoCloseable {
     private long snapshotMicros;
     private boolean ready;
     private final Readiness readiness = new Readiness();
+    private volatile TopicRules topics = TopicRules.NONE;
     private volatile boolean leaving;
     private volatile boolean closed;
 
@@ -167,19 +169,31 @@ public final class Node implements NodeView, AutoCloseable {
         rules.follow(about);
     }
 
+    /** Sets the topics that the node delivers to its applications, and from whom. At first it delivers none. */
+    public void follow(TopicRules listed) {
+        topics = listed;
+        streams.pinNames(listed);
+    }
+
+    @Override
+    public TopicRules topicRules() {
+        return topics;
+    }
+
     /** Replaces the advertised endpoints; an empty list detects them. Members learn of a change within seconds. */
     public void advertise(List<Endpoint> endpoints) {
         transport.advertise(endpoints);
     }
 
     /**
-     * Returns a warning for each name or id prefix in the link and stream rules that may not refer to the intended
+     * Returns a warning for each name or id prefix in the link, stream and topic rules that may not refer to the intended
      * member. New warnings are also published to the listeners.
      */
     public List<String> checkRules() {
         List<Member> members = members();
         List<String> warnings = new ArrayList<>(rules.now().aboutNobody(members));
         warnings.addAll(RuleWarnings.of(streams.rules(), members, streams::whyNoMember));
+        warnings.addAll(RuleWarnings.of(topics, members, streams::whyNoMember));
         ruleWatch.update(warnings);
         return warnings;
     }

@@ -5,18 +5,19 @@ import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.Exposure;
 import egoist.node.stream.rule.Forward;
 import egoist.node.stream.rule.StreamRules;
+import egoist.node.stream.rule.TopicRules;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 
-/** A table of a node's stream rules that shows which members or programs can reach which service. */
+/** A table of a node's stream and topic rules that shows which members or programs can reach which service. */
 final class AccessTable {
     private record Row(String rule, List<String> who, String what, String at, String option) {}
 
     private final List<Row> rows = new ArrayList<>();
 
-    AccessTable(StreamRules rules) {
+    AccessTable(StreamRules rules, TopicRules topics) {
         for (Exposure one : rules.expose()) {
             String option = one.proxyProtocol() ? "proxy-protocol" : "";
             rows.add(new Row("expose", who(one.to()), "service " + one.serviceText(), one.atText(), option));
@@ -35,6 +36,8 @@ final class AccessTable {
         if (!rules.allowTests().equals(Audience.NOBODY)) {
             rows.add(new Row("allow-tests", who(rules.allowTests()), "this node, to test routes", "", ""));
         }
+        topics.sources()
+                .forEach((topic, from) -> rows.add(new Row("topics", who(from), "subscribers of " + topic, "", "")));
         if (!rules.isEmpty()) {
             rows.add(new Row("relay", who(rules.relay()), "other members, through this node", "", ""));
         }

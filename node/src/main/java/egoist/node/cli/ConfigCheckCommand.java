@@ -66,7 +66,7 @@ public final class ConfigCheckCommand implements Callable<Integer> {
                 + config.recipe().policy() + " on " + config.recipe().metric() + ", k "
                 + config.recipe().degree());
         out.println("announces: " + AddressNotes.text(reached));
-        new AccessTable(config.streams()).print(out);
+        new AccessTable(config.streams(), config.topics()).print(out);
         notes.forEach(note -> out.println("note: " + note));
         return ExitCodes.OK;
     }
@@ -100,7 +100,7 @@ public final class ConfigCheckCommand implements Callable<Integer> {
             List<Endpoint> reached = AddressNotes.announced(config);
             ArrayNode announces = document.putArray("announces");
             reached.forEach(endpoint -> announces.add(endpoint.toString()));
-            new AccessTable(config.streams()).addTo(document.putArray("access"));
+            new AccessTable(config.streams(), config.topics()).addTo(document.putArray("access"));
             ArrayNode notes = document.putArray("notes");
             options.warnings().forEach(notes::add);
             AddressNotes.of(config, reached).forEach(notes::add);

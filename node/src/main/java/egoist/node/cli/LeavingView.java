@@ -2,6 +2,7 @@ package egoist.node.cli;
 
 import egoist.node.LinkRules;
 import egoist.node.stream.rule.StreamRules;
+import egoist.node.stream.rule.TopicRules;
 import egoist.node.view.Access;
 import egoist.node.view.Announced;
 import egoist.node.view.Carried;
@@ -77,6 +78,11 @@ final class LeavingView implements NodeView {
     @Override
     public Carried carried() {
         return node.carried();
+    }
+
+    @Override
+    public TopicRules topicRules() {
+        return node.topicRules();
     }
 
     @Override

@@ -104,6 +104,7 @@ final class Reload implements Orders {
         }
         node.advertise(next.advertised());
         node.follow(next.links());
+        node.follow(next.topics());
         List<String> closedPorts = node.streams().follow(next.streams());
         for (String problem : closedPorts) {
             lines.add(problem + "; the other settings apply, and the next reload tries that port again");

@@ -105,6 +105,7 @@ final class ServiceRun {
         AccessLog accessLog = new AccessLog(LoggerFactory.getLogger(AccessLog.LOGGER), System::nanoTime);
         node.listen(accessLog);
         node.follow(config.links());
+        node.follow(config.topics());
         List<String> problems = node.streams().follow(config.streams());
         if (!problems.isEmpty()) {
             node.close();

@@ -9,8 +9,9 @@ import egoist.node.view.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Produces warnings about stream rules that are valid but risky or probably mistaken. */
+/** Produces warnings about stream and topic rules that are valid but risky or probably mistaken. */
 final class StreamNotes {
     private StreamNotes() {}
 
@@ -36,8 +37,10 @@ final class StreamNotes {
         List<Member> members = new ArrayList<>(StoredMembers.in(config.dataDirectory()));
         boolean joined = !members.isEmpty();
         members.add(new Member("", config.name(), "", Member.State.ALIVE, true, -1, -1, "none"));
-        notes.addAll(RuleWarnings.of(
-                config.streams(), members, word -> joined ? RuleWarnings.unknown(word, members) : Optional.empty()));
+        Function<String, Optional<String>> problem =
+                word -> joined ? RuleWarnings.unknown(word, members) : Optional.empty();
+        notes.addAll(RuleWarnings.of(config.streams(), members, problem));
+        notes.addAll(RuleWarnings.of(config.topics(), members, problem));
         if (joined) {
             notes.addAll(config.links().aboutNobody(members));
         }

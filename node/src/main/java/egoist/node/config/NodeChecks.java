@@ -9,6 +9,7 @@ import egoist.node.HttpProxy;
 import egoist.node.LinkRules;
 import egoist.node.address.OwnEndpoints;
 import egoist.node.stream.rule.StreamRules;
+import egoist.node.stream.rule.TopicRules;
 import egoist.protocol.parameter.Parameters;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,6 +41,7 @@ final class NodeChecks {
         checks.stream(root, "socks", StreamRules::proxy);
         checks.stream(root, "relay", text -> StreamRules.relay(text, false));
         checks.stream(root, "allow-tests", StreamRules.NONE::allowingTests);
+        checks.stream(root, "topics", TopicRules::parse);
         return checks.problems;
     }
 

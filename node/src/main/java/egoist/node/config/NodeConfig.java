@@ -7,6 +7,7 @@ import egoist.node.LinkRules;
 import egoist.node.NodeLimits;
 import egoist.node.NodeSettings;
 import egoist.node.stream.rule.StreamRules;
+import egoist.node.stream.rule.TopicRules;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings every effective setting with its origin; includes the paths of secret files but no secrets
  * @param hidden whether other members must ask this node to call back
  * @param httpProxy the proxy through which the node dials other nodes, or null
+ * @param topics the topics that the node delivers to its applications
  * @hidden
  */
 @Internal
@@ -57,7 +59,50 @@ public record NodeConfig(
         Log log,
         List<Setting> settings,
         NodeSettings.Hidden hidden,
-        @Nullable HttpProxy httpProxy) {
+        @Nullable HttpProxy httpProxy,
+        TopicRules topics) {
+
+    /** Creates the configuration of a node without topics. */
+    public NodeConfig(
+            String name,
+            String overlay,
+            Endpoint listen,
+            @Nullable Endpoint advertise,
+            List<Endpoint> further,
+            List<Endpoint> bootstraps,
+            Path dataDirectory,
+            @Nullable Path journal,
+            PeerRecipe recipe,
+            LinkRules links,
+            StreamRules streams,
+            NodeLimits limits,
+            Security security,
+            Api api,
+            Log log,
+            List<Setting> settings,
+            NodeSettings.Hidden hidden,
+            @Nullable HttpProxy httpProxy) {
+        this(
+                name,
+                overlay,
+                listen,
+                advertise,
+                further,
+                bootstraps,
+                dataDirectory,
+                journal,
+                recipe,
+                links,
+                streams,
+                limits,
+                security,
+                api,
+                log,
+                settings,
+                hidden,
+                httpProxy,
+                TopicRules.NONE);
+    }
 
     /** Creates the configuration of a node without an HTTP proxy. */
     public NodeConfig(

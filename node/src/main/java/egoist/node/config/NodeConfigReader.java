@@ -16,6 +16,7 @@ import egoist.node.NodeLimits;
 import egoist.node.NodeSettings;
 import egoist.node.address.MachineName;
 import egoist.node.stream.rule.StreamRules;
+import egoist.node.stream.rule.TopicRules;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameters;
@@ -118,7 +119,8 @@ public final class NodeConfigReader {
                         log.flag("access")),
                 root.settings(),
                 NodeSettings.Hidden.valueOf(top.choice("hidden").toUpperCase(Locale.ROOT)),
-                httpProxy(root.section("http-proxy").parameters())));
+                httpProxy(root.section("http-proxy").parameters()),
+                TopicRules.parse(top.text("topics"))));
     }
 
     private static @Nullable HttpProxy httpProxy(Parameters given) {

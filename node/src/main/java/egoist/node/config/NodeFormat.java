@@ -71,23 +71,25 @@ public final class NodeFormat {
             "socks",
             "relay",
             "allow-tests",
+            "topics",
             "limits.streams",
             "limits.relayed",
             "limits.relay-rate",
             "limits.route-wait");
 
     /** The settings that accept a YAML list, each mapped to the value that an empty list means. */
-    static final Map<String, String> LISTS = Map.of(
-            "advertise", "",
-            "overlay.bootstrap", "",
-            "http-proxy.except", "",
-            "links.exclude", "",
-            "links.bias", "",
-            "expose", "",
-            "forward", "",
-            "relay", "nobody",
-            "allow-tests", "nobody",
-            "api.names", "");
+    static final Map<String, String> LISTS = Map.ofEntries(
+            Map.entry("advertise", ""),
+            Map.entry("overlay.bootstrap", ""),
+            Map.entry("http-proxy.except", ""),
+            Map.entry("links.exclude", ""),
+            Map.entry("links.bias", ""),
+            Map.entry("expose", ""),
+            Map.entry("forward", ""),
+            Map.entry("relay", "nobody"),
+            Map.entry("allow-tests", "nobody"),
+            Map.entry("topics", ""),
+            Map.entry("api.names", ""));
 
     /** The values of {@code log.level}. */
     public static final List<String> LOG_LEVELS = List.of("error", "warn", "info", "debug");
@@ -171,6 +173,11 @@ public final class NodeFormat {
                                 "allow-tests",
                                 "nobody",
                                 "members that may load the routes to this node with 'egoist node test': all, nobody or a list of names")),
+                Key.of(Parameter.text(
+                        "topics",
+                        "",
+                        "topics that local programs may subscribe to, and whose messages they get, such as news from n1 n2,"
+                                + " metrics from all")),
                 Key.block(
                         "protocol",
                         Shape.Block.of(protocol()),

@@ -93,6 +93,11 @@ final class MemberNames {
         rules.forward().forEach(one -> one.targets().forEach(target -> words.add(target.member())));
         rules.forward().stream().map(Forward::via).filter(Objects::nonNull).forEach(words::add);
         words.addAll(rules.allowTests().members());
+        bind(words);
+    }
+
+    /** Pins each of the words that refers to a live member and is not pinned yet. */
+    synchronized void bind(Set<String> words) {
         for (String word : words) {
             try {
                 if (!isWholeId(word) && pinned(word) == null && isAlive(resolve(word))) {

@@ -12,6 +12,7 @@ import egoist.node.stream.rule.Audience;
 import egoist.node.stream.rule.Forward;
 import egoist.node.stream.rule.Protocol;
 import egoist.node.stream.rule.StreamRules;
+import egoist.node.stream.rule.TopicRules;
 import egoist.node.stream.way.WayChoice;
 import egoist.node.transport.Leg;
 import egoist.node.transport.LegRefused;
@@ -26,8 +27,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +68,9 @@ public final class Streams implements AutoCloseable {
     /** Whether a test of routes is running. It makes even a node without rules carry streams. */
     @GuardedBy("this")
     private boolean testing;
+
+    /** The names and id prefixes in the rules for topics, which share the pins of the stream rules. */
+    private volatile Set<String> sourceNames = Set.of();
 
     /** Creates the component that carries a node's application streams, with no member excluded as a relay. */
     public Streams(StreamGround ground) {
@@ -150,17 +156,43 @@ public final class Streams implements AutoCloseable {
     }
 
     private synchronized void startOrStop() {
-        if (housekeeper == null && isNeeded()) {
-            housekeeper = ground.threads().standing("streams", this::maintain);
-            housekeeper.start();
-        }
+        startOrStopHousekeeper();
         advertise();
-        if (housekeeper != null && !isNeeded()) {
-            housekeeper.end();
-            housekeeper = null;
+        if (!isNeeded()) {
             endStreams(Outcome.RULE_GONE);
             closeCircuits();
         }
+    }
+
+    private synchronized void startOrStopHousekeeper() {
+        boolean needed = isNeeded() || !sourceNames.isEmpty();
+        if (housekeeper == null && needed) {
+            housekeeper = ground.threads().standing("streams", this::maintain);
+            housekeeper.start();
+        } else if (housekeeper != null && !needed) {
+            housekeeper.end();
+            housekeeper = null;
+        }
+    }
+
+    /** Pins the names in the rules for topics as soon as they refer to members, like those in the stream rules. */
+    public synchronized void pinNames(TopicRules topics) {
+        sourceNames = topics.sources().values().stream()
+                .flatMap(from -> from.members().stream())
+                .collect(Collectors.toUnmodifiableSet());
+        if (!registry.isLeaving()) {
+            startOrStopHousekeeper();
+        }
+    }
+
+    /** Returns whether a member is among those that a rule names. Takes time in proportion to the number of members. */
+    public boolean admits(Audience audience, GlobalId member) {
+        return names.admits(audience, member);
+    }
+
+    /** Returns a member's name if that name refers to this member, otherwise its id. */
+    public String verifiedName(GlobalId member) {
+        return names.verifiedName(member);
     }
 
     /**
@@ -263,6 +295,7 @@ public final class Streams implements AutoCloseable {
     private void bindNames() {
         if (ground.settings().credentials().admission() != Credentials.Admission.CERTIFICATE) {
             names.bind(registry.rules());
+            names.bind(sourceNames);
         }
     }
 

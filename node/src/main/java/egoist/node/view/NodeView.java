@@ -2,6 +2,7 @@ package egoist.node.view;
 
 import egoist.node.LinkRules;
 import egoist.node.stream.rule.StreamRules;
+import egoist.node.stream.rule.TopicRules;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,11 @@ public interface NodeView {
     /** Returns the node's exposed services, forwards and other stream rules. */
     default StreamRules streamRules() {
         return StreamRules.NONE;
+    }
+
+    /** Returns the topics that the node delivers to its applications. */
+    default TopicRules topicRules() {
+        return TopicRules.NONE;
     }
 
     /**

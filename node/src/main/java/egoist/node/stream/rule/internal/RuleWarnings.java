@@ -5,6 +5,7 @@ import egoist.node.internal.NameMatching;
 import egoist.node.stream.rule.Forward;
 import egoist.node.stream.rule.Protocol;
 import egoist.node.stream.rule.StreamRules;
+import egoist.node.stream.rule.TopicRules;
 import egoist.node.view.Member;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +26,27 @@ public final class RuleWarnings {
      * @param problem returns the reason why a name or id prefix matches no member, if it does not
      */
     public static List<String> of(StreamRules rules, List<Member> members, Function<String, Optional<String>> problem) {
+        List<String> warnings = about(words(rules), members, problem);
+        for (Forward forward : rules.forwardedPorts(Protocol.TCP)) {
+            if (forward.listen().equals(rules.socks())) {
+                warnings.add("forward " + forward.listen() + " has no effect, because 'socks' uses the same port");
+            }
+        }
+        return warnings;
+    }
+
+    /** Returns a warning for each source in the rules that matches no member or is a short id prefix. */
+    public static List<String> of(TopicRules rules, List<Member> members, Function<String, Optional<String>> problem) {
+        List<Word> words = new ArrayList<>();
+        rules.sources()
+                .forEach((topic, from) -> from.members().forEach(text -> words.add(new Word(text, "topic " + topic))));
+        return about(words, members, problem);
+    }
+
+    private static List<String> about(
+            List<Word> words, List<Member> members, Function<String, Optional<String>> problem) {
         List<String> warnings = new ArrayList<>();
-        for (Word word : words(rules)) {
+        for (Word word : words) {
             String start = "'" + word.text + "' in " + word.rule;
             problem.apply(word.text).ifPresent(why -> warnings.add(start + ": " + why));
             if (NameMatching.looksLikeId(word.text)
@@ -34,11 +54,6 @@ public final class RuleWarnings {
                     && members.stream().noneMatch(member -> NameMatching.same(member.name(), word.text))) {
                 warnings.add(start + " is a short id prefix, unless a member has that name: it is pinned to the first"
                         + " member whose id starts with it; write at least " + NameMatching.SAFE_DIGITS + " digits");
-            }
-        }
-        for (Forward forward : rules.forwardedPorts(Protocol.TCP)) {
-            if (forward.listen().equals(rules.socks())) {
-                warnings.add("forward " + forward.listen() + " has no effect, because 'socks' uses the same port");
             }
         }
         return warnings;

@@ -1,0 +1,88 @@
+package egoist.node.stream.rule;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.stream.rule.internal.RuleWarnings;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TopicRulesTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "news from n1 n2, eu/metrics.v2 from all",
+                "news from n1 n2\neu/metrics.v2 from ALL\n",
+                "news from n1 n2 # editors, all\r\neu/metrics.v2 from all,",
+                "news from\n  n1\n  n2\neu/metrics.v2\tfrom  all",
+                "news\u00a0from\u00a0n1\u00a0n2, eu/metrics.v2 from all"
+            })
+    void everySpellingGivesTheSameRules(String text) {
+        assertEquals(
+                "news from n1 n2, eu/metrics.v2 from all",
+                TopicRules.parse(text).toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    news                              | is not a topic with its sources
+                    news from                         | is not a topic with its sources
+                    news to n1                        | is not a topic with its sources
+                    news from n1, n2                  | is not a topic with its sources
+                    news from n1 metrics from n2      | separate rules by commas
+                    news from n1, news from n2        | listed twice
+                    news from all n1                  | stand alone
+                    news from *                       | is not a member's name
+                    news.* from all                   | there are no wildcards
+                    old news from all                 | is not a topic
+                    nachrichten-zürich from all       | ASCII letters
+                    """)
+    void anInvalidRuleIsExplained(String text, String message) {
+        String error = assertThrows(IllegalArgumentException.class, () -> TopicRules.parse(text))
+                .getMessage();
+        assertTrue(error.contains(message), error);
+    }
+
+    @Test
+    void theErrorForAnUnlistedTopicSaysWhatToAdd() {
+        TopicRules rules = TopicRules.parse("news from n1");
+        assertEquals(Optional.empty(), rules.from("News"));
+        assertTrue(
+                rules.unlisted("News").contains("(did you mean news?): add 'News from all'"), rules.unlisted("News"));
+        assertEquals(TopicRules.NONE, TopicRules.parse(" \n"));
+    }
+
+    @Test
+    void anUnknownSourceGetsAWarning() {
+        assertEquals(
+                List.of("'n1' in topic news: unknown"),
+                RuleWarnings.of(TopicRules.parse("news from n1"), List.of(), word -> Optional.of("unknown")));
+    }
+
+    @Test
+    void randomTextIsRefusedOrSurvivesPrinting() {
+        String[] pieces = {"news", " from ", " from ", "n1", "all", " ", ",", "\n", "#", "7", "/", "\u00a0", "\0", "to"
+        };
+        SplittableRandom random = new SplittableRandom(1);
+        int accepted = 0;
+        for (int i = 0; i < 5000; i++) {
+            StringBuilder text = new StringBuilder();
+            random.ints(random.nextInt(1, 8), 0, pieces.length).forEach(piece -> text.append(pieces[piece]));
+            TopicRules rules;
+            try {
+                rules = TopicRules.parse(text.toString());
+            } catch (IllegalArgumentException e) {
+                continue;
+            }
+            accepted += rules.sources().size();
+            assertEquals(rules, TopicRules.parse(rules.toString()), text.toString());
+        }
+        assertTrue(accepted > 0);
+    }
+}
