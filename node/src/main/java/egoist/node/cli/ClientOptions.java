@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -28,11 +29,8 @@ final class ClientOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    @Option(
-            names = {"-c", "--config"},
-            paramLabel = "FILE",
-            description = "Configuration file of the node (default: $EGOIST_CONFIG, else node.yaml if it exists).")
-    private @Nullable Path file;
+    @Mixin
+    private ConfigFileOption file;
 
     @Option(
             names = "--api",
@@ -80,7 +78,7 @@ final class ClientOptions {
         } else {
             LocalNode node = localNode();
             if (tokenFile != null) {
-                node = node.withToken(tokenFile, namedFile() != null);
+                node = node.withToken(tokenFile, file.named() != null);
             }
             authorization = authorization(node.tokenFile());
             address = node.addressForToken(address);
@@ -109,13 +107,9 @@ final class ClientOptions {
         }
     }
 
-    private @Nullable Path namedFile() {
-        return ConfigOptions.named(file, environment);
-    }
-
     private LocalNode localNode() {
-        Path named = namedFile();
-        if (named != null && !Files.isReadable(named) && file != null) {
+        Path named = file.named();
+        if (named != null && !Files.isReadable(named) && file.isGiven()) {
             throw new UserError(named + (Files.exists(named) ? ": permission denied" : ": no such file"));
         }
         Path from = named == null && Files.exists(ConfigOptions.DEFAULT_FILE) ? ConfigOptions.DEFAULT_FILE : named;

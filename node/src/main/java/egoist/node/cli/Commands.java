@@ -24,6 +24,9 @@ final class Commands implements IFactory {
         if (type == ConfigOptions.class) {
             return type.cast(new ConfigOptions(environment));
         }
+        if (type == ConfigFileOption.class) {
+            return type.cast(new ConfigFileOption(environment));
+        }
         if (type == ExplainCommand.class) {
             return type.cast(new ExplainCommand(ConfigCodes.all()));
         }

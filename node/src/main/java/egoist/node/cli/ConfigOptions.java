@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -38,11 +39,8 @@ final class ConfigOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    @Option(
-            names = {"-c", "--config"},
-            paramLabel = "FILE",
-            description = "YAML configuration file (default: $EGOIST_CONFIG, else node.yaml).")
-    private @Nullable Path file;
+    @Mixin
+    private ConfigFileOption file;
 
     @Option(
             names = "--set",
@@ -87,12 +85,7 @@ final class ConfigOptions {
     /** Returns the file that the user has named, if any. */
     @Nullable
     Path file() {
-        return named(file, environment);
-    }
-
-    static @Nullable Path named(@Nullable Path option, Map<String, String> environment) {
-        String variable = environment.get("EGOIST_CONFIG");
-        return option != null ? option : variable == null ? null : Path.of(variable);
+        return file.named();
     }
 
     /**

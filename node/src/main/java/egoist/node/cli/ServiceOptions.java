@@ -7,18 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** Selects the node and the init system for the commands of {@code egoist node service}. */
+@SuppressWarnings("NullAway.Init") // picocli injects the fields
 final class ServiceOptions {
     private final Map<String, String> environment;
 
-    @Option(
-            names = {"-c", "--config"},
-            paramLabel = "FILE",
-            description = "Configuration file of the node (default: $EGOIST_CONFIG, else node.yaml).")
-    private @Nullable Path file;
+    @Mixin
+    private ConfigFileOption file;
 
     ServiceOptions(Map<String, String> environment) {
         this.environment = environment;
@@ -30,7 +27,7 @@ final class ServiceOptions {
 
     /** Returns the configuration file as the user named it. */
     Path file() {
-        return Objects.requireNonNullElse(ConfigOptions.named(file, environment), ConfigOptions.DEFAULT_FILE);
+        return Objects.requireNonNullElse(file.named(), ConfigOptions.DEFAULT_FILE);
     }
 
     /** Returns the path that identifies the node's service, however its folder was reached. The file need not exist. */
