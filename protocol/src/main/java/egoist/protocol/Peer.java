@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 // Implements the deprecated Machine interface, because code written for released versions uses this class as a
 // Machine.
 @SuppressWarnings("deprecation")
-public final class Peer extends PeerNews implements Machine {
+public final class Peer extends PeerNews implements Machine, OverlayPeer {
     private static final int INITIAL_IDS = 64;
     private static final int[] NO_PEERS = {};
 
@@ -332,6 +332,7 @@ public final class Peer extends PeerNews implements Machine {
     }
 
     /** Returns whether the peer is leaving or has left. */
+    @Override
     public boolean leaving() {
         return own.draining();
     }
@@ -341,6 +342,7 @@ public final class Peer extends PeerNews implements Machine {
     }
 
     /** Returns the open out-links. Links that are donated to keep the overlay connected are marked as such. */
+    @Override
     public Wiring wiring() {
         return gone() ? Wiring.EMPTY : links.wiring();
     }
@@ -348,11 +350,13 @@ public final class Peer extends PeerNews implements Machine {
     /**
      * Returns the links that carry this peer's traffic: its open out-links and, under a two-way policy, its in-links.
      */
+    @Override
     public Wiring carrying() {
         return gone() ? Wiring.EMPTY : links.carrying();
     }
 
     /** Returns the most recently chosen wiring. Some of its links may not be open yet. */
+    @Override
     public Wiring chosen() {
         return gone() ? Wiring.EMPTY : rewirer.chosen();
     }

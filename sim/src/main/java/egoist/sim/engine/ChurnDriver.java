@@ -1,6 +1,6 @@
 package egoist.sim.engine;
 
-import egoist.protocol.Peer;
+import egoist.protocol.OverlayPeer;
 import egoist.sim.churn.ChurnEvent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,14 +10,14 @@ final class ChurnDriver {
     private final List<ChurnEvent> churn;
     private final EventQueue queue;
     private final Population population;
-    private final MessageDelivery delivery;
+    private final Delivery delivery;
     /**
      * The schedule of upcoming joins and departures, which this class keeps current for the fast path (the engine's
      * shortcuts for predictable messages); null if the fast path is off.
      */
     private final @Nullable ChurnSchedule schedule;
 
-    ChurnDriver(List<ChurnEvent> churn, EventQueue queue, Population population, MessageDelivery delivery) {
+    ChurnDriver(List<ChurnEvent> churn, EventQueue queue, Population population, Delivery delivery) {
         this.churn = churn;
         this.queue = queue;
         this.population = population;
@@ -59,7 +59,7 @@ final class ChurnDriver {
         if (population.leaves(id)) {
             depart(id, false);
         }
-        Peer peer = population.begin(id);
+        OverlayPeer peer = population.begin(id);
         if (peer != null) {
             delivery.forget(id);
             peer.start();

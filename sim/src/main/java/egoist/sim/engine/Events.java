@@ -4,13 +4,13 @@ import egoist.protocol.Timer;
 
 /**
  * Packs events into the queue's 54-bit payload. The upper 22 bits, called the <em>slot</em>, say what happens, and the
- * lower 32 bits hold a value. A slot number of at least {@link InFlight#FIRST_SLOT} means the arrival of the message
- * that {@link InFlight} stores under that number. Lower slot numbers are codes for the other event types.
+ * lower 32 bits hold a value. A slot number of at least {@link InFlight#FIRST_SLOT} means the arrival of a message,
+ * which the {@link Delivery} encodes. Lower slot numbers are codes for the other event types.
  */
 final class Events {
     /**
      * Event type code: a peer's rewiring decision is due. The event's value is the number (ticket) of that decision.
-     * Lower codes stand for timer events, one for each {@link Timer}.
+     * Lower codes stand for timer events, one for each {@link Timer}; see {@link IdWidth}.
      */
     static final int DECIDED = 32;
     /** Event type code: a peer joins the overlay for the first time. The event's value is the peer's id. */
@@ -23,17 +23,9 @@ final class Events {
 
     private Events() {}
 
-    /** Encodes the arrival of a message as an event. The ids of the sender and the receiver take 16 bits each. */
+    /** Encodes the arrival of the message that {@link InFlight} stores in a slot. The two ids take 16 bits each. */
     static long arrival(int slot, int from, int to) {
         return (long) slot << 32 | (long) from << 16 | to;
-    }
-
-    /**
-     * Encodes the firing of a peer's timer as an event. Of the peer's incarnation number, which counts its joins, only
-     * the low 16 bits are kept.
-     */
-    static long wakeUp(Timer timer, int peer, int incarnation) {
-        return of(timer.ordinal(), peer << 16 | (incarnation & 0xFFFF));
     }
 
     static long of(int slot, int value) {
@@ -48,15 +40,12 @@ final class Events {
         return (int) event;
     }
 
-    /** Returns the upper 16 bits of an event's value: the sender of a message, or the peer whose timer fires. */
+    /** Returns the upper 16 bits of an event's value: the sender of a message. */
     static int upper(long event) {
         return (int) event >>> 16;
     }
 
-    /**
-     * Returns the lower 16 bits of an event's value: the receiver of a message or, for a timer, the incarnation number
-     * that the peer had when it set the timer.
-     */
+    /** Returns the lower 16 bits of an event's value: the receiver of a message. */
     static int lower(long event) {
         return (int) event & 0xFFFF;
     }

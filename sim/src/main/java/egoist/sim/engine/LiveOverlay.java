@@ -1,6 +1,5 @@
 package egoist.sim.engine;
 
-import egoist.protocol.Peer;
 import egoist.protocol.annotation.Internal;
 
 /**
@@ -29,8 +28,7 @@ public final class LiveOverlay implements Carriage {
     @Override
     public int[] partners(int peer, long atMicros) {
         simulator.run(atMicros);
-        Peer current = simulator.peer(peer);
-        return current == null ? new int[0] : current.carrying().toArray();
+        return simulator.carrying(peer).toArray();
     }
 
     @Override

@@ -4,8 +4,8 @@ import egoist.protocol.Bootstrap;
 import egoist.protocol.ForeseenPings;
 import egoist.protocol.Peer;
 import egoist.protocol.PeerConfig;
+import egoist.protocol.Timer;
 import egoist.protocol.message.Announcement;
-import egoist.protocol.message.Chirp;
 import egoist.protocol.message.Message;
 import egoist.protocol.message.Ping;
 import egoist.protocol.message.Pong;
@@ -13,10 +13,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries messages between peers. It counts a message as traffic when it is sent, queues its arrival, and delivers it
+ * Carries messages between peers with full views. It counts a message as traffic when it is sent, queues its arrival, and delivers it
  * to the incarnation that is online at that time. All fast-path shortcuts for messages start here.
  */
-final class MessageDelivery {
+final class MessageDelivery implements Delivery {
     /**
      * The id that stands for the roster (the service from which joining peers learn the members) in events, where ids
      * are unsigned 16-bit numbers.
@@ -87,40 +87,46 @@ final class MessageDelivery {
                 setting.seeds().random("bootstrap"));
     }
 
-    Bootstrap bootstrap() {
-        return bootstrap;
+    @Override
+    public void start() {
+        bootstrap.start();
     }
 
-    InFlight inFlight() {
-        return inFlight;
+    @Override
+    public void expire(Timer timer) {
+        bootstrap.expire(timer);
     }
 
-    Traffic traffic() {
+    @Override
+    public long pendingMessages() {
+        return inFlight.copies();
+    }
+
+    @Override
+    public int liveMessages() {
+        return inFlight.size();
+    }
+
+    @Override
+    public Traffic traffic() {
         if (pings != null) {
             pings.count(traffic);
         }
         return traffic;
     }
 
-    /** Returns the schedule of upcoming joins and departures that the fast path uses; null if the fast path is off. */
-    @Nullable
-    ChurnSchedule stays() {
+    @Override
+    public @Nullable ChurnSchedule stays() {
         return schedule;
     }
 
-    /**
-     * Declares that the message counts will not be read before the given time, so that messages arriving until then
-     * may be counted in advance.
-     */
-    void countAheadUntil(long micros) {
+    @Override
+    public void countAheadUntil(long micros) {
         nextReadMicros = Math.max(nextReadMicros, micros - SkippedMessages.MICROS_PER_BUCKET);
     }
 
-    /**
-     * Like {@link EventQueue#pop}, but first processes in batches the announcement arrivals that need no call to a
-     * peer.
-     */
-    boolean next(long untilMicros) {
+    @Override
+    public boolean next(long untilMicros) {
         while (batch != null && queue.size() > 0) {
             long safeUntil = Math.min(nextReadMicros, network.faultFreeUntilMicros(queue.nowMicros()));
             long until = Math.min(untilMicros, safeUntil);
@@ -134,24 +140,27 @@ final class MessageDelivery {
         return queue.pop(untilMicros);
     }
 
-    /** Returns the number of events that {@link #next} processed in batches. */
-    long batchedEvents() {
+    @Override
+    public long batchedEvents() {
         return batch == null ? 0 : batch.events();
     }
 
-    long messages() {
+    @Override
+    public long messages() {
         long now = queue.nowMicros();
         long skipped = floods == null ? 0 : floods.repeats(now) + floods.strays(now);
         return messages + skipped + (pings == null ? 0 : pings.arrived()) + (batch == null ? 0 : batch.messages());
     }
 
-    long repeats() {
+    @Override
+    public long repeats() {
         return repeats
                 + (floods == null ? 0 : floods.repeats(queue.nowMicros()))
                 + (batch == null ? 0 : batch.repeats());
     }
 
-    long strays() {
+    @Override
+    public long strays() {
         return strays + (floods == null ? 0 : floods.strays(queue.nowMicros())) + (batch == null ? 0 : batch.strays());
     }
 
@@ -159,7 +168,8 @@ final class MessageDelivery {
      * Sends a message. The roster (the service from which joining peers learn the members) has the id {@link #ROSTER}
      * as a sender and {@link Bootstrap#ID} as a receiver.
      */
-    void send(int from, int to, Message message) {
+    @Override
+    public void send(int from, int to, Message message) {
         int slot = inFlight.slot(message, queue.nowMicros());
         Flood flood = inFlight.flood(slot);
         if (floods != null && flood != null && inFlight.isNew()) {
@@ -212,19 +222,13 @@ final class MessageDelivery {
         queue(slot, Events.arrival(slot, from, to), atMicros);
     }
 
-    /**
-     * Computes the outcome of a peer's pings in advance where that is possible, so that those pings need not be sent,
-     * and returns their number.
-     */
-    int foresee(int id, ForeseenPings wanted) {
+    @Override
+    public int foresee(int id, ForeseenPings wanted) {
         return pings == null ? 0 : pings.foresee(id, wanted, traffic, nextReadMicros);
     }
 
-    /**
-     * Records whether peer {@code id} considers {@code member} alive and awaits no reply from it; see
-     * {@link RegularPairs}.
-     */
-    void setRegular(int id, int member, boolean regular) {
+    @Override
+    public void setRegular(int id, int member, boolean regular) {
         if (pings != null && regular) {
             pings.regular(id, member);
         } else if (pings != null) {
@@ -232,12 +236,13 @@ final class MessageDelivery {
         }
     }
 
-    void floodTargetsChanged(int id) {
+    @Override
+    public void floodTargetsChanged(int id) {
         fanouts.forget(id);
     }
 
-    /** Clears the cached state of a peer that left or rejoined. */
-    void forget(int id) {
+    @Override
+    public void forget(int id) {
         fanouts.forget(id);
         inFlight.forgetSeen(id);
         if (floods != null && pings != null) {
@@ -264,8 +269,16 @@ final class MessageDelivery {
         return kind == PING || kind == PONG;
     }
 
-    /** Handles the arrival of one copy of the message in {@code slot}. */
-    void arrive(int slot, int from, int to) {
+    @Override
+    public int receiver(long event) {
+        return Events.lower(event);
+    }
+
+    @Override
+    public void arrive(long event) {
+        int slot = Events.slot(event);
+        int from = Events.upper(event);
+        int to = Events.lower(event);
         messages++;
         if (to == ROSTER) {
             addToTrace(slot, from, to);
@@ -313,7 +326,9 @@ final class MessageDelivery {
             if (!isPing(slot)) {
                 addToTrace(slot, from, to);
             }
-            peer.receive(from == ROSTER ? Bootstrap.ID : from, content(slot, from, to));
+            peer.receive(
+                    from == ROSTER ? Bootstrap.ID : from,
+                    network.onArrival(inFlight.message(slot), from, to, queue.nowMicros()));
         }
     }
 
@@ -323,16 +338,5 @@ final class MessageDelivery {
      */
     private void addToTrace(int slot, int from, int to) {
         trace.add(queue.nowMicros(), Events.arrival(inFlight.kind(slot), from, to));
-    }
-
-    /**
-     * Returns the message to deliver. For a chirp (a bandwidth probe), fills in the bandwidth that the receiver would
-     * measure.
-     */
-    private Message content(int slot, int from, int to) {
-        Message message = inFlight.message(slot);
-        return message instanceof Chirp chirp
-                ? chirp.withEstimate(Math.max(0, network.bandwidthKbps(from, to, queue.nowMicros())))
-                : message;
     }
 }

@@ -2,6 +2,8 @@ package egoist.sim.engine;
 
 import egoist.protocol.Bootstrap;
 import egoist.protocol.Timer;
+import egoist.protocol.message.Chirp;
+import egoist.protocol.message.Message;
 import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.fault.Fault;
@@ -201,8 +203,14 @@ final class Network {
         return underlay.wakeMicros(peer, timer, dueMicros);
     }
 
-    int bandwidthKbps(int from, int to, long atMicros) {
-        return underlay.bandwidthKbps(from, to, atMicros);
+    /**
+     * Returns a message as it is delivered. For a chirp (a bandwidth probe), fills in the bandwidth that the receiver
+     * would measure.
+     */
+    Message onArrival(Message message, int from, int to, long atMicros) {
+        return message instanceof Chirp chirp
+                ? chirp.withEstimate(Math.max(0, underlay.bandwidthKbps(from, to, atMicros)))
+                : message;
     }
 
     int loadThousandths(int peer, long atMicros) {

@@ -1,5 +1,6 @@
 package egoist.sim.engine;
 
+import egoist.protocol.OverlayPeer;
 import egoist.protocol.Peer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.metric.PathAlgebra;
@@ -15,13 +16,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The simulated peers: one environment per id, holding the id's current incarnation while it is online.
  *
- * <p>The {@code peer} methods deliver deferred announcements before they return a peer. This enforces the fast path's
+ * <p>The methods {@code peer} and {@code machine} deliver deferred announcements before they return a peer. This enforces the fast path's
  * invariant (see {@link DeferredAnnouncements}).
  */
 final class Population {
     private final PeerConfig config;
     private final PeerConfig oddConfig;
     private final SeedStreams seeds;
+    private final IdWidth width;
     private final SimEnvironment[] environments;
     /**
      * The announcements that the engine has stored for peers but not yet delivered to them; null if the fast path (the
@@ -44,6 +46,7 @@ final class Population {
         this.config = setting.config();
         this.oddConfig = setting.oddConfig();
         this.seeds = setting.seeds();
+        this.width = setting.idWidth();
         this.environments = new SimEnvironment[setting.peers()];
         this.online = new boolean[setting.peers()];
         this.honest = new boolean[setting.peers()];
@@ -66,17 +69,20 @@ final class Population {
         return present;
     }
 
-    /** Returns the peer after delivering its deferred announcements, or null if it is offline. */
+    /** Returns a peer of either kind, or null if it is offline. */
     @Nullable
-    Peer peer(int id) {
-        return flushed(id, environments[id].peer());
-    }
-
-    private @Nullable Peer flushed(int id, @Nullable Peer peer) {
-        if (deferred != null && peer != null) {
-            deferred.flush(id, peer);
+    OverlayPeer machine(int id) {
+        OverlayPeer peer = environments[id].peer();
+        if (deferred != null && peer instanceof Peer full) {
+            deferred.flush(id, full);
         }
         return peer;
+    }
+
+    /** Returns a peer with a full view, or null if it is offline or has a partial view. */
+    @Nullable
+    Peer peer(int id) {
+        return machine(id) instanceof Peer full ? full : null;
     }
 
     /**
@@ -84,7 +90,7 @@ final class Population {
      * this method only to access state that announcements cannot affect.
      */
     Peer withoutFlush(int id) {
-        return Objects.requireNonNull(environments[id].peer());
+        return (Peer) Objects.requireNonNull(environments[id].peer());
     }
 
     boolean present(int id) {
@@ -97,12 +103,12 @@ final class Population {
     }
 
     /**
-     * Like {@link #peer(int)}, but returns null if the peer has rejoined since it had the given incarnation number.
-     * Only the low 16 bits of the number are compared.
+     * Like {@link #machine(int)}, but returns null if the peer has rejoined since it had the given incarnation number.
+     * The number is truncated as in events.
      */
     @Nullable
-    Peer peer(int id, int incarnation) {
-        return flushed(id, environments[id].peerOf(incarnation));
+    OverlayPeer machine(int id, int incarnation) {
+        return width.truncated(environments[id].incarnations()) == incarnation ? machine(id) : null;
     }
 
     /**
@@ -110,15 +116,15 @@ final class Population {
      * peer is already online.
      */
     @Nullable
-    Peer begin(int id) {
+    OverlayPeer begin(int id) {
         SimEnvironment environment = environments[id];
         if (environment.peer() != null) {
             return null;
         }
-        long incarnation = (long) environment.incarnations() * Simulator.MAX_PEERS + id;
+        long incarnation = (long) environment.incarnations() * width.roster() + id;
         RandomGenerator random = seeds.random("peer", incarnation);
         PeerConfig own = environment.config(id % 2 == 0 ? config : oddConfig);
-        Peer peer = table == null
+        OverlayPeer peer = table == null
                 ? new Peer(id, own, environment, random)
                 : new Peer(id, own, environment, random, table.row(id));
         environment.begin(peer);
@@ -131,13 +137,13 @@ final class Population {
      * Returns whether the peer is draining: it is about to leave, but stays online to finish forwarding its traffic.
      */
     boolean leaves(int id) {
-        Peer peer = peer(id);
+        OverlayPeer peer = machine(id);
         return peer != null && peer.leaving();
     }
 
     /** Stops the peer, gracefully or by crashing. Returns false if it stays online for now to drain its traffic. */
     boolean depart(int id, boolean gracefully) {
-        Peer peer = peer(id);
+        OverlayPeer peer = machine(id);
         if (peer == null) {
             return true;
         }
@@ -157,8 +163,14 @@ final class Population {
     }
 
     Wiring wiring(int id) {
-        Peer peer = peer(id);
+        OverlayPeer peer = machine(id);
         return peer == null ? Wiring.EMPTY : peer.wiring();
+    }
+
+    /** Returns the links over which a peer can send; none if it is offline. */
+    Wiring carrying(int id) {
+        OverlayPeer peer = machine(id);
+        return peer == null ? Wiring.EMPTY : peer.carrying();
     }
 
     /**
@@ -167,8 +179,7 @@ final class Population {
     Overlay overlay(LinkCosts truth, long atMicros) {
         Overlay overlay = new Overlay(environments.length, config.degree());
         for (int from = 0; from < environments.length; from++) {
-            Peer sender = peer(from);
-            Wiring wiring = sender == null ? Wiring.EMPTY : sender.carrying();
+            Wiring wiring = carrying(from);
             for (int i = 0; i < wiring.size(); i++) {
                 int to = wiring.neighbour(i);
                 int cost = !present(to) ? PathAlgebra.NO_LINK : truth.cost(from, to, atMicros);

@@ -49,4 +49,13 @@ public record Setting(
         return new Setting(
                 config, world.peers(), Underlay.of(world), TrueCosts.of(config.metric(), world), seeds, options);
     }
+
+    /** Returns whether the peers know only a sample of the members. */
+    boolean partialViews() {
+        return false;
+    }
+
+    IdWidth idWidth() {
+        return partialViews() ? IdWidth.WIDE : IdWidth.NARROW;
+    }
 }

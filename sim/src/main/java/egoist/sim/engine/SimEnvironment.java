@@ -2,6 +2,7 @@ package egoist.sim.engine;
 
 import egoist.protocol.Environment;
 import egoist.protocol.ForeseenPings;
+import egoist.protocol.OverlayPeer;
 import egoist.protocol.Peer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.Timer;
@@ -23,7 +24,7 @@ final class SimEnvironment implements Environment {
     /** Falsifies the peer's announcements; null if the peer is honest. */
     private final @Nullable MisbehaviourFilter filter;
     /** The running instance of the peer, which is created anew at each join; null while the peer is offline. */
-    private @Nullable Peer peer;
+    private @Nullable OverlayPeer peer;
     /** The number of times that the peer has joined, which is also its current incarnation number. */
     private int incarnations;
 
@@ -35,7 +36,7 @@ final class SimEnvironment implements Environment {
     }
 
     @Nullable
-    Peer peer() {
+    OverlayPeer peer() {
         return peer;
     }
 
@@ -43,19 +44,13 @@ final class SimEnvironment implements Environment {
         return incarnations;
     }
 
-    void begin(Peer incarnation) {
+    void begin(OverlayPeer incarnation) {
         peer = incarnation;
         incarnations++;
     }
 
     void end() {
         peer = null;
-    }
-
-    /** Returns the current incarnation if the low 16 bits of its number equal {@code incarnation}; otherwise null. */
-    @Nullable
-    Peer peerOf(int incarnation) {
-        return (incarnations & 0xFFFF) == incarnation ? peer : null;
     }
 
     @Override
@@ -66,7 +61,7 @@ final class SimEnvironment implements Environment {
 
     @Override
     public void send(int to, Message message) {
-        Message outgoing = filter == null || peer == null ? message : filter.apply(message, peer);
+        Message outgoing = filter != null && peer instanceof Peer full ? filter.apply(message, full) : message;
         if (outgoing != null) {
             simulator.send(id, to, outgoing);
         }
@@ -74,7 +69,7 @@ final class SimEnvironment implements Environment {
 
     @Override
     public void wake(Timer timer, long delayMicros) {
-        simulator.wake(id, incarnations & 0xFFFF, timer, clock == null ? delayMicros : trueMicros(clock, delayMicros));
+        simulator.wake(id, incarnations, timer, clock == null ? delayMicros : trueMicros(clock, delayMicros));
     }
 
     /** Converts a duration on this peer's clock to true time, at the clock's current rate. */
@@ -85,7 +80,7 @@ final class SimEnvironment implements Environment {
 
     @Override
     public void solve(WiringProblem problem) {
-        simulator.solve(id, incarnations & 0xFFFF, problem);
+        simulator.solve(id, incarnations, problem);
     }
 
     /**

@@ -1,6 +1,7 @@
 package egoist.sim.engine;
 
 import egoist.protocol.ForeseenPings;
+import egoist.protocol.OverlayPeer;
 import egoist.protocol.Peer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.PeerStatus;
@@ -36,13 +37,14 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class Simulator implements ObservedPeers, AutoCloseable {
     /**
-     * Maximum number of peers. Events store ids in 16 bits, and one id is reserved for the roster, the service from
-     * which joining peers learn the members.
+     * Maximum number of peers with full views. Their events store ids in 16 bits, and one id is reserved for the
+     * roster, the service from which joining peers learn the members.
      */
     public static final int MAX_PEERS = 65_535;
 
     private static final Timer[] TIMERS = Timer.values();
 
+    private final IdWidth width;
     private final Network network;
     private final LinkCosts truth;
     private final SimulatorOptions options;
@@ -52,7 +54,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     private final EventQueue queue;
     private final TraceHash trace;
     private final Population population;
-    private final MessageDelivery delivery;
+    private final Delivery delivery;
     private final ChurnDriver churnDriver;
     private final DecisionTickets tickets;
     private final DecisionExecutor decisions;
@@ -87,15 +89,16 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
      */
     public Simulator(Setting setting) {
         this(setting, made -> SimulatorState.fresh(made, setting, made.network));
-        delivery.bootstrap().start();
+        delivery.start();
         InitialJoins.schedule(queue, setting.peers(), options, setting.seeds());
         churnDriver.schedule(0);
     }
 
     /** Creates a simulation with the state that {@code from} supplies, either fresh or restored from a checkpoint. */
     Simulator(Setting setting, Function<Simulator, SimulatorState> from) {
-        if (setting.peers() < 1 || setting.peers() > MAX_PEERS) {
-            throw new IllegalArgumentException(setting.peers() + " peers; a simulation takes 1 to " + MAX_PEERS);
+        this.width = setting.idWidth();
+        if (setting.peers() < 1 || setting.peers() > width.roster()) {
+            throw new IllegalArgumentException(setting.peers() + " peers; a simulation takes 1 to " + width.roster());
         }
         this.options = setting.options();
         this.truth = setting.truth();
@@ -130,7 +133,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
 
     /** Makes a peer use the given set of links without consulting its policy. Does nothing if the peer is offline. */
     public void impose(int id, Wiring wiring) {
-        Peer peer = population.peer(id);
+        OverlayPeer peer = population.machine(id);
         if (peer != null) {
             peer.adopt(wiring);
         }
@@ -195,7 +198,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         events++;
         int slot = Events.slot(event);
         if (slot >= InFlight.FIRST_SLOT) {
-            delivery.arrive(slot, Events.upper(event), Events.lower(event));
+            delivery.arrive(event);
         } else {
             trace.add(queue.nowMicros(), event);
             handleControl(slot, event);
@@ -206,7 +209,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     private boolean postpone(long event) {
         int slot = Events.slot(event);
         int peer = targetOf(event);
-        if (slot == Events.FIRST_JOIN || slot == Events.CHURN || peer == MessageDelivery.ROSTER) {
+        if (slot == Events.FIRST_JOIN || slot == Events.CHURN || peer == width.roster()) {
             return false;
         }
         long until = network.pausedUntilMicros(peer, queue.nowMicros());
@@ -218,20 +221,20 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
     }
 
     /**
-     * Returns the peer that an event is for, or {@link #MAX_PEERS} if the event is for the roster (the membership
+     * Returns the peer that an event is for, or {@link IdWidth#roster} if the event is for the roster (the membership
      * service).
      */
     private int targetOf(long event) {
         int slot = Events.slot(event);
         int value = Events.value(event);
         if (slot >= InFlight.FIRST_SLOT) {
-            return Events.lower(event);
+            return delivery.receiver(event);
         }
         return switch (slot) {
             case Events.DECIDED -> decisions.peer(value);
             case Events.FIRST_JOIN -> value;
             case Events.CHURN -> churnDriver.peer(value);
-            default -> Events.upper(event);
+            default -> width.peer(event);
         };
     }
 
@@ -241,16 +244,16 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
             case Events.DECIDED -> decided(value);
             case Events.FIRST_JOIN -> churnDriver.join(value);
             case Events.CHURN -> churnDriver.happen(value);
-            default -> wakeUp(TIMERS[slot], Events.upper(event), Events.lower(event));
+            default -> wakeUp(TIMERS[slot], width.peer(event), width.incarnation(event));
         }
     }
 
     private void wakeUp(Timer timer, int id, int incarnation) {
-        if (id == MessageDelivery.ROSTER) {
-            delivery.bootstrap().expire(timer);
+        if (id == width.roster()) {
+            delivery.expire(timer);
             return;
         }
-        Peer peer = population.peer(id, incarnation);
+        OverlayPeer peer = population.machine(id, incarnation);
         if (peer != null) {
             peer.expire(timer);
             if (peer.gone()) {
@@ -261,7 +264,7 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
 
     private void decided(int ticket) {
         int id = decisions.peer(ticket);
-        Peer peer = population.peer(id, decisions.life(ticket));
+        OverlayPeer peer = population.machine(id, decisions.life(ticket));
         if (peer == null) {
             decisions.drop(ticket);
             return;
@@ -280,14 +283,14 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
 
     void wake(int id, int incarnation, Timer timer, long delayMicros) {
         long asked = queue.nowMicros() + delayMicros;
-        long due = id == MessageDelivery.ROSTER ? asked : network.wakeMicros(id, timer, asked);
+        long due = id == width.roster() ? asked : network.wakeMicros(id, timer, asked);
         if (due != Long.MAX_VALUE) {
-            queue.push(due, Events.wakeUp(timer, id, incarnation));
+            queue.push(due, width.wakeUp(timer, id, incarnation));
         }
     }
 
     void solve(int id, int incarnation, WiringProblem problem) {
-        int ticket = decisions.begin(problem, id, incarnation);
+        int ticket = decisions.begin(problem, id, width.truncated(incarnation));
         queue.push(queue.nowMicros() + options.decisionMicros(), Events.of(Events.DECIDED, ticket));
     }
 
@@ -379,6 +382,11 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
         return population.wiring(id);
     }
 
+    /** Returns the links over which the peer can send; none if it is offline. */
+    Wiring carrying(int id) {
+        return population.carrying(id);
+    }
+
     /**
      * Returns the current links between online peers, at their true costs. Links that have no true cost are omitted.
      */
@@ -451,12 +459,12 @@ public final class Simulator implements ObservedPeers, AutoCloseable {
 
     /** Returns the number of queued message copies. */
     public long pendingMessages() {
-        return delivery.inFlight().copies();
+        return delivery.pendingMessages();
     }
 
     /** Returns the number of distinct messages in flight. */
     public int liveMessages() {
-        return delivery.inFlight().size();
+        return delivery.liveMessages();
     }
 
     /** Returns a fingerprint of the run so far; see {@link TraceHash}. */

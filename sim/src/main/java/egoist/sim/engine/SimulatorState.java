@@ -5,7 +5,7 @@ record SimulatorState(
         EventQueue queue,
         TraceHash trace,
         Population population,
-        MessageDelivery delivery,
+        Delivery delivery,
         DecisionTickets tickets,
         RewiringCounter rewirings,
         long events) {
@@ -14,9 +14,13 @@ record SimulatorState(
     static SimulatorState fresh(Simulator simulator, Setting setting, Network network) {
         EventQueue queue = new EventQueue();
         TraceHash trace = new TraceHash();
-        DeferredAnnouncements deferred = setting.options().quick() ? new DeferredAnnouncements(setting.peers()) : null;
+        boolean partial = setting.partialViews();
+        DeferredAnnouncements deferred =
+                setting.options().quick() && !partial ? new DeferredAnnouncements(setting.peers()) : null;
         Population population = new Population(simulator, setting, network, deferred);
-        MessageDelivery delivery = new MessageDelivery(simulator, setting, queue, trace, population, network, deferred);
+        Delivery delivery = partial
+                ? new DirectDelivery(setting, queue, trace, population, network)
+                : new MessageDelivery(simulator, setting, queue, trace, population, network, deferred);
         return new SimulatorState(
                 queue, trace, population, delivery, new DecisionTickets(), new RewiringCounter(setting.peers()), 0);
     }

@@ -1,6 +1,7 @@
 package egoist.sim.engine;
 
 import egoist.protocol.Environment;
+import egoist.protocol.OverlayPeer;
 import egoist.protocol.Peer;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.annotation.Internal;
@@ -136,6 +137,7 @@ public final class Snapshot<T> {
                         PeerConfig.Announcing.class, PeerConfig.Rewiring.class, PeerConfig.Auditing.class, Claims.class)
                 .outside(PeerConfig.Coordinates.class)
                 .stand(Environment.class, List.of(SimEnvironment.class))
+                .stand(OverlayPeer.class, List.of(Peer.class))
                 .stand(RandomGenerator.class, List.of(SplitMix64.class))
                 .stand(Memory.class, memories)
                 .stand(AnnouncementStore.class, List.of(AnnouncementArray.class, LinkStateTable.Row.class))

@@ -1,0 +1,156 @@
+package egoist.sim.engine;
+
+import egoist.protocol.Bootstrap;
+import egoist.protocol.OverlayPeer;
+import egoist.protocol.Timer;
+import egoist.protocol.message.Message;
+import egoist.protocol.message.MessageCodec;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries the messages of peers with partial views. These peers flood nothing, so every copy of a message is queued and
+ * delivered, and no state grows with the number of pairs.
+ *
+ * <p>An arrival event holds the receiver, as an offset from {@link InFlight#FIRST_SLOT}, and the index under which the
+ * message and its sender are stored.
+ */
+final class DirectDelivery implements Delivery {
+    private static final int ROSTER = IdWidth.WIDE.roster();
+    private static final int NONE = -1;
+
+    private final EventQueue queue;
+    private final TraceHash trace;
+    private final Population population;
+    private final Network network;
+    private final OnlineRoster roster;
+    private final Traffic traffic = new Traffic();
+
+    private @Nullable Message[] stored = new @Nullable Message[1024];
+
+    /** For an index in use, the sender of its message; for a free one, the next free index. */
+    private int[] senders = new int[1024];
+
+    private int firstFree = NONE;
+    private int used;
+    private int pending;
+    private long messages;
+    private long strays;
+
+    DirectDelivery(Setting setting, EventQueue queue, TraceHash trace, Population population, Network network) {
+        this.queue = queue;
+        this.trace = trace;
+        this.population = population;
+        this.network = network;
+        this.roster = new OnlineRoster(setting.peers(), setting.seeds().random("bootstrap"));
+    }
+
+    @Override
+    public void start() {}
+
+    @Override
+    public void expire(Timer timer) {}
+
+    @Override
+    public void send(int from, int to, Message message) {
+        int kind = message.kind().ordinal();
+        traffic.add(kind, false, Byte.SIZE * MessageCodec.wireBytes(message));
+        long now = queue.nowMicros();
+        long delay = network.delayMicros(from, to, now);
+        if (delay == Network.LOST) {
+            traffic.addLost(kind);
+            return;
+        }
+        queue(from, to, message, now + delay);
+        long repeat = network.repeatMicros();
+        if (repeat != Network.LOST) {
+            traffic.addRepeated(kind);
+            queue(from, to, message, now + repeat);
+        }
+    }
+
+    private void queue(int from, int to, Message message, long atMicros) {
+        int index = firstFree;
+        if (index != NONE) {
+            firstFree = senders[index];
+        } else {
+            index = used++;
+            if (index == senders.length) {
+                senders = Arrays.copyOf(senders, index + index / 2);
+                stored = Arrays.copyOf(stored, senders.length);
+            }
+        }
+        stored[index] = message;
+        senders[index] = from;
+        pending++;
+        queue.push(atMicros, Events.of(InFlight.FIRST_SLOT + (to == Bootstrap.ID ? ROSTER : to), index));
+    }
+
+    @Override
+    public boolean next(long untilMicros) {
+        return queue.pop(untilMicros);
+    }
+
+    @Override
+    public int receiver(long event) {
+        return Events.slot(event) - InFlight.FIRST_SLOT;
+    }
+
+    @Override
+    public void arrive(long event) {
+        int index = Events.value(event);
+        int to = receiver(event);
+        int from = senders[index];
+        Message message = Objects.requireNonNull(stored[index]);
+        stored[index] = null;
+        senders[index] = firstFree;
+        firstFree = index;
+        pending--;
+        messages++;
+        trace.add(queue.nowMicros(), Events.of(Events.slot(event), from));
+        if (to == ROSTER) {
+            Message reply = population.present(from) ? roster.reply(from, message) : null;
+            if (reply != null) {
+                send(Bootstrap.ID, from, reply);
+            }
+            return;
+        }
+        OverlayPeer peer = population.machine(to);
+        if (peer == null) {
+            strays++;
+        } else {
+            peer.receive(from, network.onArrival(message, from, to, queue.nowMicros()));
+        }
+    }
+
+    @Override
+    public void forget(int id) {
+        roster.remove(id);
+    }
+
+    @Override
+    public Traffic traffic() {
+        return traffic;
+    }
+
+    @Override
+    public long messages() {
+        return messages;
+    }
+
+    @Override
+    public long strays() {
+        return strays;
+    }
+
+    @Override
+    public long pendingMessages() {
+        return pending;
+    }
+
+    @Override
+    public int liveMessages() {
+        return pending;
+    }
+}
