@@ -1,0 +1,92 @@
+package egoist.protocol.forwarding;
+
+import egoist.protocol.random.SplitMix64;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One message at one peer: everything that a {@link ForwardingRule} may use. A rule must not modify the arrays.
+ *
+ * @param self the peer that forwards the message
+ * @param source the peer that published it
+ * @param sender the peer from which it arrived first, or {@link #NO_SENDER} at the source
+ * @param bytes the size of the whole message
+ * @param partners the peers to which this peer's links carry traffic: its neighbours and, if links are used both ways,
+ *     the peers that link to it
+ * @param costs the cost of the link to each partner, in the same order. Lower is better; a delay is in microseconds
+ * @param mesh whether each partner is in this peer's mesh, in the same order. A link is in the mesh if either end
+ *     selected it, and the selection changes only when partners do. All false without a
+ *     {@link ForwardingRule#meshDegree}
+ * @param seed the seed for random choices; it differs for each message and peer
+ * @param topology the links of all peers; null unless the rule {@linkplain ForwardingRule#needsOverlay needs them}
+ */
+public record ForwardingProblem(
+        int self,
+        int source,
+        int sender,
+        int bytes,
+        int[] partners,
+        int[] costs,
+        boolean[] mesh,
+        long seed,
+        @Nullable Topology topology) {
+
+    /** The {@link #sender} of a message at its source. */
+    public static final int NO_SENDER = -1;
+
+    public ForwardingProblem {
+        if (costs.length != partners.length || mesh.length != partners.length) {
+            throw new IllegalArgumentException("partners, costs and mesh must have the same length");
+        }
+    }
+
+    /** Returns the index of a peer in {@link #partners}, or -1 if it is not a partner. */
+    public int indexOf(int peer) {
+        for (int i = 0; i < partners.length; i++) {
+            if (partners[i] == peer) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /** Returns a new array of the partners that may lack the message: all but its source and its sender. */
+    public int[] others() {
+        int[] others = new int[partners.length];
+        int count = 0;
+        for (int partner : partners) {
+            if (partner != source && partner != sender) {
+                others[count++] = partner;
+            }
+        }
+        return Arrays.copyOf(others, count);
+    }
+
+    /** Returns {@link #others} in ascending order of cost. */
+    public int[] othersByCost() {
+        long[] sorted = new long[partners.length];
+        int count = 0;
+        for (int i = 0; i < partners.length; i++) {
+            if (partners[i] != source && partners[i] != sender) {
+                sorted[count++] = (long) costs[i] << Integer.SIZE | i;
+            }
+        }
+        Arrays.sort(sorted, 0, count);
+        int[] others = new int[count];
+        Arrays.setAll(others, i -> partners[(int) sorted[i]]);
+        return others;
+    }
+
+    /** Returns {@link #others} in a random order that depends on the seed. */
+    public int[] othersShuffled() {
+        int[] others = others();
+        SplitMix64 random = new SplitMix64(seed);
+        for (int i = others.length - 1; i > 0; i--) {
+            int j = random.nextInt(i + 1);
+            int swapped = others[i];
+            others[i] = others[j];
+            others[j] = swapped;
+        }
+        return others;
+    }
+}

@@ -1,0 +1,53 @@
+package egoist.protocol.forwarding;
+
+/**
+ * A rule by which a peer forwards a message. Implementations must be immutable, thread-safe and pure: the same problem
+ * gives the same result. This rule sends each message to two random partners and a notice to the others:
+ *
+ * <pre>{@code
+ * ForwardingRule two = problem -> Forwarding.split(problem.othersShuffled(), 2);
+ * }</pre>
+ *
+ * <p>A rule determines how fast messages spread and at what cost, but not whether they arrive: peers that run the
+ * protocol also fetch the messages that their rule failed to bring.
+ */
+@FunctionalInterface
+public interface ForwardingRule {
+    /** The size of the chunks into which a larger message is cut. */
+    int CHUNK_BYTES = 16_384;
+
+    /** Returns the partners that get the message or a notice. A peer asks once for each message. */
+    Forwarding forward(ForwardingProblem problem);
+
+    /**
+     * Returns whether the rule reads {@link ForwardingProblem#topology}. Such a rule cannot run on peers that know only
+     * part of the overlay.
+     */
+    default boolean needsOverlay() {
+        return false;
+    }
+
+    /**
+     * Returns the number of partners that each peer selects for {@link ForwardingProblem#mesh}, or 0 if the rule uses
+     * no mesh.
+     */
+    default int meshDegree() {
+        return 0;
+    }
+
+    /**
+     * Returns whether a peer forwards each chunk of a large message as soon as it arrives. Otherwise it waits for the
+     * whole message, and sends one complete copy after another.
+     */
+    default boolean forwardsChunks() {
+        return false;
+    }
+
+    /**
+     * Returns how long a peer waits after a notice before it requests a message of which nothing has arrived. If this
+     * is 0, each notice is sent at once. Otherwise notices are sent in batches.
+     */
+    default long waitMicros() {
+        return 0;
+    }
+}

@@ -1,0 +1,89 @@
+package egoist.protocol.forwarding;
+
+import egoist.protocol.parameter.Parameter;
+import egoist.protocol.parameter.Registry;
+import java.util.Arrays;
+import java.util.List;
+
+/** The registry of forwarding rules. To add one, implement {@link ForwardingRule} and register it here. */
+public final class ForwardingRules {
+    /** The name of the rule that is used if none is given. */
+    public static final String DEFAULT = "tree";
+
+    private ForwardingRules() {}
+
+    public static Registry<ForwardingRule> registry() {
+        return new Registry<ForwardingRule>("forwarding rule")
+                .add("flood", "sends the message to all partners, the nearest first", List.of(), p -> new Flood())
+                .add(
+                        "announce",
+                        "sends a notice to all partners, and the message to those that request it",
+                        List.of(),
+                        p -> new Announce())
+                .add(
+                        "gossip",
+                        "sends the message to a stable, symmetric mesh and a notice to the other partners, as GossipSub does",
+                        List.of(
+                                Parameter.integer(
+                                        "mesh", 6, 1, 1_000, "partners that each peer selects; D in GossipSub"),
+                                waiting("500ms"),
+                                Parameter.flag("flood-publish", true, "whether a source sends to all its partners")),
+                        p -> new GossipRule(p.integer("mesh"), p.micros("wait"), p.flag("flood-publish")))
+                .add(
+                        "square-root",
+                        "sends the message to the square root of the number of partners, chosen at random, and a notice to the others",
+                        List.of(),
+                        p -> new SquareRoot())
+                .add(
+                        "fastest",
+                        "sends the message only over the links with the lowest costs",
+                        List.of(Parameter.integer("links", 3, 1, 1_000, "partners that get the message")),
+                        p -> new Fastest(p.integer("links")))
+                .add(
+                        DEFAULT,
+                        "sends the message once, along a tree computed from the link state, and a notice on the other links",
+                        List.of(
+                                Parameter.number(
+                                        "uplink-mbps",
+                                        50.0,
+                                        0.001,
+                                        1_000_000,
+                                        "uplink rate in Mbit/s for which the trees of large messages are planned"),
+                                waiting("250ms")),
+                        p -> new TreeRule(p.number("uplink-mbps"), p.micros("wait")));
+    }
+
+    private static Parameter waiting(String value) {
+        return Parameter.duration(
+                "wait", value, "0s", "10s", "time from a notice to the request for a missing message");
+    }
+
+    private record Flood() implements ForwardingRule {
+        @Override
+        public Forwarding forward(ForwardingProblem problem) {
+            return Forwarding.pushTo(problem.othersByCost());
+        }
+    }
+
+    private record Announce() implements ForwardingRule {
+        @Override
+        public Forwarding forward(ForwardingProblem problem) {
+            return Forwarding.split(problem.othersByCost(), 0);
+        }
+    }
+
+    private record SquareRoot() implements ForwardingRule {
+        @Override
+        public Forwarding forward(ForwardingProblem problem) {
+            return Forwarding.split(problem.othersShuffled(), (int) Math.ceil(Math.sqrt(problem.partners().length)));
+        }
+    }
+
+    private record Fastest(int links) implements ForwardingRule {
+        @Override
+        public Forwarding forward(ForwardingProblem problem) {
+            int[] others = problem.othersByCost();
+            return Forwarding.pushTo(Arrays.copyOf(others, Math.min(links, others.length)));
+        }
+    }
+}

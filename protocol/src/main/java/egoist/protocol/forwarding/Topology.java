@@ -1,0 +1,127 @@
+package egoist.protocol.forwarding;
+
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.Overlay;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The directed links between the peers that forward messages, as one peer knows them. Costs add up along a path, and
+ * lower is better.
+ *
+ * <p>The links never change. A topology caches the trees that were computed on it, so it is not thread-safe.
+ */
+public final class Topology {
+    /** The cache is emptied when its trees span this many peers in total, which takes a few megabytes. */
+    private static final int MAX_CACHED_PEERS = 1 << 19;
+
+    private final int[][] neighbours;
+    private final int[][] costs;
+    private final int[] ranks;
+    private transient @Nullable Map<TreeKey, SourceTree> trees;
+
+    private record TreeKey(int source, long copyMicros, long chunkMicros) {}
+
+    private Topology(int[][] neighbours, int[][] costs, int[] ranks) {
+        this.neighbours = neighbours;
+        this.costs = costs;
+        this.ranks = ranks;
+    }
+
+    /** Returns the topology of an overlay whose costs are delays in microseconds, and whose peers all forward. */
+    public static Topology of(Overlay links) {
+        return of(links, PathAlgebra.ADDITIVE, peer -> true, peer -> peer);
+    }
+
+    /**
+     * Returns the topology of an overlay.
+     *
+     * @param algebra how the overlay's costs combine; see {@link #additiveCost}
+     * @param forwards whether a peer forwards messages; the links from and to other peers are left out
+     * @param key a number for each peer on which all peers agree, even if their ids differ; it breaks ties
+     */
+    public static Topology of(Overlay links, PathAlgebra algebra, IntPredicate forwards, IntToLongFunction key) {
+        int peers = links.peers();
+        int[][] neighbours = new int[peers][];
+        int[][] costs = new int[peers][];
+        long[] keys = new long[peers];
+        boolean[] linked = new boolean[peers];
+        for (int peer = 0; peer < peers; peer++) {
+            int degree = links.degree(peer) > 0 && forwards.test(peer) ? links.degree(peer) : 0;
+            int[] targets = new int[degree];
+            int[] lengths = new int[degree];
+            int count = 0;
+            for (int link = links.first(peer), end = link + degree; link < end; link++) {
+                int target = links.targets()[link];
+                if (forwards.test(target)) {
+                    linked[peer] = true;
+                    linked[target] = true;
+                    targets[count] = target;
+                    lengths[count++] = additiveCost(algebra, links.costs()[link]);
+                }
+            }
+            neighbours[peer] = count == degree ? targets : Arrays.copyOf(targets, count);
+            costs[peer] = count == degree ? lengths : Arrays.copyOf(lengths, count);
+        }
+        Arrays.setAll(keys, peer -> linked[peer] ? key.applyAsLong(peer) : 0);
+        int[] byKey = IntStream.range(0, peers)
+                .boxed()
+                .sorted(Comparator.comparingLong(peer -> keys[peer]))
+                .mapToInt(Integer::intValue)
+                .toArray();
+        int[] ranks = new int[peers];
+        for (int rank = 0; rank < peers; rank++) {
+            ranks[byKey[rank]] = rank;
+        }
+        return new Topology(neighbours, costs, ranks);
+    }
+
+    /**
+     * Returns a link's cost as rules see it. A bandwidth in kbit/s becomes the microseconds that one chunk takes; other
+     * costs are unchanged. An unknown cost becomes the highest one.
+     */
+    public static int additiveCost(PathAlgebra algebra, int cost) {
+        if (cost < 0) {
+            return PathAlgebra.MAX_LINK_COST;
+        }
+        long additive =
+                algebra == PathAlgebra.ADDITIVE ? cost : ForwardingRule.CHUNK_BYTES * 8_000L / Math.max(1, cost);
+        return (int) Math.min(additive, PathAlgebra.MAX_LINK_COST);
+    }
+
+    /** Returns the number of peer ids, including those of peers without links. */
+    public int peers() {
+        return neighbours.length;
+    }
+
+    /** Returns the peers that a peer has links to. The caller must not modify the array. */
+    public int[] neighbours(int peer) {
+        return peer < neighbours.length ? neighbours[peer] : new int[0];
+    }
+
+    /** Returns the costs of the links to a peer's {@link #neighbours}. The caller must not modify the array. */
+    public int[] costs(int peer) {
+        return peer < costs.length ? costs[peer] : new int[0];
+    }
+
+    /** Returns a peer's position in an order on which all peers agree. */
+    int rank(int peer) {
+        return ranks[peer];
+    }
+
+    /** Returns {@link TreeBuilder#best}, from the cache if possible. */
+    SourceTree tree(int source, long copyMicros, long chunkMicros) {
+        if (trees == null || (long) trees.size() * peers() > MAX_CACHED_PEERS) {
+            trees = new HashMap<>();
+        }
+        return trees.computeIfAbsent(
+                new TreeKey(source, copyMicros, chunkMicros),
+                key -> new TreeBuilder(this, source, copyMicros, chunkMicros).best());
+    }
+}

@@ -1,0 +1,22 @@
+package egoist.protocol.forwarding.internal;
+
+/**
+ * What a peer has of the messages of one incarnation of a source. A notice is not signed, so it may be false.
+ *
+ * @param next the peer needs no message with a lower number
+ * @param held the messages that it can send, as ascending pairs of a first number and the number after the last
+ */
+public record Notice(int source, long incarnation, long next, long[] held) {
+    /** The maximum number of pairs in {@link #held}. */
+    public static final int MAX_RANGES = 8;
+
+    public Notice {
+        boolean valid = source >= 0 && Batch.inRange(next) && held.length % 2 == 0 && held.length <= 2 * MAX_RANGES;
+        for (int i = 0; valid && i < held.length; i++) {
+            valid = Batch.inRange(held[i]) && (i == 0 || held[i] > held[i - 1]);
+        }
+        if (!valid) {
+            throw new IllegalArgumentException("invalid notice about source " + source);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package egoist.protocol.forwarding.internal;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the {@link Spreader}s of two partners send each other. Packets may be lost, duplicated or reordered. The
+ * constructors throw {@link IllegalArgumentException} for values that no peer sends.
+ */
+public sealed interface Packet {
+    /** Estimated bytes for a packet's framing and encryption. */
+    int FRAME_BYTES = 24;
+
+    /** Estimated bytes that name a source, an incarnation and a range of messages. */
+    int RANGE_BYTES = 32;
+
+    /** Estimated bytes of a batch's header with its signature. */
+    int HEADER_BYTES = 144;
+
+    /** Returns an estimate of the packet's size on the wire, for the simulator. */
+    int wireBytes();
+
+    /**
+     * One chunk of a batch. The driver must verify it before it passes it on.
+     *
+     * @param ageMicros the time for which peers have held the batch since its publication
+     * @param requested whether it answers a {@link Request}
+     * @param content the driver's chunk, with what is needed to verify it; null in the simulator
+     */
+    record Piece(
+            Batch batch,
+            int index,
+            long ageMicros,
+            boolean requested,
+            @Nullable Object content) implements Packet {
+        public Piece {
+            require(index >= 0 && index < batch.chunks() && Batch.inRange(ageMicros), "piece");
+        }
+
+        @Override
+        public int wireBytes() {
+            return FRAME_BYTES + HEADER_BYTES + batch.chunkBytes(index);
+        }
+    }
+
+    /**
+     * Answers a request for messages that the sender no longer has, or that are older than the requester. The signed
+     * header proves that the messages up to its end exist. The driver must verify it before it passes it on.
+     */
+    record Marker(Batch batch, long ageMicros) implements Packet {
+        public Marker {
+            require(Batch.inRange(ageMicros), "marker");
+        }
+
+        @Override
+        public int wireBytes() {
+            return FRAME_BYTES + HEADER_BYTES;
+        }
+    }
+
+    /** A rule's notice of one batch, which the receiver requests at once if it lacks it. */
+    record Offer(int source, long incarnation, long first, long end) implements Packet {
+        public Offer {
+            require(source >= 0 && first >= 0 && first < end && Batch.inRange(end), "offer");
+        }
+
+        @Override
+        public int wireBytes() {
+            return FRAME_BYTES + RANGE_BYTES;
+        }
+    }
+
+    /**
+     * Requests the batches with the messages from {@code first} to before {@code end}.
+     *
+     * @param maxAgeMicros the time since the requester started; it does not want older batches
+     * @param have the chunks of the first batch that the requester already has, as in {@link java.util.BitSet#valueOf}
+     */
+    record Request(int source, long incarnation, long first, long end, long maxAgeMicros, long[] have)
+            implements Packet {
+        /** The maximum length of {@link #have}. */
+        public static final int MAX_WORDS = 5;
+
+        public Request {
+            require(source >= 0 && first >= 0 && first < end && Batch.inRange(end), "request");
+            require(Batch.inRange(maxAgeMicros) && have.length <= MAX_WORDS, "request");
+        }
+
+        @Override
+        public int wireBytes() {
+            return FRAME_BYTES + RANGE_BYTES + Long.BYTES * (1 + have.length);
+        }
+    }
+
+    /**
+     * The changes in what the sender has. Each peer numbers its changes, and repeats them until they are acknowledged.
+     *
+     * @param session differs each time that the sender starts, or gains the receiver as a partner; never 0
+     * @param after the packet covers the changes after this one
+     * @param upTo the last change that it covers
+     * @param ackSession the receiver's session to which {@code ack} refers; 0 if none is known
+     * @param ack the sender has all the receiver's changes up to this one
+     * @param mesh whether the sender selected the receiver for its mesh
+     */
+    record Notices(long session, long after, long upTo, long ackSession, long ack, boolean mesh, List<Notice> notices)
+            implements Packet {
+        /** The maximum number of notices in a packet. */
+        public static final int MAX_NOTICES = 256;
+
+        public Notices {
+            require(after >= 0 && after <= upTo && ack >= 0 && notices.size() <= MAX_NOTICES, "list of notices");
+            notices = List.copyOf(notices);
+        }
+
+        @Override
+        public int wireBytes() {
+            return FRAME_BYTES + RANGE_BYTES * (1 + notices.size());
+        }
+    }
+
+    private static void require(boolean valid, String kind) {
+        if (!valid) {
+            throw new IllegalArgumentException("invalid " + kind);
+        }
+    }
+}

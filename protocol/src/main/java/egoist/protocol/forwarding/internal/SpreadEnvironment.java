@@ -1,0 +1,49 @@
+package egoist.protocol.forwarding.internal;
+
+import egoist.protocol.forwarding.Topology;
+import java.util.List;
+
+/** The services that a driver provides to a {@link Spreader}. No method may block, throw or call the spreader. */
+public interface SpreadEnvironment {
+    /** Returns the time in microseconds, which never decreases. */
+    long nowMicros();
+
+    /** Requests a call of {@link Spreader#expire} at the given time. It replaces any earlier request. */
+    void wake(long atMicros);
+
+    /** Sends a packet. Fewer messages are fetched twice if the packets to one partner keep their order. */
+    void send(int to, Packet packet);
+
+    /**
+     * Returns whether the queue to a partner can take another piece. After false, the driver must call
+     * {@link Spreader#writable} when it can. Other packets are small and are sent regardless; the driver may drop them.
+     */
+    default boolean hasRoom(int partner) {
+        return true;
+    }
+
+    /**
+     * Delivers a batch, once and in its source's order. A peer's own batches are delivered too.
+     *
+     * @param contents the content of each chunk; empty in the simulator
+     */
+    void deliver(Batch batch, List<Object> contents);
+
+    /** Reports that the messages from {@code first} to before {@code end} will never be delivered. */
+    void gap(int source, long incarnation, long first, long end);
+
+    /**
+     * Returns the links of all peers. Called for each batch, but only if the rule needs them. The same object should be
+     * returned until the links change, because it caches trees.
+     */
+    default Topology topology() {
+        throw new IllegalStateException("this peer does not know the whole overlay, which its forwarding rule needs");
+    }
+
+    /**
+     * Reports each piece that arrives, for measurements.
+     *
+     * @param fresh whether the peer lacked the piece and has stored it
+     */
+    default void arrived(int from, Packet.Piece piece, boolean fresh) {}
+}

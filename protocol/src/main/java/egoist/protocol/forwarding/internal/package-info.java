@@ -1,0 +1,14 @@
+/**
+ * The state machine that spreads messages, for the simulator and for real nodes. Not part of the public API.
+ *
+ * <p>{@link egoist.protocol.forwarding.internal.Spreader} runs beside a peer. It forwards messages as its rule
+ * specifies, repairs what the rule fails to bring, and delivers each source's messages in order. Its driver supplies a
+ * {@link egoist.protocol.forwarding.internal.SpreadEnvironment} and the current
+ * {@link egoist.protocol.forwarding.internal.PartnerSet}, and carries
+ * {@link egoist.protocol.forwarding.internal.Packet}s between peers. The design is described in
+ * {@code protocol/docs/spreading.md}.
+ */
+@NullMarked
+package egoist.protocol.forwarding.internal;
+
+import org.jspecify.annotations.NullMarked;
