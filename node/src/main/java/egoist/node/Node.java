@@ -9,6 +9,9 @@ import egoist.node.stream.Streams;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
 import egoist.node.stream.rule.internal.RuleWarnings;
+import egoist.node.topic.Subscription;
+import egoist.node.topic.Topics;
+import egoist.node.topic.internal.NodeTopics;
 import egoist.node.transport.NodeTransport;
 import egoist.node.transport.WallClock;
 import egoist.node.view.Access;
@@ -72,13 +75,13 @@ public final class Node implements NodeView, AutoCloseable {
     private final RuleBook rules;
     private final PeerDriver driver;
     private final Streams streams;
+    private final NodeTopics topics;
     private final Survey survey;
     private final OwnMachine machine;
     private final AtomicReference<@Nullable NodeSnapshot> snapshot = new AtomicReference<>();
     private long snapshotMicros;
     private boolean ready;
     private final Readiness readiness = new Readiness();
-    private volatile TopicRules topics = TopicRules.NONE;
     private volatile boolean leaving;
     private volatile boolean closed;
 
@@ -123,6 +126,7 @@ public final class Node implements NodeView, AutoCloseable {
                             announcer,
                             announcer::streamOpened),
                     this::excludes);
+            this.topics = new NodeTopics(settings, clock, streams);
         } catch (IOException | RuntimeException | Error e) {
             transport.close();
             if (opened != null) {
@@ -171,13 +175,28 @@ public final class Node implements NodeView, AutoCloseable {
 
     /** Sets the topics that the node delivers to its applications, and from whom. At first it delivers none. */
     public void follow(TopicRules listed) {
-        topics = listed;
+        topics.follow(listed);
         streams.pinNames(listed);
     }
 
     @Override
     public TopicRules topicRules() {
+        return topics.rules();
+    }
+
+    @Override
+    public Topics topics() {
         return topics;
+    }
+
+    /** Publishes a message to all members; see {@link Topics#publish(String, byte[])}. */
+    public long publish(String topic, byte[] payload) throws InterruptedException {
+        return topics.publish(topic, payload);
+    }
+
+    /** Subscribes to a topic that {@link #follow(TopicRules)} has named; see {@link Topics#subscribe}. */
+    public Subscription subscribe(String topic) {
+        return topics.subscribe(topic);
     }
 
     /** Replaces the advertised endpoints; an empty list detects them. Members learn of a change within seconds. */
@@ -193,7 +212,7 @@ public final class Node implements NodeView, AutoCloseable {
         List<Member> members = members();
         List<String> warnings = new ArrayList<>(rules.now().aboutNobody(members));
         warnings.addAll(RuleWarnings.of(streams.rules(), members, streams::whyNoMember));
-        warnings.addAll(RuleWarnings.of(topics, members, streams::whyNoMember));
+        warnings.addAll(RuleWarnings.of(topics.rules(), members, streams::whyNoMember));
         ruleWatch.update(warnings);
         return warnings;
     }
@@ -501,6 +520,7 @@ public final class Node implements NodeView, AutoCloseable {
         streams.leave();
         try {
             long drainMillis = config.joining().drainMicros() / MICROS_PER_MILLI;
+            topics.leave(patience);
             driver.leave(restarts).get(drainMillis + patience.toMillis(), TimeUnit.MILLISECONDS);
             streams.resetAll();
             if (restarts) {
@@ -528,6 +548,7 @@ public final class Node implements NodeView, AutoCloseable {
         }
         closed = true;
         lifetime.end();
+        topics.close();
         streams.close();
         driver.close();
         transport.close();

@@ -1,6 +1,7 @@
 package egoist.node;
 
 import egoist.node.identity.Credentials;
+import egoist.node.topic.MessageSettings;
 import egoist.protocol.PeerRecipe;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param journal the file that records the peer's inputs, or null
  * @param hidden whether other members must ask this node to call back instead of dialling it
  * @param httpProxy the proxy through which this node dials other nodes, or null
+ * @param messages how the node forwards published messages, and the limits on them
  */
 @Value.Builder
 public record NodeSettings(
@@ -42,7 +44,8 @@ public record NodeSettings(
         Underlay underlay,
         @Nullable Path journal,
         Hidden hidden,
-        @Nullable HttpProxy httpProxy) {
+        @Nullable HttpProxy httpProxy,
+        MessageSettings messages) {
 
     /** Whether a node is hidden, that is, behind a NAT or firewall that keeps other members from dialling it. */
     public enum Hidden {
@@ -105,7 +108,8 @@ public record NodeSettings(
                 underlay,
                 journal,
                 hidden,
-                null);
+                null,
+                MessageSettings.DEFAULT);
     }
 
     /** Creates the settings of a node that detects whether it is hidden. */
@@ -238,5 +242,9 @@ public record NodeSettings(
     /** Returns a copy that dials other nodes through an HTTP proxy, or directly if it is null. */
     public NodeSettings withHttpProxy(@Nullable HttpProxy through) {
         return new NodeSettingsBuilder().from(this).httpProxy(through).build();
+    }
+
+    public NodeSettings withMessages(MessageSettings forMessages) {
+        return new NodeSettingsBuilder().from(this).messages(forMessages).build();
     }
 }

@@ -28,6 +28,14 @@ public interface Underlay {
     /** Returns whether data is delivered rather than dropped. Called for every datagram and frame. */
     boolean passes(Endpoint from, Endpoint to);
 
+    /**
+     * Returns the rate at which a node sends published messages to all its partners together, or 0 for no limit. Other
+     * traffic is not limited.
+     */
+    default long uplinkBitsPerSecond(Endpoint node) {
+        return 0;
+    }
+
     /** Returns the wall clock of a node's machine, in milliseconds since 1970. It may jump at any time. */
     default long wallMillis(Endpoint node) {
         return System.currentTimeMillis();

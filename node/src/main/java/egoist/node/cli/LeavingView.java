@@ -3,6 +3,7 @@ package egoist.node.cli;
 import egoist.node.LinkRules;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.Topics;
 import egoist.node.view.Access;
 import egoist.node.view.Announced;
 import egoist.node.view.Carried;
@@ -68,6 +69,11 @@ final class LeavingView implements NodeView {
     @Override
     public Measurements measurements() {
         return node.measurements();
+    }
+
+    @Override
+    public Topics topics() {
+        return node.topics();
     }
 
     @Override

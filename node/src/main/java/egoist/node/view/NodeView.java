@@ -3,6 +3,7 @@ package egoist.node.view;
 import egoist.node.LinkRules;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.Topics;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +48,11 @@ public interface NodeView {
     /** Returns the node's exposed services, forwards and other stream rules. */
     default StreamRules streamRules() {
         return StreamRules.NONE;
+    }
+
+    /** Returns the interface for publishing and subscribing. */
+    default Topics topics() {
+        return Topics.NONE;
     }
 
     /** Returns the topics that the node delivers to its applications. */

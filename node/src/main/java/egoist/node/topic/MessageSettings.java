@@ -1,0 +1,94 @@
+package egoist.node.topic;
+
+import java.time.Duration;
+import org.immutables.value.Value;
+
+/**
+ * How a node forwards messages, and the limits on them. Start from {@link #DEFAULT}. All members should use the same
+ * limits for a source, because a node discards what exceeds its own.
+ *
+ * @param retention how long a message is kept for partners that have missed it
+ * @param sourceBytes the memory for the retained messages of one source; the oldest are discarded first
+ * @param totalBytes the memory for the retained messages of all sources
+ * @param sourceBitsPerSecond the sustained rate at which one source, also this node, may publish
+ * @param totalBitsPerSecond the sustained rate at which this node accepts messages from all partners together
+ * @param uplinkBitsPerSecond the rate at which this node sends to all partners together, or 0 to leave that to TCP. A
+ *     rate a little below the real uplink's keeps the router's queue empty, and sends chunks in the forwarding rule's order.
+ * @param subscriberBytes the memory for the unread messages of all subscriptions. When it is full, the subscription
+ *     that is furthest behind loses its oldest messages.
+ */
+@Value.Builder
+public record MessageSettings(
+        Duration retention,
+        long sourceBytes,
+        long totalBytes,
+        long sourceBitsPerSecond,
+        long totalBitsPerSecond,
+        long uplinkBitsPerSecond,
+        long subscriberBytes) {
+    /** The smallest limit on memory, which holds the largest message with its signatures. */
+    public static final long MIN_BYTES = 5 << 20;
+
+    /** The smallest limit on a rate. */
+    public static final long MIN_BITS_PER_SECOND = 100_000;
+
+    /** The default settings. */
+    public static final MessageSettings DEFAULT =
+            new MessageSettings(Duration.ofSeconds(60), 32 << 20, 64 << 20, 50_000_000, 400_000_000, 0, 32 << 20);
+
+    public MessageSettings {
+        require(
+                retention.compareTo(Duration.ofSeconds(1)) >= 0 && retention.compareTo(Duration.ofHours(1)) <= 0,
+                "messages must be retained for 1 s to 1 h");
+        require(
+                sourceBytes >= MIN_BYTES && subscriberBytes >= MIN_BYTES,
+                "the memory for one source and for subscribers must be at least 5 MiB, to hold the largest message");
+        require(totalBytes >= sourceBytes, "the memory for all sources must be at least that for one source");
+        require(sourceBitsPerSecond >= MIN_BITS_PER_SECOND, "the rate of one source must be at least 100 kbit/s");
+        require(
+                totalBitsPerSecond >= sourceBitsPerSecond,
+                "the rate of all sources must be at least that of one source");
+        require(
+                uplinkBitsPerSecond == 0 || uplinkBitsPerSecond >= MIN_BITS_PER_SECOND,
+                "the uplink's rate must be at least 100 kbit/s, or 0 if it is unknown");
+    }
+
+    private static void require(boolean condition, String rule) {
+        if (!condition) {
+            throw new IllegalArgumentException(rule);
+        }
+    }
+
+    public MessageSettings withRetention(Duration time) {
+        return new MessageSettingsBuilder().from(this).retention(time).build();
+    }
+
+    /** Returns a copy with different limits on the retained bytes of one source and of all. */
+    public MessageSettings withMemory(long ofSource, long ofAll) {
+        return new MessageSettingsBuilder()
+                .from(this)
+                .sourceBytes(ofSource)
+                .totalBytes(ofAll)
+                .build();
+    }
+
+    /** Returns a copy with different limits on the bits per second of one source and of all. */
+    public MessageSettings withRates(long ofSource, long ofAll) {
+        return new MessageSettingsBuilder()
+                .from(this)
+                .sourceBitsPerSecond(ofSource)
+                .totalBitsPerSecond(ofAll)
+                .build();
+    }
+
+    public MessageSettings withUplink(long bitsPerSecond) {
+        return new MessageSettingsBuilder()
+                .from(this)
+                .uplinkBitsPerSecond(bitsPerSecond)
+                .build();
+    }
+
+    public MessageSettings withSubscriberBytes(long bytes) {
+        return new MessageSettingsBuilder().from(this).subscriberBytes(bytes).build();
+    }
+}

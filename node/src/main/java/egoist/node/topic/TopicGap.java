@@ -1,0 +1,20 @@
+package egoist.node.topic;
+
+/**
+ * Reports that a subscriber has missed messages of one source. It comes before that source's next message.
+ *
+ * @param missed the number of missed messages on this topic, or {@link #UNKNOWN}
+ */
+public record TopicGap(String topic, String source, String sourceName, long missed, Reason reason)
+        implements TopicItem {
+    /** The count if this node never saw the lost messages' topics. They may all have been on other topics. */
+    public static final long UNKNOWN = -1;
+
+    /** Where the messages were lost. */
+    public enum Reason {
+        /** They did not reach this node while its partners retained them. */
+        LOST,
+        /** The subscriber read too slowly, so this node discarded them. */
+        SLOW_SUBSCRIBER
+    }
+}

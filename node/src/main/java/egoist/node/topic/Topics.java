@@ -1,0 +1,60 @@
+package egoist.node.topic;
+
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/**
+ * Publishes messages to all members of the overlay, and subscribes to theirs. Thread-safe.
+ *
+ * <p>A subscription yields each message once and in its source's order, or a {@link TopicGap} in its place. Messages of
+ * different sources have no common order. Messages are held only in memory, for {@link MessageSettings#retention}.
+ */
+public interface Topics {
+    /** The maximum size of a message. */
+    int MAX_MESSAGE_BYTES = 4 << 20;
+
+    /** The maximum number of topics on which a node publishes in one run. */
+    int MAX_TOPICS = 1024;
+
+    /** The topics of a node that carries no messages. Publishing and subscribing fail. */
+    Topics NONE = new NoTopics();
+
+    /**
+     * Publishes a message. Blocks while this node publishes faster than its rate limit or its links allow.
+     *
+     * @return the message's number among this node's messages on the topic, counted from 1 in each run of the node
+     * @throws IllegalArgumentException if the topic's name is invalid, the message is too large, or this node has
+     *     already published on {@link #MAX_TOPICS} other topics
+     * @throws IllegalStateException if the node is stopping or is a bootstrap node
+     */
+    long publish(String topic, byte[] payload) throws InterruptedException;
+
+    /** Publishes a message like {@link #publish(String, byte[])}. Returns false, without publishing, on a timeout. */
+    boolean publish(String topic, byte[] payload, Duration timeout) throws InterruptedException;
+
+    /**
+     * Waits until the partners to which this node has sent its messages have received them. Returns false on a timeout,
+     * which is also the result if the node has published and has no partner that carries messages.
+     */
+    boolean flush(Duration timeout) throws InterruptedException;
+
+    /**
+     * Subscribes to the messages on a topic that this node receives from now on. The caller must close the subscription.
+     * It ends by itself if the node stops, or if new rules do not name the topic.
+     *
+     * @throws IllegalArgumentException if the rules do not name the topic
+     * @throws IllegalStateException if the node has stopped, is a bootstrap node, or has too many subscriptions
+     */
+    Subscription subscribe(String topic);
+
+    /** Returns the current counters. */
+    MessageTraffic traffic();
+
+    /**
+     * Adds a listener for the batches that this node publishes, receives or misses, on any topic. The listener runs on
+     * the node's threads and must return quickly.
+     *
+     * @return an action that removes the listener
+     */
+    Runnable watch(Consumer<MessageEvent> listener);
+}

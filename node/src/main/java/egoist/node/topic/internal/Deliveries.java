@@ -1,0 +1,171 @@
+package egoist.node.topic.internal;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.stream.rule.Audience;
+import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.TopicGap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/**
+ * Delivers the batches that the core has put in order to the subscriptions, as far as the rules allow, and translates
+ * missed batches into gaps on topics. Not thread-safe.
+ */
+final class Deliveries {
+    /** How long the result of resolving names is reused. Resolving takes time in proportion to the members. */
+    private static final long NAMES_NANOS = 1_000_000_000L;
+
+    private final Subscriptions subscriptions;
+    private final Names names;
+    private final MessageCounters counters;
+    private final LongSupplier nanoClock;
+    private final Map<GlobalId, Source> sources = new HashMap<>();
+    /** The sources with missed batches that the subscribers have not been told about. */
+    private final Set<Source> unreported = new HashSet<>();
+
+    private TopicRules rules = TopicRules.NONE;
+
+    /** Resolves the names in rules. */
+    interface Names {
+        boolean admits(Audience audience, GlobalId member);
+
+        String verifiedName(GlobalId member);
+    }
+
+    Deliveries(Subscriptions subscriptions, Names names, MessageCounters counters, LongSupplier nanoClock) {
+        this.subscriptions = subscriptions;
+        this.names = names;
+        this.counters = counters;
+        this.nanoClock = nanoClock;
+    }
+
+    /** What has been delivered of one incarnation of a source. */
+    private final class Source {
+        private final GlobalId id;
+        private final long incarnation;
+        /** The number of the last message on each topic of the rules, if it is known. */
+        private final Map<String, Long> numbers = new HashMap<>();
+        /** The topics on which the source is accepted. Refusals are not cached, because its name may become known. */
+        private final Set<String> accepted = new HashSet<>();
+        /** The count of messages on all topics up to the last delivered batch, or -1. */
+        private long messages = -1;
+
+        private Subscriptions.Origin origin;
+        private long resolvedNanos;
+
+        private Source(GlobalId id, long incarnation) {
+            this.id = id;
+            this.incarnation = incarnation;
+            this.origin = new Subscriptions.Origin(id.toString(), id.toString(), incarnation);
+            this.resolvedNanos = nanoClock.getAsLong() - NAMES_NANOS;
+        }
+
+        private void resolve() {
+            long now = nanoClock.getAsLong();
+            if (now - resolvedNanos >= NAMES_NANOS) {
+                resolvedNanos = now;
+                accepted.clear();
+                origin = new Subscriptions.Origin(origin.id(), names.verifiedName(id), incarnation);
+            }
+        }
+
+        private boolean isAccepted(String topic) {
+            Audience audience = rules.sources().get(topic);
+            return accepted.contains(topic) || (audience != null && names.admits(audience, id) && accepted.add(topic));
+        }
+
+        private void report(String topic, long missed) {
+            if (missed != 0 && isAccepted(topic)) {
+                subscriptions.gap(origin, topic, missed);
+            }
+        }
+    }
+
+    void follow(TopicRules next) {
+        rules = next;
+        for (Source source : sources.values()) {
+            source.accepted.clear();
+            source.numbers.keySet().retainAll(next.sources().keySet());
+        }
+        subscriptions.end(topic -> next.from(topic).isEmpty(), "the topic is no longer in this node's rules");
+    }
+
+    private Source source(GlobalId id, long incarnation) {
+        Source source = sources.get(id);
+        if (source == null || source.incarnation != incarnation) {
+            settle();
+            source = new Source(id, incarnation);
+            sources.put(id, source);
+        }
+        if (!rules.sources().isEmpty()) {
+            source.resolve();
+        }
+        return source;
+    }
+
+    void deliver(GlobalId id, long incarnation, Body batch) {
+        Source source = source(id, incarnation);
+        if (unreported.remove(source)) {
+            reportBefore(source, batch);
+        }
+        source.messages = batch.before() + batch.entries().size();
+        Set<String> refused = new HashSet<>();
+        for (Body.Entry entry : batch.entries()) {
+            if (!rules.sources().containsKey(entry.topic())) {
+                continue;
+            }
+            source.numbers.put(entry.topic(), entry.number());
+            if (!refused.contains(entry.topic()) && source.isAccepted(entry.topic())) {
+                counters.topic(entry.topic()).delivered().increment();
+                subscriptions.message(source.origin, entry);
+            } else {
+                refused.add(entry.topic());
+                counters.topic(entry.topic()).refused().increment();
+            }
+        }
+    }
+
+    /** Notes that batches of a source are lost. The next batch may show how many messages each topic lost. */
+    void missed(GlobalId id, long incarnation) {
+        unreported.add(source(id, incarnation));
+    }
+
+    /** Reports the lost batches that no other batch has followed. Call it after each input to the core. */
+    void settle() {
+        for (Source source : unreported) {
+            rules.sources().keySet().forEach(topic -> source.report(topic, TopicGap.UNKNOWN));
+            source.numbers.clear();
+            source.messages = -1;
+        }
+        unreported.clear();
+    }
+
+    private void reportBefore(Source source, Body batch) {
+        Map<String, Long> counts = new HashMap<>();
+        long explained = 0;
+        for (Body.Entry entry : batch.entries()) {
+            Long last = entry.number() == 1 ? Long.valueOf(0) : source.numbers.get(entry.topic());
+            if (last != null && entry.number() > last && !counts.containsKey(entry.topic())) {
+                counts.put(entry.topic(), entry.number() - last - 1);
+                explained += entry.number() - last - 1;
+            }
+        }
+        boolean complete = source.messages >= 0 && batch.before() - source.messages == explained;
+        for (String topic : rules.sources().keySet()) {
+            long missed = counts.getOrDefault(topic, complete ? 0 : TopicGap.UNKNOWN);
+            source.report(topic, missed);
+            if (missed == TopicGap.UNKNOWN) {
+                source.numbers.remove(topic);
+            }
+        }
+    }
+
+    /** Discards what is known of a former member. */
+    void forget(GlobalId id) {
+        settle();
+        sources.remove(id);
+    }
+}
