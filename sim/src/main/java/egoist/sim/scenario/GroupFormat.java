@@ -135,6 +135,7 @@ final class GroupFormat {
                 block.has("k") ? values.integer("k") : 0,
                 values.flag("accepts-links"),
                 block.has("uplink-mbps") ? values.number("uplink-mbps") : Double.NaN,
+                Double.NaN,
                 block.has("access") ? Math.toIntExact(values.micros("access")) : Group.MODELLED_ACCESS,
                 values.number("weight"),
                 block.has("churn") ? block.made("churn", registries.churns(), ChurnModel.class) : null,

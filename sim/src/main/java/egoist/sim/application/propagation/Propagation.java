@@ -8,6 +8,7 @@ import egoist.sim.application.Application;
 import egoist.sim.application.Surroundings;
 import egoist.sim.engine.Carriage;
 import egoist.sim.measure.Measured;
+import egoist.sim.network.internal.Rates;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -44,8 +45,7 @@ public record Propagation(
             Parameter.duration("validation", "50ms", "0s", "1h", "time before a peer forwards the message"),
             Parameter.number(
                     "message-kbytes", 0.0, 0, 100_000, "size of the message in kilobytes; 0 for no transmission time"),
-            Parameter.number(
-                    "uplink-mbps", 50.0, Uplinks.MIN_MBPS, Uplinks.MAX_MBPS, "uplink rate of each peer in Mbit/s"),
+            Parameter.number("uplink-mbps", 50.0, Rates.MIN_MBPS, Rates.MAX_MBPS, "uplink rate of each peer in Mbit/s"),
             Parameter.text(
                     UPLINKS,
                     "",

@@ -3,11 +3,10 @@ package egoist.sim.application.propagation;
 import egoist.protocol.annotation.Internal;
 import egoist.sim.group.internal.Membership;
 import egoist.sim.network.Place;
-import java.util.LinkedHashMap;
+import egoist.sim.network.internal.Rates;
+import egoist.sim.network.internal.SendingKeys;
 import java.util.Map;
 import java.util.function.IntFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The upload bandwidths of peers in Mbit/s, by location.
@@ -18,40 +17,11 @@ import java.util.regex.Pattern;
  */
 @Internal
 public record Uplinks(double mbps, Map<String, Double> named) {
-    static final double MIN_MBPS = 0.1;
-    static final double MAX_MBPS = 1_000_000;
-
     private static final double KBYTE_PER_MBPS_MICROS = 8_000;
-    private static final Pattern ENTRY = Pattern.compile("(\\S.*?)[\\s:]+(\\d{1,7}(?:\\.\\d{1,6})?)");
-    /**
-     * Matches the comma between two entries of a list of bandwidths. Only a comma after a number counts, because names
-     * of places may contain commas.
-     */
-    private static final Pattern SEPARATOR = Pattern.compile("(?<=\\d)\\s*,\\s*");
 
-    /**
-     * Parses a list such as {@code europe 20.7, asia 15.7}.
-     *
-     * @throws IllegalArgumentException if an entry is malformed, out of range or repeated
-     */
+    /** Parses a list such as {@code europe 20.7, asia 15.7}; see {@link Rates#of}. */
     static Uplinks of(double mbps, String text) {
-        Map<String, Double> named = new LinkedHashMap<>();
-        for (String part : text.isBlank() ? new String[0] : SEPARATOR.split(text.strip())) {
-            Matcher entry = ENTRY.matcher(part);
-            if (!entry.matches()) {
-                throw new IllegalArgumentException("'uplinks': '" + part
-                        + "' is not a region or place followed by Mbit/s; write for example europe 20.7, asia 15.7");
-            }
-            double own = Double.parseDouble(entry.group(2));
-            if (own < MIN_MBPS || own > MAX_MBPS) {
-                throw new IllegalArgumentException("'uplinks': " + entry.group(2) + " for " + entry.group(1)
-                        + " is outside " + MIN_MBPS + " to " + (int) MAX_MBPS);
-            }
-            if (named.put(entry.group(1), own) != null) {
-                throw new IllegalArgumentException("'uplinks': " + entry.group(1) + " is named twice");
-            }
-        }
-        return new Uplinks(mbps, named);
+        return new Uplinks(mbps, Rates.of(mbps, SendingKeys.UPLINKS, text).named());
     }
 
     /**
@@ -72,10 +42,6 @@ public record Uplinks(double mbps, Map<String, Double> named) {
     }
 
     private double at(Place place) {
-        if (named.isEmpty()) {
-            return mbps;
-        }
-        Double own = named.get(place.name());
-        return own == null ? named.getOrDefault(place.region(), mbps) : own;
+        return new Rates(mbps, named).at(place);
     }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param degree k of its peers; 0 for the k of the run
  * @param acceptsLinks whether other peers may open links to its peers
  * @param uplinkMbps the uplink rate of its peers; NaN for the rate that the application sets
+ * @param downlinkMbps the downlink rate of its peers; NaN for the rate that the application sets
  * @param accessMicros the one-way access delay of its peers; {@link #MODELLED_ACCESS} for that of the network
  * @param weight the factor on the weight of its peers as targets and as sources of messages
  * @param churn how its peers join and leave; null for the scenario's churn
@@ -26,6 +27,7 @@ public record Group(
         int degree,
         boolean acceptsLinks,
         double uplinkMbps,
+        double downlinkMbps,
         int accessMicros,
         double weight,
         @Nullable ChurnModel churn,
@@ -67,6 +69,7 @@ public record Group(
                 null,
                 0,
                 true,
+                Double.NaN,
                 Double.NaN,
                 MODELLED_ACCESS,
                 1,

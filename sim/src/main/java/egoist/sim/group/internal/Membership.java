@@ -105,6 +105,11 @@ public final class Membership {
         return isEmpty() ? Double.NaN : group(peer).uplinkMbps();
     }
 
+    /** Returns a peer's downlink rate, or NaN if its group sets none. */
+    public double downlinkMbps(int peer) {
+        return isEmpty() ? Double.NaN : group(peer).downlinkMbps();
+    }
+
     /**
      * Returns the joins and departures of all peers. Each model generates events for all peers and keeps those of its
      * own, so that a peer's sessions do not depend on the size of its group.

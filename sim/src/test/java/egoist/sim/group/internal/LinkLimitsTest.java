@@ -141,6 +141,7 @@ class LinkLimitsTest {
                         k,
                         random.nextInt(3) > 0,
                         Double.NaN,
+                        Double.NaN,
                         Group.MODELLED_ACCESS,
                         1,
                         null,
