@@ -6,6 +6,7 @@ import egoist.protocol.parameter.Parameters;
 import egoist.protocol.policy.Preference;
 import egoist.protocol.policy.WiringPolicy;
 import java.util.List;
+import java.util.Map;
 import org.immutables.value.Value;
 
 /**
@@ -350,6 +351,14 @@ public record PeerConfig(
     /** Returns the keys of the {@code protocol:} block. */
     public static List<Parameter> parameters() {
         return ProtocolKeys.all();
+    }
+
+    /**
+     * Returns the keys whose default on a real node differs from that in {@link #parameters()}, with the node's
+     * values. A node repairs links at once and tests what others announce, unlike the peers of the papers.
+     */
+    public static Map<String, String> nodeDefaults() {
+        return ProtocolKeys.NODE_DEFAULTS;
     }
 
     /**

@@ -2,9 +2,26 @@ package egoist.protocol;
 
 import egoist.protocol.parameter.Parameter;
 import java.util.List;
+import java.util.Map;
 
 /** The keys of the {@code protocol:} block, the same in a scenario and in a node's file; {@link PeerConfig#from} reads them. */
 final class ProtocolKeys {
+    static final Map<String, String> NODE_DEFAULTS = Map.of(
+            "repair",
+            "immediate",
+            "path-probe",
+            "10s",
+            "drain",
+            "2s",
+            "link-ping",
+            "3s",
+            "decision-pause",
+            "200ms",
+            "epoch-jitter",
+            "0.1",
+            "ignore-noise",
+            "true");
+
     private ProtocolKeys() {}
 
     static List<Parameter> all() {

@@ -34,21 +34,7 @@ public final class NodeFormat {
      * Protocol settings whose defaults differ from those of a scenario, because a real node can lose neighbours and
      * cannot trust other nodes.
      */
-    public static final Map<String, String> OWN_DEFAULTS = Map.of(
-            "repair",
-            "immediate",
-            "path-probe",
-            "10s",
-            "drain",
-            "2s",
-            "link-ping",
-            "3s",
-            "decision-pause",
-            "200ms",
-            "epoch-jitter",
-            "0.1",
-            "ignore-noise",
-            "true");
+    public static final Map<String, String> OWN_DEFAULTS = PeerConfig.nodeDefaults();
 
     static final Registry<WiringPolicy> POLICIES = WiringPolicies.registry();
     static final Registry<Metric> METRICS = Metrics.registry();

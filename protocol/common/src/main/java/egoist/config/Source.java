@@ -86,6 +86,11 @@ public final class Source {
         return new Source(Kind.SET, "--set", text, directory.toAbsolutePath().normalize(), order);
     }
 
+    /** Creates a source of defaults that apply only under some condition, which {@code name} states. */
+    public static Source defaults(String name) {
+        return new Source(Kind.DEFAULT, name, "", null, 0);
+    }
+
     /** Creates the source for an environment variable. */
     public static Source environment(String variable, String value) {
         return new Source(Kind.ENVIRONMENT, "$" + variable, value, null, 0);

@@ -1,9 +1,12 @@
 package egoist.sim.cli;
 
 import egoist.cli.ExitCodes;
+import egoist.config.Origin;
 import egoist.config.Setting;
+import egoist.config.Source;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.SpeedUp;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -48,12 +51,24 @@ final class ConfigShowCommand implements Callable<Integer> {
         if (read == null) {
             return ExitCodes.USAGE;
         }
-        List<Setting> settings = read.settings();
+        List<Setting> settings = read.settings().stream()
+                .map(setting -> shortened(setting, read.speedUp()))
+                .toList();
         PrintWriter out = spec.commandLine().getOut();
         Listing shown = listing(settings, ConfigShowCommand::value, origin);
         out.print(listing(settings, Setting::value, true).as(output.format(), shown.aligned()));
         out.flush();
         return ExitCodes.OK;
+    }
+
+    /** Returns a setting with the value that a run uses. If the speed-up has changed it, the origin says how. */
+    private static Setting shortened(Setting setting, SpeedUp speedUp) {
+        String value = speedUp.applied(setting);
+        if (value.equals(setting.value())) {
+            return setting;
+        }
+        String origin = setting.origin().text() + ": " + setting.value() + " / " + SpeedUp.KEY;
+        return new Setting(setting.path(), value, Origin.whole(Source.defaults(origin)));
     }
 
     private static Listing listing(List<Setting> settings, Function<Setting, String> value, boolean origins) {

@@ -16,6 +16,7 @@ import egoist.sim.scenario.Engines;
 import egoist.sim.scenario.OtherWorlds;
 import egoist.sim.scenario.Repeats;
 import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.SpeedUp;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.scenario.Unused;
 import java.io.PrintWriter;
@@ -74,6 +75,7 @@ final class RunMessages {
         Scenario scenario = sweep.base();
         return Stream.of(
                         Unused.notes(sweep),
+                        SpeedUp.notes(sweep),
                         Repeats.notes(scenario),
                         Engines.notes(scenario),
                         OtherWorlds.notes(sweep),

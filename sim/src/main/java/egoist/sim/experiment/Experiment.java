@@ -36,6 +36,7 @@ import egoist.sim.network.internal.PeerResolver;
 import egoist.sim.network.internal.PeerWeights;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.RunSamples;
+import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -144,6 +145,10 @@ public final class Experiment implements CellRun {
             Scenario placed = WorldWirings.in(own, cell, () -> worlds.of(cell));
             Scenario grouped = own.groups().isEmpty() ? placed : CellGroups.in(placed, cell, worlds.of(cell), policies);
             Scenario scenario = CellBaselines.in(grouped, cell, () -> worlds.of(cell));
+            if (scenario.mode() == Mode.LIVE) {
+                throw new IllegalArgumentException(
+                        "mode live needs real nodes, which the simulator alone cannot start");
+            }
             if (scenario.floods()) {
                 FloodRun floods = new FloodRun(scenario, cell);
                 Replication run = floods.run(watch, stopped);

@@ -11,16 +11,32 @@ import java.util.stream.Stream;
  * once per scenario, when its files are read; all replications and threads share it.
  *
  * @param lossProbability the probability that a message is lost, 0 to 1
+ * @param speedUp how many times faster than the clock of the run the models change
  * @hidden
  */
 @Internal
 public record Network(
-        LatencyModel latency, JitterModel jitter, LoadModel load, BandwidthModel bandwidth, double lossProbability) {
+        LatencyModel latency,
+        JitterModel jitter,
+        LoadModel load,
+        BandwidthModel bandwidth,
+        double lossProbability,
+        double speedUp) {
 
     public Network {
         if (!(lossProbability >= 0 && lossProbability <= 1)) {
             throw new IllegalArgumentException("loss must be 0 to 1, not " + lossProbability);
         }
+    }
+
+    /** Creates a network whose models follow the clock of the run. */
+    public Network(
+            LatencyModel latency,
+            JitterModel jitter,
+            LoadModel load,
+            BandwidthModel bandwidth,
+            double lossProbability) {
+        this(latency, jitter, load, bandwidth, lossProbability, 1);
     }
 
     /** Describes how the files of all models were read. */
@@ -54,6 +70,7 @@ public record Network(
                 jitter.start(seeds),
                 load.start(placement, seeds),
                 bandwidth.start(placement, seeds),
-                lossProbability);
+                lossProbability,
+                speedUp);
     }
 }

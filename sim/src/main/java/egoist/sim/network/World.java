@@ -23,8 +23,16 @@ public final class World {
     private final Loads loads;
     private final Bandwidths bandwidths;
     private final double lossProbability;
+    private final double speedUp;
 
-    World(Placement placement, Jitter jitter, Loads loads, Bandwidths bandwidths, double lossProbability) {
+    World(
+            Placement placement,
+            Jitter jitter,
+            Loads loads,
+            Bandwidths bandwidths,
+            double lossProbability,
+            double speedUp) {
+        this.speedUp = speedUp;
         this.placement = placement;
         this.jitter = jitter;
         this.loads = loads;
@@ -41,7 +49,7 @@ public final class World {
     public World first(int peers) {
         return peers == peers()
                 ? this
-                : new World(new FirstPeers(placement, peers), jitter, loads, bandwidths, lossProbability);
+                : new World(new FirstPeers(placement, peers), jitter, loads, bandwidths, lossProbability, speedUp);
     }
 
     /**
@@ -53,7 +61,7 @@ public final class World {
     public World withAccess(int[] micros) {
         Placement changed =
                 placement instanceof AccessLinks own ? own.withAccess(micros) : AddedAccess.to(placement, micros);
-        return new World(changed, jitter, loads, bandwidths, lossProbability);
+        return new World(changed, jitter, loads, bandwidths, lossProbability, speedUp);
     }
 
     /**
@@ -102,11 +110,11 @@ public final class World {
      * microsecond have the same delay.
      */
     public int oneWayMicros(int from, int to, long atMicros) {
-        int base = placement.oneWayMicros(from, to, atMicros);
+        int base = placement.oneWayMicros(from, to, modelTime(atMicros));
         if (base <= 0) {
             return base;
         }
-        return jitter.messageMicros(jitter.linkMicros(base, from, to, atMicros), from, to, atMicros);
+        return jitter.messageMicros(jitter.linkMicros(base, from, to, modelTime(atMicros)), from, to, atMicros);
     }
 
     /** Returns whether {@link #oneWayMicros} is the same at all times. */
@@ -122,11 +130,11 @@ public final class World {
      * @param costs at least {@link #peers()} long
      */
     public void delayRow(int from, long atMicros, int[] costs) {
-        placement.row(from, atMicros, costs);
+        placement.row(from, modelTime(atMicros), costs);
         costs[from] = PathAlgebra.NO_LINK;
         for (int to = 0; to < peers(); to++) {
             if (costs[to] != PathAlgebra.NO_LINK) {
-                costs[to] = jitter.linkMicros(costs[to], from, to, atMicros);
+                costs[to] = jitter.linkMicros(costs[to], from, to, modelTime(atMicros));
             }
         }
     }
@@ -134,11 +142,11 @@ public final class World {
     /** Returns the true delay of one link, as defined by {@link #delayRow}. */
     public int delayMicros(int from, int to, long atMicros) {
         int base = linkBase(from, to, atMicros);
-        return base == PathAlgebra.NO_LINK ? base : jitter.linkMicros(base, from, to, atMicros);
+        return base == PathAlgebra.NO_LINK ? base : jitter.linkMicros(base, from, to, modelTime(atMicros));
     }
 
     private int linkBase(int from, int to, long atMicros) {
-        return from == to ? PathAlgebra.NO_LINK : placement.oneWayMicros(from, to, atMicros);
+        return from == to ? PathAlgebra.NO_LINK : placement.oneWayMicros(from, to, modelTime(atMicros));
     }
 
     /**
@@ -146,7 +154,7 @@ public final class World {
      * {@link PathAlgebra#NO_LINK} from a peer to itself and for a pair without a bandwidth measurement.
      */
     public int bandwidthKbps(int from, int to, long atMicros) {
-        return from == to ? PathAlgebra.NO_LINK : bandwidths.kbps(from, to, atMicros);
+        return from == to ? PathAlgebra.NO_LINK : bandwidths.kbps(from, to, modelTime(atMicros));
     }
 
     /**
@@ -154,7 +162,7 @@ public final class World {
      * {@link PathAlgebra#MAX_LINK_COST}.
      */
     public int loadThousandths(int peer, long atMicros) {
-        return loads.thousandths(peer, atMicros);
+        return loads.thousandths(peer, modelTime(atMicros));
     }
 
     /** Returns the probability that a message is lost, 0 to 1. */
@@ -222,7 +230,7 @@ public final class World {
 
             @Override
             public void row(int from, long atMicros, int[] costs) {
-                placement.row(from, atMicros, costs);
+                placement.row(from, modelTime(atMicros), costs);
                 costs[from] = PathAlgebra.NO_LINK;
                 int load = loadThousandths(from, atMicros);
                 for (int to = 0; to < peers(); to++) {
@@ -259,5 +267,10 @@ public final class World {
                 }
             }
         };
+    }
+
+    /** Converts a time of the run to the clock of the models, which runs faster if the scenario has a speed-up. */
+    private long modelTime(long atMicros) {
+        return speedUp == 1 ? atMicros : Math.round(atMicros * speedUp);
     }
 }

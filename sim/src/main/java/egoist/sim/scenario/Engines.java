@@ -27,7 +27,7 @@ public final class Engines {
      * instead of the fast path, which skips events without effect. The phrase is empty if there are no such parts.
      */
     public static String plain(Scenario scenario) {
-        if (!scenario.simulated()) {
+        if (scenario.mode() != Mode.PROTOCOL) {
             return "";
         }
         if (!scenario.quick()) {

@@ -26,12 +26,12 @@ final class FaultChecks {
     private void check() {
         List<Selection> faults = scenario.selections("faults");
         boolean any = faults.stream().anyMatch(fault -> !fault.name().equals("none"));
-        if (any && scenario.parameters().choice("mode").equals("game")) {
+        if (any && Modes.has(scenario, Mode.GAME)) {
             problems.add(scenario.problem(
                     ScenarioCodes.NEEDS_PROTOCOL_MODE,
                     "faults",
                     "faults affect messages and clocks, which mode game does not simulate",
-                    "set 'mode: protocol', or remove 'faults'"));
+                    Modes.withoutGame(scenario, "'faults'")));
             return;
         }
         for (int i = 0; i < faults.size(); i++) {

@@ -28,12 +28,12 @@ final class FloodChecks {
     }
 
     private void check() {
-        if (scenario.sound("mode") && scenario.parameters().choice("mode").equals("game")) {
+        if (Modes.has(scenario, Mode.GAME)) {
             problems.add(scenario.problem(
                     ScenarioCodes.NEEDS_PROTOCOL_MODE,
                     "workload",
                     "there are no announcements to flood in mode game",
-                    "set 'mode: protocol', or remove 'workload'"));
+                    Modes.withoutGame(scenario, "'workload'")));
         }
         only("policies", PolicyProfile.nameOfOnly(Trait.FLOOD_WORKLOAD), "links are random and fixed");
         only("metric", "delay", "links have only a delay");
@@ -41,6 +41,9 @@ final class FloodChecks {
         only("faults", "none", "there are no faults");
         if (scenario.sound("churn") && !scenario.selection("churn").name().equals("none")) {
             refuse("churn", "no peers join or leave");
+        }
+        if (SpeedUp.of(scenario).shortens()) {
+            refuse(SpeedUp.KEY, "the period of announcements is fixed");
         }
         if (List.of("warmup", "sample").stream().allMatch(scenario::sound)) {
             begins(scenario.parameters());

@@ -114,7 +114,7 @@ final class GroupChecks {
     }
 
     private void needsProtocol(Section block) {
-        if (!is("mode", "game")) {
+        if (!Modes.has(scenario, Mode.GAME)) {
             return;
         }
         if (block.has("churn") && !block.selection("churn").name().equals("none")) {
@@ -122,7 +122,7 @@ final class GroupChecks {
                     ScenarioCodes.NEEDS_PROTOCOL_MODE,
                     "churn",
                     "peers join and leave only in mode protocol",
-                    "set 'mode: protocol', or remove 'churn'"));
+                    Modes.withoutGame(scenario, "'churn'")));
         }
         Misbehaviour how = GroupFormat.misbehaviour(block);
         if (how != null && how.needsMessages()) {
@@ -131,7 +131,7 @@ final class GroupChecks {
                             ScenarioCodes.NEEDS_PROTOCOL_MODE,
                             how.denied() > 0 ? "deny" : "displace",
                             "peers deny in-links and announce coordinates only in mode protocol",
-                            "set 'mode: protocol', or remove the key"));
+                            Modes.withoutGame(scenario, "the key")));
         }
     }
 

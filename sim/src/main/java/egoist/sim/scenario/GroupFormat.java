@@ -102,14 +102,15 @@ final class GroupFormat {
         if (blocks.isEmpty()) {
             return Groups.NONE;
         }
+        SpeedUp speedUp = SpeedUp.of(scenario);
         List<Group> all = new ArrayList<>();
         blocks.forEach((name, block) -> {
             if (!name.equals(Group.OTHERS)) {
-                all.add(group(name, block, registries));
+                all.add(group(name, block, registries, speedUp));
             }
         });
         Section others = blocks.get(Group.OTHERS);
-        all.add(others == null ? Group.others() : group(Group.OTHERS, others, registries));
+        all.add(others == null ? Group.others() : group(Group.OTHERS, others, registries, speedUp));
         Set<String> swept = scenario.axes("sweep").stream()
                 .map(axis -> axis.key().split("\\.", -1))
                 .filter(parts -> parts.length == 3 && parts[0].equals(KEY) && SELECTORS.contains(parts[2]))
@@ -118,7 +119,7 @@ final class GroupFormat {
         return Groups.of(all, swept);
     }
 
-    private static Group group(String name, Section block, ScenarioRegistries registries) {
+    private static Group group(String name, Section block, ScenarioRegistries registries, SpeedUp speedUp) {
         Parameters values = block.parameters();
         return new Group(
                 name,
@@ -138,7 +139,7 @@ final class GroupFormat {
                 Double.NaN,
                 block.has("access") ? Math.toIntExact(values.micros("access")) : Group.MODELLED_ACCESS,
                 values.number("weight"),
-                block.has("churn") ? block.made("churn", registries.churns(), ChurnModel.class) : null,
+                block.has("churn") ? speedUp.churn(block.made("churn", registries.churns(), ChurnModel.class)) : null,
                 misbehaviour(block));
     }
 

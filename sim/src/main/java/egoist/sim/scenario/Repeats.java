@@ -19,6 +19,8 @@ public final class Repeats {
         long micros = scenario.simulated()
                 ? scenario.timing().durationMicros()
                 : scenario.game().epochs() * scenario.game().epochMicros();
+        // The models keep the clock of their data, which a speed-up does not shorten.
+        micros = Math.round(micros * scenario.speedUp().factor());
         List<String> notes = new ArrayList<>();
         long delays = scenario.network().latency().lastsMicros();
         if (delays < micros) {

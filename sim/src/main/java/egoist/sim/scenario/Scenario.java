@@ -22,17 +22,18 @@ import egoist.sim.sweep.Condition;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.immutables.value.Value;
 
 /**
  * A validated experiment: the settings of a scenario file with overrides and defaults applied, and the objects that
- * they name.
+ * they name. The objects include the {@link SpeedUp}; {@code settings} has the values as written.
  *
  * @param name the name in reports; the file name by default
  * @param assertions conditions that the results must meet
- * @param simulated true if every message is simulated (mode protocol), false if peers play the wiring game (mode game)
+ * @param simulated true if peers exchange messages (modes protocol and live), false if they play the wiring game
  * @param floods whether peers announce fixed links, as a benchmark, instead of choosing links
  * @param peers the numbers of peers n, each at least 2
  * @param degrees the numbers of links k, each at least 1
@@ -240,10 +241,29 @@ public record Scenario(
                 .toList();
     }
 
+    /** Returns the mode; the first one in the {@linkplain Sweep#base base} of a sweep over several. */
+    public Mode mode() {
+        return !simulated ? Mode.GAME : setting(Mode.KEY).matches("\\[?live.*") ? Mode.LIVE : Mode.PROTOCOL;
+    }
+
+    public SpeedUp speedUp() {
+        String factor = setting(SpeedUp.KEY);
+        return new SpeedUp(factor.isEmpty() ? 1 : Double.parseDouble(factor));
+    }
+
+    /** Returns the values of {@link #protocol} by key, as a node's configuration would write them. */
+    public Map<String, String> protocolValues() {
+        return speedUp().protocol(ProtocolBlock.values(settings));
+    }
+
     /** Returns the label that {@code as} gives to the application with an index; empty if it has none. */
     public String applicationLabel(int index) {
+        return setting("applications[" + index + "].as");
+    }
+
+    private String setting(String path) {
         return settings.stream()
-                .filter(setting -> setting.path().equals("applications[" + index + "].as"))
+                .filter(setting -> setting.path().equals(path))
                 .map(Setting::value)
                 .findFirst()
                 .orElse("");

@@ -44,7 +44,9 @@ final class ScenarioChecks {
         sizes(scenario, problems);
         labels(scenario, "policies", problems);
         labels(scenario, "metric", problems);
+        Modes.check(scenario, problems);
         times(scenario, problems);
+        SpeedUpChecks.check(scenario, problems);
         room(scenario, problems);
         NetworkChecks.fileOrData(scenario.section("network"), problems);
         churn(scenario, problems);
@@ -144,8 +146,8 @@ final class ScenarioChecks {
     }
 
     private static void times(Section scenario, List<Problem> problems) {
-        boolean sound = List.of("mode", "duration", "warmup", "sample").stream().allMatch(scenario::sound);
-        if (!sound || !scenario.parameters().choice("mode").equals("protocol")) {
+        boolean sound = List.of("duration", "warmup", "sample").stream().allMatch(scenario::sound);
+        if (!sound || !Modes.sendMessages(scenario)) {
             return;
         }
         Parameters top = scenario.parameters();
@@ -169,15 +171,14 @@ final class ScenarioChecks {
     }
 
     private static void churn(Section scenario, List<Problem> problems) {
-        boolean sound = scenario.sound("mode") && scenario.sound("churn");
-        if (sound
-                && scenario.parameters().choice("mode").equals("game")
+        if (scenario.sound("churn")
+                && Modes.has(scenario, Mode.GAME)
                 && !scenario.selection("churn").name().equals("none")) {
             problems.add(scenario.problem(
                     ScenarioCodes.NEEDS_PROTOCOL_MODE,
                     "churn",
                     "peers join and leave only in mode protocol",
-                    "set 'mode: protocol', or remove 'churn'"));
+                    Modes.withoutGame(scenario, "'churn'")));
         }
     }
 
@@ -190,14 +191,12 @@ final class ScenarioChecks {
         if (!how.happens() && !GroupChecks.anyMisbehaves(scenario)) {
             return;
         }
-        if (how.happens()
-                && how.needsMessages()
-                && !scenario.parameters().choice("mode").equals("protocol")) {
+        if (how.happens() && how.needsMessages() && Modes.has(scenario, Mode.GAME)) {
             problems.add(block.problem(
                     ScenarioCodes.NEEDS_PROTOCOL_MODE,
                     how.denied() > 0 ? "deny" : "displace",
                     "peers deny in-links and announce coordinates only in mode protocol",
-                    "set 'mode: protocol', or remove the key"));
+                    Modes.withoutGame(scenario, "the key")));
         }
         boolean onlyDelay = scenario.sound("metric")
                 && scenario.selections("metric").stream()

@@ -52,6 +52,14 @@ public final class ScenarioCodes {
         need 'mode: protocol', which simulates every join, ping, announcement and departure.\
         """);
 
+    static final Code TOO_FAST = new Code("E109", "a speed-up that leaves a period too short", """
+        'speed-up' divides periods, but not timeouts, because a round trip takes as long as before. A member must
+        answer one ping before the next is due, so 'protocol.ping' divided by the speed-up must be at least
+        'protocol.ping-timeout'. The defaults allow a speed-up of 11; this allows 35:
+            protocol: {ping-timeout: 1s}
+        Every shortened period must also stay within the range of its key.\
+        """);
+
     static final Code NO_ASSERTION = new Code("E107", "invalid line in 'assert'", """
         Each line compares two sums or products of numbers and summary figures, which are means over the seeds:
             assert: |
@@ -222,6 +230,7 @@ public final class ScenarioCodes {
                 NEEDS_PROTOCOL_MODE,
                 NO_ASSERTION,
                 IDLE_FAULT,
+                TOO_FAST,
                 OUT_OF_REACH,
                 NO_FAR_END,
                 TOO_LITTLE_MEMORY,

@@ -3,7 +3,6 @@ package egoist.sim.scenario;
 import egoist.config.Format;
 import egoist.config.Key;
 import egoist.config.Shape;
-import egoist.protocol.PeerConfig;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.parameter.Parameter;
@@ -25,6 +24,8 @@ import java.util.List;
  */
 @Internal
 public final class ScenarioFormat {
+    static final String SHORTEST_SAMPLE = "1ms";
+
     private static final int MAX_PEERS = 1_000_000;
 
     private ScenarioFormat() {}
@@ -68,11 +69,7 @@ public final class ScenarioFormat {
                         "",
                         "conditions that the results must meet, one per line, like cost.best-response < 0.8 *"
                                 + " cost.k-random")),
-                Key.of(Parameter.choice(
-                        "mode",
-                        "game",
-                        List.of("game", "protocol"),
-                        "game: peers choose in turn on true costs; protocol: every message is simulated")),
+                Modes.key(),
                 Key.of(Parameter.choice(
                         "workload",
                         "overlay",
@@ -144,7 +141,7 @@ public final class ScenarioFormat {
                         new Shape.Several(new Shape.Selected(registries.faults(), "fault", List.of()), "faults"),
                         registries.faults().names().iterator().next(),
                         false,
-                        "faults to inject, each with its peers and period, in mode protocol"),
+                        "faults to inject, each with its peers and period, in modes protocol and live"),
                 new Key(
                         "applications",
                         new Shape.Several(
@@ -167,13 +164,18 @@ public final class ScenarioFormat {
                 Key.block("game", Shape.Block.of(GameConfig.parameters()), "rules of the game, in mode game"),
                 Key.block(
                         "protocol",
-                        Shape.Block.of(PeerConfig.parameters()),
-                        "timers and options of every peer, in mode protocol; a node's configuration takes the"
+                        ProtocolBlock.shape(),
+                        "timers and options of every peer, in modes protocol and live; a node's configuration takes the"
                                 + " same block"),
-                duration("duration", "1h", "1s", "virtual time to simulate, in mode protocol"),
-                duration("warmup", "10m", "0s", "initial part of the duration that is not measured, in mode protocol"),
-                duration("sample", "60s", "1ms", "time between observations, in mode protocol"),
-                duration("join-over", "1s", "0s", "period during which the initial peers join, in mode protocol"),
+                duration("duration", "1h", "1s", "length of a run, in modes protocol and live"),
+                duration("warmup", "10m", "0s", "initial part of the duration that is not measured"),
+                duration("sample", "60s", SHORTEST_SAMPLE, "time between observations, in modes protocol and live"),
+                duration(
+                        "join-over",
+                        "1s",
+                        "0s",
+                        "period during which the initial peers join, in modes protocol and live"),
+                Key.of(SpeedUp.parameter()),
                 duration("decision", "100ms", "0s", "time that a peer takes to choose a wiring, in mode protocol"),
                 Key.of(Parameter.choice(
                         "engine",

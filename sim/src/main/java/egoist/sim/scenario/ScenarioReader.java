@@ -8,7 +8,9 @@ import egoist.config.GivenSetting;
 import egoist.config.Problem;
 import egoist.config.Section;
 import egoist.config.Selection;
+import egoist.config.Setting;
 import egoist.config.Source;
+import egoist.protocol.PeerConfig;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
@@ -18,7 +20,6 @@ import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.check.Assertion;
 import egoist.sim.churn.ChurnModel;
 import egoist.sim.data.FileSummary;
-import egoist.sim.game.GameConfig;
 import egoist.sim.group.internal.Group;
 import egoist.sim.group.internal.Groups;
 import egoist.sim.misbehaviour.Misbehaviour;
@@ -84,7 +85,7 @@ public final class ScenarioReader {
         Checked<Source> source = Source.read(file);
         return source.value() == null
                 ? Checked.failed(source.problems())
-                : read(file, source.value(), GivenSetting.sets(overrides), Point.NONE);
+                : read(file, source.value(), GivenSetting.sets(overrides), Point.NONE, List.of());
     }
 
     /**
@@ -131,8 +132,9 @@ public final class ScenarioReader {
         Map<Point, Scenario> scenarios = new LinkedHashMap<>();
         Map<String, Problem> problems = new LinkedHashMap<>();
         for (Point point : Sweep.points(scenario.axes())) {
-            Checked<Scenario> there =
-                    scenario.axes().isEmpty() ? base : read(file, source, at(point, scenario.axes(), over), point);
+            Checked<Scenario> there = scenario.axes().isEmpty()
+                    ? base
+                    : read(file, source, at(point, scenario.axes(), over), point, scenario.axes());
             if (there.value() == null) {
                 there.problems().forEach(problem -> problems.putIfAbsent(problem.text(), problem));
             } else {
@@ -149,12 +151,13 @@ public final class ScenarioReader {
      * given only by an axis, the first value of each axis is used.
      */
     private Checked<Scenario> base(Path file, Source source, List<GivenSetting> over) {
-        Checked<Scenario> base = read(file, source, over, Point.NONE);
+        Checked<Scenario> base = read(file, source, over, Point.NONE, List.of());
         List<Axis> axes = base.value() == null ? reader.axes(source, over, "sweep") : List.of();
-        if (axes.isEmpty()) {
+        if (axes.isEmpty()
+                || base.problems().stream().anyMatch(problem -> problem.code().equals(ScenarioCodes.NO_SUCH_AXIS))) {
             return base;
         }
-        Checked<Scenario> first = read(file, source, at(Sweep.first(axes), axes, over), Point.NONE);
+        Checked<Scenario> first = read(file, source, at(Sweep.first(axes), axes, over), Point.NONE, List.of());
         return first.value() == null ? base : first;
     }
 
@@ -164,7 +167,8 @@ public final class ScenarioReader {
         return given;
     }
 
-    private Checked<Scenario> read(Path file, Source source, List<GivenSetting> given, Point point) {
+    /** @param axes those of the sweep if {@code given} has replaced their values by a point's; otherwise empty */
+    private Checked<Scenario> read(Path file, Source source, List<GivenSetting> given, Point point, List<Axis> axes) {
         Checked<Section> section = reader.readGiven(source, given);
         if (section.value() != null && section.value().word("peers") != null) {
             List<GivenSetting> all = new ArrayList<>(given);
@@ -174,9 +178,10 @@ public final class ScenarioReader {
         if (section.value() == null) {
             return Checked.failed(section.problems());
         }
-        Scenario scenario = scenario(section.value(), stem(file), source.text());
+        Scenario scenario = scenario(
+                section.value(), stem(file), source.text(), axes.isEmpty() ? Modes.axes(section.value()) : axes);
         List<Problem> problems = ListChecks.problems(scenario, section.value());
-        problems.addAll(new WorldChecks(scenario, point).problems(section.value(), registries));
+        problems.addAll(new WorldChecks(scenario, point).problems(section.value()));
         problems.addAll(GroupWorldChecks.problems(scenario, section.value(), point));
         problems.addAll(ApplicationChecks.problems(scenario, section.value()));
         checkAssertedPolicies(scenario, section.value(), problems);
@@ -200,9 +205,12 @@ public final class ScenarioReader {
         return last == null ? "scenario" : last.toString().replaceFirst("\\.ya?ml$", "");
     }
 
-    private Scenario scenario(Section section, String fileName, String text) {
+    private Scenario scenario(Section section, String fileName, String text, List<Axis> axes) {
         Parameters top = section.parameters();
-        Network network = network(section.section("network"));
+        SpeedUp speedUp = SpeedUp.of(section);
+        List<Setting> settings = ProtocolBlock.withDefaults(
+                section.settings().stream().map(Modes::unwrapped).toList(), Modes.anyLive(section, axes));
+        Network network = network(section.section("network"), speedUp);
         Preference preference = preference(section);
         List<Scenario.Chosen<WiringPolicy>> policies = chosen(section, "policies", registries.policies());
         Groups groups = GroupFormat.read(section, registries);
@@ -210,7 +218,7 @@ public final class ScenarioReader {
                 top.text("name").isBlank() ? fileName : top.text("name"),
                 top.text("description").strip(),
                 Assertion.parseAll(top.text("assert")),
-                top.choice("mode").equals("protocol"),
+                Modes.of(section).get(0) != Mode.GAME,
                 top.choice("workload").equals("flood"),
                 section.sweep("peers"),
                 section.sweep("k"),
@@ -221,26 +229,23 @@ public final class ScenarioReader {
                 top.integer("seeds"),
                 top.integer("seed"),
                 network,
-                GameConfig.from(section.section("game").parameters()),
-                section.section("protocol").parameters(),
-                new Scenario.Timing(
-                        top.micros("duration"),
-                        top.micros("warmup"),
-                        top.micros("sample"),
-                        top.micros("join-over"),
-                        top.micros("decision")),
+                speedUp.game(section.section("game")),
+                new Parameters(PeerConfig.parameters(), speedUp.protocol(ProtocolBlock.values(settings))),
+                speedUp.timing(top),
                 top.choice("engine").equals("quick"),
-                section.made("churn", registries.churns(), ChurnModel.class),
-                made(section, "faults", registries.faults()),
+                speedUp.churn(section.made("churn", registries.churns(), ChurnModel.class)),
+                section.selections("faults").stream()
+                        .map(fault -> speedUp.fault(fault).create(registries.faults()))
+                        .toList(),
                 Misbehaviour.from(section.section("misbehaviour").parameters()),
                 made(section, "applications", registries.applications()),
-                section.axes("sweep"),
+                axes,
                 Condition.parse(top.text("where")),
                 files(section),
                 Stream.concat(data(section, network, preference).stream(), linkFiles(policies, groups))
                         .toList(),
                 text,
-                section.settings(),
+                settings,
                 groups);
     }
 
@@ -304,12 +309,13 @@ public final class ScenarioReader {
                 .toList();
     }
 
-    private Network network(Section network) {
+    private Network network(Section network, SpeedUp speedUp) {
         return new Network(
                 NetworkChecks.latency(network, registries),
                 network.made("jitter", registries.jitters(), JitterModel.class),
                 network.made("load", registries.loads(), LoadModel.class),
                 network.made("bandwidth", registries.bandwidths(), BandwidthModel.class),
-                network.parameters().number("loss"));
+                network.parameters().number("loss"),
+                speedUp.factor());
     }
 }

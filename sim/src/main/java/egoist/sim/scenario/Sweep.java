@@ -29,6 +29,11 @@ public record Sweep(Scenario base, Map<Point, Scenario> scenarios) {
         return base.axes().stream().map(Axis::name).toList();
     }
 
+    /** Returns whether any point has the mode. */
+    public boolean has(Mode mode) {
+        return scenarios.values().stream().anyMatch(scenario -> scenario.mode() == mode);
+    }
+
     /** Returns whether the peers form groups at any point. */
     public boolean hasGroups() {
         return scenarios.values().stream()

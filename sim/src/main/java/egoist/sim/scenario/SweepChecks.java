@@ -61,7 +61,7 @@ final class SweepChecks {
         if (scenario.has("sweep") && !scenario.sound("sweep")) {
             return problems;
         }
-        List<Axis> axes = scenario.axes("sweep");
+        List<Axis> axes = Modes.axes(scenario);
         long points = 1;
         for (Axis axis : axes) {
             points = Math.min(MAX_POINTS + 1, points * axis.values().size());

@@ -76,7 +76,8 @@ final class UnusedRules {
                 "the flood workload",
                 "game|network|protocol|preferences|misbehaviour|join-over|decision",
                 "");
-        unless(!scenario.simulated(), "mode protocol", "game", "");
+        unless(!scenario.simulated(), "mode " + scenario.mode(), "game", "");
+        unless(scenario.mode() != Mode.LIVE, "mode live", "engine", "");
         unless(
                 scenario.game().large(Collections.max(scenario.peers())),
                 "a game of at most 'game.exact-up-to' peers",

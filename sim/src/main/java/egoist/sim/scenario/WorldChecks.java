@@ -55,7 +55,7 @@ final class WorldChecks {
      *
      * @param section the parsed scenario, which gives the position of each error
      */
-    List<Problem> problems(Section section, ScenarioRegistries registries) {
+    List<Problem> problems(Section section) {
         List<Problem> problems = new ArrayList<>();
         Network network = scenario.network();
         boolean game = !scenario.simulated();
@@ -83,7 +83,7 @@ final class WorldChecks {
             int[] members = IntStream.range(0, peers).toArray();
             preference.weights(peers - 1, members, peers);
         });
-        ChurnModel churn = section.made("churn", registries.churns(), ChurnModel.class);
+        ChurnModel churn = scenario.churn();
         if (!game && !churn.data().isEmpty()) {
             long untilMicros = scenario.timing().durationMicros();
             check(

@@ -6,6 +6,7 @@ import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.SpeedUp;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.sweep.Point;
 import java.io.IOException;
@@ -86,11 +87,20 @@ public final class CellKeys {
     private String settings(Scenario scenario) throws IOException {
         StringBuilder text = new StringBuilder(build).append('\n').append(data.text(scenario.files()));
         for (Setting setting : scenario.settings()) {
-            if (!GRID_SETTINGS.matcher(setting.path()).matches()) {
+            if (!GRID_SETTINGS.matcher(setting.path()).matches() && !addsNothing(setting)) {
                 text.append(setting.path()).append('=').append(setting.value()).append('\n');
             }
         }
         return text.toString();
+    }
+
+    /**
+     * Returns whether a setting can be left out, so that scenarios of earlier versions keep their keys. The effect of
+     * {@code protocol.defaults} is in the values of the other settings.
+     */
+    private static boolean addsNothing(Setting setting) {
+        return setting.path().equals("protocol.defaults")
+                || (setting.path().equals(SpeedUp.KEY) && Double.parseDouble(setting.value()) == 1);
     }
 
     /** Returns a cell's key as 40 hexadecimal digits. */

@@ -1,0 +1,108 @@
+package egoist.sim.scenario;
+
+import egoist.config.Axis;
+import egoist.config.Key;
+import egoist.config.Problem;
+import egoist.config.Section;
+import egoist.config.Setting;
+import egoist.config.Shape;
+import egoist.protocol.parameter.Parameter;
+import egoist.sim.sweep.Condition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Declares and reads the key {@code mode}. Several modes become the last axis of the sweep. */
+final class Modes {
+    private Modes() {}
+
+    static Key key() {
+        Parameter one = Parameter.choice(Mode.KEY, null, Mode.names(), "a mode");
+        return new Key(
+                Mode.KEY,
+                new Shape.Several(new Shape.Scalar(one), "modes"),
+                Mode.GAME.toString(),
+                false,
+                "game: peers choose in turn on true costs; protocol: every message is simulated; live: real nodes run"
+                        + " on this machine; several values are compared side by side");
+    }
+
+    /** Returns the modes in the order written; empty if the key is invalid. */
+    static List<Mode> of(Section scenario) {
+        return scenario.sound(Mode.KEY)
+                ? scenario.texts(Mode.KEY).stream().map(Mode::named).toList()
+                : List.of();
+    }
+
+    static boolean has(Section scenario, Mode mode) {
+        return of(scenario).contains(mode);
+    }
+
+    /** Returns whether peers exchange messages in any of the modes. */
+    static boolean sendMessages(Section scenario) {
+        return has(scenario, Mode.PROTOCOL) || has(scenario, Mode.LIVE);
+    }
+
+    /** Returns the advice for a setting that mode game cannot follow. */
+    static String withoutGame(Section scenario, String setting) {
+        return (of(scenario).size() > 1 ? "remove game from 'mode'" : "set 'mode: protocol'") + ", or remove "
+                + setting;
+    }
+
+    /**
+     * Returns the axes of {@code sweep}, followed by that of the modes. One mode is an axis only if {@code where}
+     * selects by it, so that the condition stays valid with {@code --set mode=live}.
+     */
+    static List<Axis> axes(Section scenario) {
+        List<Axis> axes = new ArrayList<>(scenario.axes("sweep"));
+        if (scenario.sound(Mode.KEY) && !swept(scenario) && (of(scenario).size() > 1 || selectsByMode(scenario))) {
+            axes.add(new Axis(Mode.KEY, Mode.KEY, scenario.texts(Mode.KEY), scenario.origin(Mode.KEY)));
+        }
+        return axes;
+    }
+
+    private static boolean swept(Section scenario) {
+        return scenario.axes("sweep").stream()
+                .anyMatch(axis -> axis.key().equals(Mode.KEY) || axis.name().equals(Mode.KEY));
+    }
+
+    private static boolean selectsByMode(Section scenario) {
+        try {
+            return scenario.sound("where")
+                    && Condition.parse(scenario.parameters().text("where"))
+                            .names()
+                            .contains(Mode.KEY);
+        } catch (IllegalArgumentException e) {
+            // SweepChecks reports the invalid condition.
+            return false;
+        }
+    }
+
+    /** Returns whether any combination of the axes runs in mode live. */
+    static boolean anyLive(Section scenario, List<Axis> axes) {
+        return has(scenario, Mode.LIVE)
+                || axes.stream()
+                        .anyMatch(axis ->
+                                axis.key().equals(Mode.KEY) && axis.values().contains(Mode.LIVE.toString()));
+    }
+
+    /** Returns any setting unchanged, except that a single mode is written without the brackets of a list. */
+    static Setting unwrapped(Setting setting) {
+        return setting.path().equals(Mode.KEY) && !setting.value().contains(",")
+                ? new Setting(Mode.KEY, setting.value().replaceAll("[\\[\\]]", ""), setting.origin())
+                : setting;
+    }
+
+    static void check(Section scenario, List<Problem> problems) {
+        List<Mode> modes = of(scenario);
+        if (Set.copyOf(modes).size() < modes.size()) {
+            problems.add(scenario.problem(ScenarioCodes.NO_SUCH_AXIS, Mode.KEY, "the list has the same mode twice"));
+        } else if (modes.size() > 1 && swept(scenario)) {
+            problems.add(scenario.problem(
+                    ScenarioCodes.NO_SUCH_AXIS,
+                    Mode.KEY,
+                    "'sweep' has an axis for the mode too",
+                    "list the modes in one place"));
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package egoist.sim.scenario;
+
+import egoist.config.Section;
+import egoist.config.Selection;
+import egoist.config.Setting;
+import egoist.protocol.annotation.Internal;
+import egoist.protocol.parameter.Durations;
+import egoist.protocol.parameter.Parameter;
+import egoist.protocol.parameter.Parameters;
+import egoist.sim.churn.ChurnModel;
+import egoist.sim.churn.internal.FasterChurn;
+import egoist.sim.game.GameConfig;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The scenario key {@code speed-up}, which divides periods and points in time, and leaves delays and timeouts alone.
+ * It is applied once, when a scenario is read, so a run has only one clock: the shortened one.
+ *
+ * @param factor at least 1
+ * @hidden
+ */
+@Internal
+public record SpeedUp(double factor) {
+    public static final String KEY = "speed-up";
+
+    /** The keys of the {@code protocol:} block that are periods. Its other durations wait for the network. */
+    static final Set<String> PERIODS = Set.of(
+            "ping",
+            "link-ping",
+            "keep-alive",
+            "keep-alive-donated",
+            "announce-period",
+            "announce-interval",
+            "refresh",
+            "expiry",
+            "remove",
+            "path-probe",
+            "path-memory",
+            "epoch");
+
+    private static final String SHORTENED =
+            "duration|warmup|sample|join-over|game\\.epoch|faults\\[\\d+]\\.(from|until)|protocol\\.("
+                    + String.join("|", PERIODS) + ")";
+
+    static Parameter parameter() {
+        return Parameter.number(
+                KEY,
+                1.0,
+                1,
+                10_000,
+                "divides the duration and all periods, such as epochs, pings and sessions, in every mode; delays and"
+                        + " timeouts stay as they are");
+    }
+
+    /** Returns the speed-up of a scenario; none if the key is invalid. */
+    public static SpeedUp of(Section scenario) {
+        return new SpeedUp(scenario.sound(KEY) ? scenario.parameters().number(KEY) : 1);
+    }
+
+    /** Returns notes on the clock of a run with a speed-up, and on periods that it makes too short for the network. */
+    public static List<String> notes(Sweep sweep) {
+        return sweep.scenarios().values().stream()
+                .flatMap(scenario -> SpeedUpNotes.of(scenario).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns whether the factor is above 1. */
+    public boolean shortens() {
+        return factor > 1;
+    }
+
+    /** Returns a period or a point in time on the shortened clock. Only 0, which often means "never", gives 0. */
+    public long shorten(long micros) {
+        return micros == 0 || !shortens() ? micros : Math.max(1, (long) (micros / factor));
+    }
+
+    private String shorten(String duration) {
+        return shortens() ? text(shorten(Durations.micros(duration))) : duration;
+    }
+
+    /** Formats a duration. In microseconds, a long one would have more digits than a duration may have. */
+    private static String text(long micros) {
+        return Durations.text(micros < 1_000_000_000_000L ? micros : micros / 1000 * 1000);
+    }
+
+    /** Returns the value that a run uses for a setting, where that is the written value divided by the factor. */
+    public String applied(Setting setting) {
+        return setting.path().matches(SHORTENED) ? shorten(setting.value()) : setting.value();
+    }
+
+    /** Shortens the periods among the values of a {@code protocol:} block. */
+    Map<String, String> protocol(Map<String, String> values) {
+        Map<String, String> shortened = new LinkedHashMap<>(values);
+        shortened.replaceAll((key, value) -> PERIODS.contains(key) ? shorten(value) : value);
+        return shortened;
+    }
+
+    Scenario.Timing timing(Parameters top) {
+        long sample = top.micros("sample");
+        return new Scenario.Timing(
+                inSamples(top.micros("duration"), sample),
+                inSamples(top.micros("warmup"), sample),
+                shorten(sample),
+                shorten(top.micros("join-over")),
+                top.micros("decision"));
+    }
+
+    /** Shortens a time so that rounding does not change which samples lie before it. */
+    private long inSamples(long micros, long sampleMicros) {
+        return micros / sampleMicros * shorten(sampleMicros) + shorten(micros % sampleMicros);
+    }
+
+    GameConfig game(Section game) {
+        if (!shortens()) {
+            return GameConfig.from(game.parameters());
+        }
+        Map<String, String> values = new HashMap<>();
+        game.settings().forEach(setting -> values.put(setting.path().substring("game.".length()), applied(setting)));
+        return GameConfig.from(new Parameters(GameConfig.parameters(), values));
+    }
+
+    Selection fault(Selection fault) {
+        Map<String, Object> values = new LinkedHashMap<>(fault.values());
+        for (String key : List.of("from", "until")) {
+            values.computeIfPresent(key, (name, value) -> shorten(value.toString()));
+        }
+        return new Selection(fault.name(), fault.label(), values, fault.program());
+    }
+
+    ChurnModel churn(ChurnModel model) {
+        return shortens() ? new FasterChurn(model, factor) : model;
+    }
+}
