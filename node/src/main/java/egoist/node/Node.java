@@ -1,6 +1,7 @@
 package egoist.node;
 
 import egoist.node.driver.PeerDriver;
+import egoist.node.driver.internal.Harness;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.Distances;
@@ -85,8 +86,7 @@ public final class Node implements NodeView, AutoCloseable {
     private volatile boolean leaving;
     private volatile boolean closed;
 
-    private Node(NodeSettings settings, NodeListener listener, UnaryOperator<Environment> lens, DataDirectory data)
-            throws IOException {
+    private Node(NodeSettings settings, NodeListener listener, Harness harness, DataDirectory data) throws IOException {
         announcer.add(listener);
         announcer.add(new FlightEvents());
         this.settings = settings;
@@ -101,7 +101,7 @@ public final class Node implements NodeView, AutoCloseable {
         this.rules = new RuleBook(transport);
         OwnMachine opened = null;
         try {
-            opened = new OwnMachine(settings, config, lens, transport, rules, announcer);
+            opened = new OwnMachine(settings, config, harness, transport, rules, announcer);
             this.machine = opened;
             this.driver = new PeerDriver(
                     threads,
@@ -116,6 +116,8 @@ public final class Node implements NodeView, AutoCloseable {
             this.survey = new Survey(transport, driver);
             toDriver.connect(driver, survey);
             transport.reuse(this::unknown);
+            harness.members().forEach(transport::local);
+            harness.attach(transport.endpoint(), driver::run);
             this.streams = new Streams(
                     new StreamGround(
                             settings,
@@ -232,7 +234,7 @@ public final class Node implements NodeView, AutoCloseable {
      * Starts a node like {@link #start(NodeSettings)}, with a listener that receives all events from the beginning.
      */
     public static Node start(NodeSettings settings, NodeListener listener) throws IOException {
-        return start(settings, listener, UnaryOperator.identity());
+        return start(settings, listener, Harness.NONE, StreamRules.NONE);
     }
 
     /**
@@ -243,7 +245,7 @@ public final class Node implements NodeView, AutoCloseable {
      */
     @Internal
     public static Node start(NodeSettings settings, NodeListener listener, StreamRules announced) throws IOException {
-        return start(settings, listener, UnaryOperator.identity(), announced);
+        return start(settings, listener, Harness.NONE, announced);
     }
 
     /**
@@ -252,13 +254,22 @@ public final class Node implements NodeView, AutoCloseable {
      */
     static Node start(NodeSettings settings, NodeListener listener, UnaryOperator<Environment> lens)
             throws IOException {
-        return start(settings, listener, lens, StreamRules.NONE);
+        return startIn(lens::apply, settings, listener);
     }
 
-    private static Node start(
-            NodeSettings settings, NodeListener listener, UnaryOperator<Environment> lens, StreamRules announced)
+    /**
+     * Starts a node whose peer is configured and observed by an experiment.
+     *
+     * @hidden
+     */
+    @Internal
+    public static Node startIn(Harness harness, NodeSettings settings, NodeListener listener) throws IOException {
+        return start(settings, listener, harness, StreamRules.NONE);
+    }
+
+    private static Node start(NodeSettings settings, NodeListener listener, Harness harness, StreamRules announced)
             throws IOException {
-        Node node = make(settings, listener, lens);
+        Node node = make(settings, listener, harness);
         try {
             node.streams.announce(announced);
             if (settings.credentials().admission() == Credentials.Admission.ANYONE) {
@@ -282,11 +293,10 @@ public final class Node implements NodeView, AutoCloseable {
         return node;
     }
 
-    private static Node make(NodeSettings settings, NodeListener listener, UnaryOperator<Environment> lens)
-            throws IOException {
+    private static Node make(NodeSettings settings, NodeListener listener, Harness harness) throws IOException {
         DataDirectory data = DataDirectory.open(settings.dataDirectory());
         try {
-            return new Node(settings, listener, lens, data);
+            return new Node(settings, listener, harness, data);
         } catch (IOException | RuntimeException | Error e) {
             data.close();
             throw e;

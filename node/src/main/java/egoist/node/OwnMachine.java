@@ -1,6 +1,7 @@
 package egoist.node;
 
 import egoist.journal.JournaledPeer;
+import egoist.node.driver.internal.Harness;
 import egoist.node.transport.NodeTransport;
 import egoist.node.view.NodeEvent;
 import egoist.protocol.Bootstrap;
@@ -12,7 +13,6 @@ import egoist.protocol.random.SplitMix64;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class OwnMachine {
     private final NodeSettings settings;
     private final PeerConfig config;
-    private final UnaryOperator<Environment> lens;
+    private final Harness harness;
     private final NodeTransport transport;
     private final RuleBook rules;
     private final @Nullable JournalFile journal;
@@ -34,14 +34,14 @@ final class OwnMachine {
     OwnMachine(
             NodeSettings settings,
             PeerConfig config,
-            UnaryOperator<Environment> lens,
+            Harness harness,
             NodeTransport transport,
             RuleBook rules,
             Announcer announcer)
             throws IOException {
         this.settings = settings;
         this.config = config;
-        this.lens = lens;
+        this.harness = harness;
         this.transport = transport;
         this.rules = rules;
         this.journal = settings.journal() == null || settings.role() == NodeSettings.Role.BOOTSTRAP
@@ -53,12 +53,17 @@ final class OwnMachine {
     }
 
     StateMachine make(Environment driver) {
-        Environment world = lens.apply(driver);
+        Environment world = harness.wrap(driver);
         long seed = new SecureRandom().nextLong();
         if (settings.role() == NodeSettings.Role.BOOTSTRAP) {
             Bootstrap made = new Bootstrap(world, new SplitMix64(seed));
             roster = made;
             return made;
+        }
+        Harness.Hosted hosted = harness.host(world);
+        if (hosted != null) {
+            peer = hosted.peer();
+            return hosted.inputs();
         }
         if (journal != null) {
             JournaledPeer made =

@@ -36,6 +36,26 @@ public interface Underlay {
         return 0;
     }
 
+    /**
+     * Returns the delay of one datagram or frame that {@link #passes}, or a negative number if it is lost by chance. The
+     * sender calls this once for each.
+     *
+     * @param kind the name under which the node's traffic counts it, such as {@code ping} or {@code link_open}
+     */
+    default long transitMicros(Endpoint from, Endpoint to, String kind) {
+        return delayMicros(from, to);
+    }
+
+    /** Returns whether a node learns that the other end has closed their connection. Across a cut, it does not. */
+    default boolean closePasses(Endpoint from, Endpoint to) {
+        return true;
+    }
+
+    /** Returns the factor for the limit on probes from one IP address, which the nodes of one process all share. */
+    default double probeLimitFactor() {
+        return 1;
+    }
+
     /** Returns the wall clock of a node's machine, in milliseconds since 1970. It may jump at any time. */
     default long wallMillis(Endpoint node) {
         return System.currentTimeMillis();

@@ -3,6 +3,7 @@ package egoist.node.transport;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import egoist.node.Endpoint;
 import egoist.node.NodeThreads;
+import egoist.node.Underlay;
 import egoist.protocol.message.Limits;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -38,6 +39,7 @@ final class Connection implements FrameLink {
     private final long bootNonce;
     private final long aheadMillis;
     private final boolean crossesNat;
+    private final boolean delayed;
     private final Outbox outbox;
     private final TokenBucket verifications;
 
@@ -75,6 +77,10 @@ final class Connection implements FrameLink {
         this.bootNonce = other.bootNonce();
         this.aheadMillis = other.aheadMillis();
         this.crossesNat = other.crossesNat();
+        this.delayed = context.settings()
+                        .underlay()
+                        .delayMicros(context.directory().self().endpoint(), node.endpoint())
+                > 0;
         this.outbox = new Outbox(context.settings().limits().outboxBytes());
         int perSecond = context.settings().limits().verificationsPerSecond();
         this.verifications = new TokenBucket(perSecond, 2.0 * perSecond, context.clock()::nanos);
@@ -185,7 +191,9 @@ final class Connection implements FrameLink {
 
     @Override
     public void send(Outgoing outgoing) {
-        if (!outbox.offer(outgoing.queuedAt(context.clock().nanos()))) {
+        // Under an emulated delay the queue also holds the frames that are in flight, which nothing can overtake.
+        Outgoing frame = delayed ? outgoing.inOrder() : outgoing;
+        if (!outbox.offer(frame.queuedAt(context.clock().nanos()))) {
             giveUp("slow-reader", "reads too slowly, so its send queue overflowed");
         }
     }
@@ -262,10 +270,11 @@ final class Connection implements FrameLink {
                     close(IDLE); // the final frame has been written, or the connection is already closed
                     return;
                 }
-                if (!context.settings().underlay().passes(own(), node.endpoint())) {
+                pace(outgoing);
+                if (!context.settings().underlay().passes(own(), node.endpoint()) || !awaitTransit(outgoing, out)) {
+                    outgoing.written().run();
                     continue;
                 }
-                pause(outgoing);
                 writing.within(context.settings().limits().writeTime());
                 out.write(outgoing.frame());
                 if (outbox.isEmpty()) {
@@ -308,19 +317,28 @@ final class Connection implements FrameLink {
         outbox.finish(LinkFrames.farewell().queuedAt(context.clock().nanos()));
     }
 
-    private void pause(Outgoing outgoing) throws InterruptedException {
+    private void pace(Outgoing outgoing) throws InterruptedException {
         long waitMillis = outgoing.paced() ? context.pace().takeMillis(outgoing.frame().length * 8.0) : 0;
         if (waitMillis > 0) {
             context.counters().rejected("rate-cap");
             Thread.sleep(waitMillis);
         }
-        long delayMicros = context.settings().underlay().delayMicros(own(), node.endpoint());
+    }
+
+    /** Waits for the emulated delay of a frame, without holding back earlier frames. Returns false if it is lost. */
+    private boolean awaitTransit(Outgoing outgoing, OutputStream out) throws IOException, InterruptedException {
+        Underlay underlay = context.settings().underlay();
+        long delayMicros = underlay.transitMicros(own(), node.endpoint(), outgoing.kind());
         long early = outgoing.queuedNanos()
                 + TimeUnit.MICROSECONDS.toNanos(delayMicros)
                 - context.clock().nanos();
         if (delayMicros > 0 && early > 0) {
+            writing.within(context.settings().limits().writeTime());
+            out.flush();
+            writing.met();
             TimeUnit.NANOSECONDS.sleep(early);
         }
+        return delayMicros >= 0;
     }
 
     /** Closes the connection immediately. Only the first reason is kept. */

@@ -359,6 +359,9 @@ public class NodeTransport implements AutoCloseable {
             if (Connection.IDLE.equals(connection.closedBecause())) {
                 return; // an idle connection was closed, which does not indicate a failure
             }
+            if (!context.settings().underlay().closePasses(connection.node().endpoint(), endpoint())) {
+                return;
+            }
             outbound.verify(connection.local(), again -> {
                 if (again == null && !closed) {
                     delivery.partnerLost(connection.local());

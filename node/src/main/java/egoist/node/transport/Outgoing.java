@@ -47,6 +47,11 @@ record Outgoing(
         return new Outgoing(frame, kind, floodOrigin, paced, ofLink, nanos, written);
     }
 
+    /** Returns a copy that keeps its place in the queue, and that no other frame replaces. */
+    Outgoing inOrder() {
+        return new Outgoing(frame, kind, -1, paced, ofLink, queuedNanos, written);
+    }
+
     /** Returns a copy that runs {@code action} after it has been written. */
     Outgoing then(Runnable action) {
         return new Outgoing(frame, kind, floodOrigin, paced, ofLink, queuedNanos, action);

@@ -201,7 +201,7 @@ final class ProbeSocket implements AutoCloseable {
 
         @Override
         public int compareTo(Delayed other) {
-            return Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
+            return Long.signum(dueNanos - ((Held) other).dueNanos);
         }
     }
 
@@ -211,7 +211,10 @@ final class ProbeSocket implements AutoCloseable {
         if (!underlay.passes(own, to.endpoint()) || !underlay.datagramsPass(own, to.endpoint())) {
             return;
         }
-        long delayMicros = underlay.delayMicros(own, to.endpoint());
+        long delayMicros = underlay.transitMicros(own, to.endpoint(), kind);
+        if (delayMicros < 0) {
+            return;
+        }
         if (delayMicros > 0) {
             held.add(new Held(
                     at,
@@ -325,8 +328,8 @@ final class ProbeSocket implements AutoCloseable {
         if (sources.size() > MAX_SOURCES) {
             sources.clear();
         }
-        return sources.computeIfAbsent(
-                        source, address -> new TokenBucket(PER_SOURCE, 2 * PER_SOURCE, context.clock()::nanos))
+        double rate = PER_SOURCE * context.settings().underlay().probeLimitFactor();
+        return sources.computeIfAbsent(source, address -> new TokenBucket(rate, 2 * rate, context.clock()::nanos))
                 .tryTake(1);
     }
 

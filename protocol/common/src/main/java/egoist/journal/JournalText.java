@@ -19,6 +19,12 @@ import org.jspecify.annotations.Nullable;
 /** Converts messages, wirings and link biases to and from their text in a journal. */
 final class JournalText {
     private static final char DONATED = '*';
+    private static final int RECENT = 256;
+
+    /** The latest announcement of each origin and its text, because one is received and sent on every link. */
+    private final Announcement[] recent = new Announcement[RECENT];
+
+    private final String[] recentTexts = new String[RECENT];
 
     private final MessageCodec codec = new MessageCodec(new SmallIds(), Signatures.NONE);
 
@@ -39,6 +45,18 @@ final class JournalText {
     }
 
     String of(Message message) {
+        if (!(message instanceof Announcement announcement)) {
+            return encoded(message);
+        }
+        int slot = announcement.origin() & (RECENT - 1);
+        if (recent[slot] != announcement) {
+            recent[slot] = announcement;
+            recentTexts[slot] = encoded(announcement);
+        }
+        return recentTexts[slot];
+    }
+
+    private String encoded(Message message) {
         return HexFormat.of().formatHex(codec.encode(unsigned(message)));
     }
 

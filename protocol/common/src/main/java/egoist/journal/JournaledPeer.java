@@ -81,13 +81,22 @@ public final class JournaledPeer implements Machine, StateMachine {
             LinkBias.Source bias,
             Environment world,
             Consumer<String> lines) {
+        this(id, seed, recipe.config().withRing(ring).withBias(bias), world, lines);
+        header(id, seed, recipe, lines);
+    }
+
+    /**
+     * Creates a peer whose configuration no recipe describes. Its journal has a header only if the caller writes one.
+     * To replay it, the caller must supply the same arguments.
+     */
+    public JournaledPeer(int id, long seed, PeerConfig given, Environment world, Consumer<String> lines) {
         this.world = world;
         this.lines = lines;
-        PeerConfig config = recipe.config()
-                .withRing(ring == RingOrder.BY_ID ? ring : new Places(ring))
+        RingOrder ring = given.ring();
+        LinkBias.Source bias = given.bias();
+        PeerConfig config = given.withRing(ring == RingOrder.BY_ID ? ring : new Places(ring))
                 .withBias(bias == LinkBias.Source.NOBODY ? bias : new Biases(bias));
         this.peer = new Peer(id, config, new Recorder(), new SplitMix64(seed));
-        header(id, seed, recipe, lines);
     }
 
     private static void header(int id, long seed, PeerRecipe recipe, Consumer<String> lines) {
@@ -241,6 +250,11 @@ public final class JournaledPeer implements Machine, StateMachine {
         public void solve(WiringProblem problem) {
             output(31L * Arrays.hashCode(problem.linkCosts()) + Arrays.hashCode(problem.members()) + problem.seed());
             world.solve(problem);
+        }
+
+        @Override
+        public boolean carriesBack(int opener, boolean own) {
+            return world.carriesBack(opener, own);
         }
 
         @Override

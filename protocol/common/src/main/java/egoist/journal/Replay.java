@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,6 @@ public final class Replay {
     static final String VERSION = "egoist-journal 1";
 
     private final Iterator<String> lines;
-    private final OwnPolicy.Opener own;
     private final JournalText text = new JournalText();
     private final ArrayDeque<String> written = new ArrayDeque<>();
     private final Map<Integer, Long> places = new HashMap<>();
@@ -58,9 +58,8 @@ public final class Replay {
         }
     }
 
-    private Replay(Iterator<String> lines, OwnPolicy.Opener own) {
+    private Replay(Iterator<String> lines) {
         this.lines = lines;
-        this.own = own;
     }
 
     /**
@@ -70,7 +69,7 @@ public final class Replay {
      * @throws IllegalArgumentException if the text is not a valid journal, or if {@code own} throws it
      */
     public static Outcome of(Iterator<String> lines, OwnPolicy.Opener own) {
-        return new Replay(lines, own).run();
+        return new Replay(lines).run(own);
     }
 
     /** Replays a journal that was recorded with a built-in policy. */
@@ -81,20 +80,35 @@ public final class Replay {
         });
     }
 
+    /**
+     * Replays a journal without a header, of a peer whose configuration the caller knows.
+     *
+     * @param carriesBack whether the links that a peer opens carry traffic in both directions
+     * @throws IllegalArgumentException if the text is not a valid journal
+     */
+    public static Outcome of(Iterator<String> lines, int id, long seed, PeerConfig config, IntPredicate carriesBack) {
+        Replay replay = new Replay(lines);
+        World world = replay.new World(carriesBack);
+        return replay.run(new JournaledPeer(id, seed, config, world, replay::write), world, config);
+    }
+
     private String next() {
         line++;
         return lines.next();
     }
 
-    private Outcome run() {
+    private Outcome run(OwnPolicy.Opener own) {
         Map<String, String> header = header();
         int id = Integer.parseInt(required(header, "id"));
-        PeerRecipe recipe = recipe(header);
-        World world = new World();
+        PeerRecipe recipe = recipe(header, own);
+        World world = new World(null);
         JournaledPeer peer = new JournaledPeer(
                 id, Long.parseLong(required(header, "seed")), recipe, ring(header), this::bias, world, this::write);
+        return run(peer, world, recipe.config());
+    }
+
+    private Outcome run(JournaledPeer peer, World world, PeerConfig config) {
         written.clear();
-        PeerConfig config = recipe.config();
         String difference = null;
         while (difference == null && lines.hasNext()) {
             String input = next();
@@ -195,7 +209,7 @@ public final class Replay {
         return value;
     }
 
-    private PeerRecipe recipe(Map<String, String> header) {
+    private PeerRecipe recipe(Map<String, String> header, OwnPolicy.Opener own) {
         String policy = required(header, "policy");
         Map<String, String> parameters = under(header, "policy.");
         boolean known = WiringPolicies.registry().names().contains(policy);
@@ -284,8 +298,20 @@ public final class Replay {
 
     /** An environment that supplies the logged time and load and discards the peer's output. */
     private final class World implements Environment {
+        /** Null if the links of all peers carry traffic as those of this peer do. */
+        private final @Nullable IntPredicate carriesBack;
+
         private long nowMicros;
         private double load;
+
+        private World(@Nullable IntPredicate carriesBack) {
+            this.carriesBack = carriesBack;
+        }
+
+        @Override
+        public boolean carriesBack(int opener, boolean own) {
+            return carriesBack == null ? own : carriesBack.test(opener);
+        }
 
         @Override
         public long nowMicros() {

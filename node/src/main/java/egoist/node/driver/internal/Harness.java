@@ -1,0 +1,45 @@
+package egoist.node.driver.internal;
+
+import egoist.node.Endpoint;
+import egoist.node.identity.GlobalId;
+import egoist.protocol.Environment;
+import egoist.protocol.Peer;
+import egoist.protocol.StateMachine;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Stands between a node and its state machine, so that an experiment or a test can configure and observe the peer. */
+@FunctionalInterface
+public interface Harness {
+    /** The harness of a node in production, which changes nothing. */
+    Harness NONE = driver -> driver;
+
+    /**
+     * A peer that the harness created.
+     *
+     * @param inputs receives the node's inputs for the peer
+     * @param peer what the node reports on; its id must be 0
+     */
+    record Hosted(StateMachine inputs, Peer peer) {}
+
+    /** Returns the environment on which the state machine acts, given that of the node. */
+    Environment wrap(Environment driver);
+
+    /** Creates the peer in the result of {@link #wrap}, or returns null to have the node create its usual one. */
+    default @Nullable Hosted host(Environment world) {
+        return null;
+    }
+
+    /** Returns the nodes that get the local ids from 1 on, in order. The data directory must then be new. */
+    default List<GlobalId> members() {
+        return List.of();
+    }
+
+    /**
+     * Called once the node has its port, before it sends or receives anything.
+     *
+     * @param peerThread runs actions on the peer's thread, between two inputs
+     */
+    default void attach(Endpoint endpoint, Executor peerThread) {}
+}
