@@ -111,7 +111,7 @@ final class TraceCommand implements Callable<Integer> {
         if (known.isEmpty()) {
             throw new UserError(
                     directory
-                            + " has no rewirings: its rewirings.csv is missing or empty; a game logs them only up to 'game.exact-up-to' peers");
+                            + " has no rewirings: its rewirings.csv is missing or empty; games and partial views log them only up to 'game.exact-up-to' peers");
         }
         Condition point = Condition.parse(at);
         List<Treatment> fitting = known.stream()

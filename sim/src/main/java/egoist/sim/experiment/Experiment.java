@@ -48,6 +48,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -304,7 +305,7 @@ public final class Experiment implements CellRun {
                 .withQuick(scenario.quick());
         Claims claims = shared.groups.claims(scenario.misbehaviour(), cell.peers(), shared.seeds);
         Observations observations = observations(scenario, cell, shared, metric);
-        if (!churn.isEmpty()) {
+        if (!churn.isEmpty() && !scenario.partialViews()) {
             observations.withViews();
         }
         Observations honest = observations(scenario, cell, shared, metric);
@@ -335,16 +336,18 @@ public final class Experiment implements CellRun {
                     .filter(simulator::present)
                     .toArray();
             int relays = choice.made().mostRelays();
-            OverlayShape shape = OverlayShape.of(
-                    simulator.overlay(), present, costs, simulator.nowMicros(), relays, claims.silent());
             Replication observed = observed(scenario, cell, simulator, observations, epochs)
                     .with(underChurn(scenario, cell, churn, observations))
                     .with(
                             claims.honest()
                                     ? List.of()
-                                    : observations.seen().misled.against(honest.seen().misled))
-                    .with(measured(shape))
-                    .with(policy instanceof MixedPolicy ? List.of() : PaperOverhead.of(cell.peers(), degree, config))
+                                    : observations.seen().misled.against(honest.seen().misled));
+            observed = observations
+                    .withShape(observed, present, costs, simulator.nowMicros())
+                    .with(
+                            policy instanceof MixedPolicy || scenario.partialViews()
+                                    ? List.of()
+                                    : PaperOverhead.of(cell.peers(), degree, config))
                     .with(RingLinks.measured(
                             scenario,
                             cell,
@@ -367,19 +370,23 @@ public final class Experiment implements CellRun {
         WiringPolicy policy = scenario.policies().get(cell.policy()).made();
         int[][] weights = Worlds.weights(scenario, cell.peers());
         long penalty = penalty(scenario, shared, metric);
-        return new Observations(
+        boolean sampled = scenario.sampled(cell.peers());
+        Observations observations = new Observations(
                 metric,
                 cell.peers(),
                 weights,
                 penalty,
                 scenario.timing().warmupMicros(),
-                keepsRewirings(cell) ? new RewiringLog(metric.algebra(), weights, penalty, policy) : null,
+                keepsRewirings(cell) && !sampled ? new RewiringLog(metric.algebra(), weights, penalty, policy) : null,
                 policy.mostRelays());
+        return sampled
+                ? observations.fromSources(shared.costs(metric), scenario.game().sources())
+                : observations;
     }
 
     /**
      * Returns the churn measures of the EGOIST paper (CoNEXT 2008, section 4.4): the churn rate and the efficiency of
-     * the overlay.
+     * the overlay. Peers with partial views have no routes, so the measures of their routing are left out.
      */
     private static List<Measured> underChurn(
             Scenario scenario, Cell cell, List<ChurnEvent> churn, Observations observations) {
@@ -389,18 +396,22 @@ public final class Experiment implements CellRun {
         Scenario.Timing timing = scenario.timing();
         ChurnRate rate = ChurnRate.of(churn, cell.peers(), timing.warmupMicros(), timing.durationMicros());
         List<EpochSample> measured = observations.afterWarmup();
-        RoutingViews views = Objects.requireNonNull(observations.views());
-        return List.of(
-                new Measured("churn-per-s", rate.perSecond()),
-                new Measured("mean-present", rate.meanPresent()),
-                new Measured(
-                        "efficiency-per-ms",
-                        RunSamples.mean(measured, sample -> sample.costs().efficiencyMean())),
-                new Measured("routed-efficiency-per-ms", views.efficiency()),
-                new Measured(
-                        "unreachable-share",
-                        RunSamples.mean(measured, sample -> sample.costs().unreachableShare())),
-                new Measured("undelivered-share", views.undelivered()));
+        RoutingViews views = observations.views();
+        return Stream.of(
+                        new Measured("churn-per-s", rate.perSecond()),
+                        new Measured("mean-present", rate.meanPresent()),
+                        new Measured(
+                                "efficiency-per-ms",
+                                RunSamples.mean(
+                                        measured, sample -> sample.costs().efficiencyMean())),
+                        views == null ? null : new Measured("routed-efficiency-per-ms", views.efficiency()),
+                        new Measured(
+                                "unreachable-share",
+                                RunSamples.mean(
+                                        measured, sample -> sample.costs().unreachableShare())),
+                        views == null ? null : new Measured("undelivered-share", views.undelivered()))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /**
@@ -457,7 +468,7 @@ public final class Experiment implements CellRun {
     }
 
     static long penalty(Scenario scenario, Worlds.Shared shared, Metric metric) {
-        boolean large = scenario.largeGame(shared.world.peers());
+        boolean large = scenario.sampled(shared.world.peers());
         return scenario.penalty() > 0 ? scenario.penalty() : shared.penalty(metric, large);
     }
 

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
  * of all peers has the figures of the whole overlay.
  */
 final class GroupMeasures {
-    /** The number of messages per group in a large game whose scenario does not ask for propagation times. */
+    /** The number of messages per group in a large overlay whose scenario does not ask for propagation times. */
     private static final int FEW_MESSAGES = 16;
 
     private final Scenario scenario;
@@ -69,7 +69,7 @@ final class GroupMeasures {
         this.algebra = scenario.metric(run.cell().metric()).made().algebra();
         this.penalty = Experiment.penalty(
                 scenario, shared, scenario.metric(run.cell().metric()).made());
-        this.large = !scenario.simulated() && scenario.game().large(end.peers());
+        this.large = scenario.sampled(end.peers());
         this.sums = IntStream.range(0, groups.groups().size())
                 .mapToObj(group -> new Sums())
                 .toArray(Sums[]::new);
@@ -100,7 +100,7 @@ final class GroupMeasures {
         }
     }
 
-    /** Returns the present peers of a group, or in a large game a sample that is the same for all policies. */
+    /** Returns the present peers of a group, or in a large overlay a sample that is the same for all policies. */
     private int[] sources(int group) {
         int[] own = Arrays.stream(end.present())
                 .filter(peer -> groups.of(peer) == group)

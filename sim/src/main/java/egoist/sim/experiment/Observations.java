@@ -9,7 +9,9 @@ import egoist.sim.engine.internal.ObservedPeers;
 import egoist.sim.game.EpochSample;
 import egoist.sim.game.Rewiring;
 import egoist.sim.game.RewiringLog;
+import egoist.sim.measure.CostTable;
 import egoist.sim.measure.OverlayCosts;
+import egoist.sim.measure.OverlayShape;
 import egoist.sim.measure.RoutedPaths;
 import egoist.sim.measure.SampledCosts;
 import egoist.sim.misbehaviour.Claims;
@@ -39,6 +41,9 @@ final class Observations {
     private @Nullable Claims claims;
     private BitSet silent = new BitSet();
     private ObservationState seen;
+
+    /** Null if the paths of all peers are measured. */
+    private @Nullable SampledPaths sampled;
     /** Whether paths are computed in the background while the simulation continues. */
     private boolean inBackground;
     /**
@@ -101,6 +106,20 @@ final class Observations {
         return this;
     }
 
+    /** Makes the observer measure paths from only {@code count} sources. */
+    Observations fromSources(CostTable direct, int count) {
+        sampled = new SampledPaths(direct, count, weights, penalty, mostRelays);
+        return this;
+    }
+
+    /** Adds the measures of the final overlay's shape to a result. */
+    Replication withShape(Replication run, int[] present, CostTable direct, long atMicros) {
+        return sampled != null
+                ? sampled.addTo(run, present, atMicros)
+                : run.with(Experiment.measured(
+                        OverlayShape.of(run.overlay(), present, direct, atMicros, mostRelays, silent)));
+    }
+
     /**
      * Measures costs over the routes that peers really choose, separately for misbehaving and honest peers.
      *
@@ -156,6 +175,10 @@ final class Observations {
      * the peers' current views.
      */
     private Supplier<OverlayCosts> costs(long nowMicros, ObservedPeers running, Overlay now, int[] present) {
+        SampledPaths sources = sampled;
+        if (sources != null) {
+            return () -> sources.costs(now, present);
+        }
         if (claims == null) {
             return () -> OverlayCosts.of(now, metric.algebra(), present, weights, penalty, mostRelays);
         }
@@ -186,7 +209,7 @@ final class Observations {
         Wiring[] after =
                 IntStream.range(0, running.peers()).mapToObj(running::wiring).toArray(Wiring[]::new);
         seen.wirings = after;
-        seen.overlay = now;
+        seen.overlay = now.withStride();
         return () -> {
             kept.compare(before, overlayBefore, after, now, present);
             return kept.drain();

@@ -129,7 +129,7 @@ final class Worlds {
     /** Returns each peer's row of preference weights, or null for uniform preferences. */
     static int @Nullable [] @Nullable [] weights(Scenario scenario, int peers) {
         Preference preference = scenario.preference();
-        if (scenario.largeGame(peers) && PeerWeights.pairs(preference) instanceof ZipfPreference) {
+        if (scenario.sampled(peers) && PeerWeights.pairs(preference) instanceof ZipfPreference) {
             // The peers' rows differ only in scale and rounding, and n of them would not fit into memory.
             int[][] rows = new int[peers][];
             Arrays.fill(rows, preference.weights(-1, IntStream.range(0, peers).toArray(), peers));

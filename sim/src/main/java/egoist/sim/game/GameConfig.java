@@ -124,13 +124,13 @@ public record GameConfig(
                     1,
                     1_000_000,
                     "greatest number of peers at which the paths of all peers are measured and rewirings are logged;"
-                            + " larger games are measured from sampled sources"),
+                            + " larger games, and larger overlays with partial views, are measured from sampled sources"),
             Parameter.integer(
                     "sources",
                     SOURCES,
                     4,
                     1_000_000,
-                    "number of peers from which the cost of a game above 'exact-up-to' is measured"));
+                    "number of peers from which the cost of an overlay above 'exact-up-to' is measured"));
 
     /** Creates the rules with the default settings for large games. */
     public GameConfig(

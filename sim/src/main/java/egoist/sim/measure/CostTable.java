@@ -113,6 +113,11 @@ public final class CostTable {
         return remoteness().sample(count);
     }
 
+    /** Like {@link #sources(int)}, but draws only among the given peers, whose ids are ascending. */
+    public Sources sources(int count, int[] present) {
+        return remoteness().among(present).sample(count);
+    }
+
     private synchronized Remoteness remoteness() {
         if (remoteness == null) {
             remoteness = new Remoteness(world);

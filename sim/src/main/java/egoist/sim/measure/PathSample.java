@@ -5,10 +5,11 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import java.util.Arrays;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * A bounded sample of the paths that the measurement of a large game finds, from which the distributions of path cost
+ * A bounded sample of the paths that the measurement of a large overlay finds, from which the distributions of path cost
  * and stretch are computed without searching again. Each source contributes evenly spaced targets.
  *
  * @hidden
@@ -19,6 +20,7 @@ public final class PathSample implements SampledCosts.Paths {
 
     private final CostTable direct;
     private final long atMicros;
+    private final int[] members;
     private final int step;
     private final LongStream.Builder all = LongStream.builder();
     private final DoubleStream.Builder stretches = DoubleStream.builder();
@@ -36,16 +38,22 @@ public final class PathSample implements SampledCosts.Paths {
 
     /** Creates an empty sample for the paths of {@code sources} sources. */
     public PathSample(CostTable direct, long atMicros, int sources) {
+        this(direct, atMicros, sources, IntStream.range(0, direct.peers()).toArray());
+    }
+
+    /** Creates an empty sample whose targets are the given peers. */
+    public PathSample(CostTable direct, long atMicros, int sources, int[] members) {
+        this.members = members;
         this.direct = direct;
         this.atMicros = atMicros;
-        this.step = (int) (((long) sources * direct.peers() - 1) / MAX_PATHS + 1);
+        this.step = (int) (((long) sources * members.length - 1) / MAX_PATHS + 1);
     }
 
     @Override
     public void from(int source, long[] costs) {
         PathAlgebra algebra = direct.algebra();
         long longest = algebra.unreachable();
-        for (int target = 0; target < costs.length; target++) {
+        for (int target : members) {
             boolean counts = target != source && costs[target] != algebra.unreachable();
             if (counts && (longest == algebra.unreachable() || algebra.better(longest, costs[target]))) {
                 longest = costs[target];
@@ -54,7 +62,8 @@ public final class PathSample implements SampledCosts.Paths {
         if (longest != algebra.unreachable()) {
             worst.add((double) longest);
         }
-        for (int target = added++ % step; target < costs.length; target += step) {
+        for (int rank = added++ % step; rank < members.length; rank += step) {
+            int target = members[rank];
             if (target != source) {
                 all.add(costs[target]);
                 int link = direct.cost(source, target, atMicros);
@@ -80,6 +89,8 @@ public final class PathSample implements SampledCosts.Paths {
                 .toArray();
         OverlayShape.Paths sample = new OverlayShape.Paths(
                 reached, stretches.build().toArray(), worst.build().toArray());
-        return new Figures(OverlayShape.of(overlay, members, direct.algebra(), sample), PathQuantiles.ofSorted(paths));
+        return new Figures(
+                OverlayShape.of(overlay, members, direct.algebra(), sample),
+                paths.length == 0 ? paths : PathQuantiles.ofSorted(paths));
     }
 }

@@ -33,6 +33,21 @@ final class Remoteness {
         this.values = Arrays.stream(keyed).mapToInt(key -> (int) (key >> 32)).toArray();
     }
 
+    private Remoteness(int[] ranked, int[] values) {
+        this.ranked = ranked;
+        this.values = values;
+    }
+
+    /** Returns the ranking of some of the peers, whose ids are ascending. */
+    Remoteness among(int[] peers) {
+        int[] ranks = IntStream.range(0, ranked.length)
+                .filter(rank -> Arrays.binarySearch(peers, ranked[rank]) >= 0)
+                .toArray();
+        return new Remoteness(
+                Arrays.stream(ranks).map(rank -> ranked[rank]).toArray(),
+                Arrays.stream(ranks).map(rank -> values[rank]).toArray());
+    }
+
     private static long mean(LinkCosts costs, int peer, int[] references) {
         long sum = 0;
         int count = 0;

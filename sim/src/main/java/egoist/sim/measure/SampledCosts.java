@@ -5,6 +5,7 @@ import egoist.protocol.metric.PathAlgebra;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.ShortestPaths;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -14,7 +15,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates the {@link OverlayCosts} of a large game from the paths of some sources to all targets. Searches run on
+ * Estimates the {@link OverlayCosts} of a large overlay from the paths of some sources to all targets. Searches run on
  * several threads, but their results are added in the order of the sources, so the estimate is the same for any number
  * of threads.
  *
@@ -42,9 +43,9 @@ public final class SampledCosts {
     }
 
     /**
-     * Prepares to measure overlays in which all peers are present.
+     * Prepares to measure overlays.
      *
-     * @param members all ids, ascending
+     * @param members the ids of the peers present, ascending
      * @param weights for each peer its row of preference weights, or null for uniform preferences
      * @param stopped polled between searches
      */
@@ -98,14 +99,17 @@ public final class SampledCosts {
                 workers.add(searches.get());
             }
             while (lengths.size() < batch) {
-                lengths.add(new long[members.length]);
+                lengths.add(new long[overlay.peers()]);
             }
             int first = done;
             IntStream.range(0, batch).parallel().forEach(i -> workers.get(i).from(sources[first + i], lengths.get(i)));
             for (int i = 0; i < batch; i++, done++) {
                 int source = sources[done];
                 long[] costs = lengths.get(i);
-                tally.add(source, weights == null ? null : weights[source], target -> costs[target]);
+                tally.add(
+                        Arrays.binarySearch(members, source),
+                        weights == null ? null : weights[source],
+                        rank -> costs[members[rank]]);
                 reader.from(source, costs);
             }
         }

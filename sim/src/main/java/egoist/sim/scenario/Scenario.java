@@ -280,4 +280,14 @@ public record Scenario(
     public boolean largeGame(int size) {
         return !simulated() && game().large(size);
     }
+
+    /** Returns whether peers exchange messages and each knows only a sample of the members. */
+    public boolean partialViews() {
+        return simulated && setting("protocol.view").equals("partial");
+    }
+
+    /** Returns whether a cell with this number of peers is measured from sampled sources. */
+    public boolean sampled(int size) {
+        return game.large(size) && (!simulated || partialViews());
+    }
 }

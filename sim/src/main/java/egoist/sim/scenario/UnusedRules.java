@@ -76,11 +76,15 @@ final class UnusedRules {
                 "the flood workload",
                 "game|network|protocol|preferences|misbehaviour|join-over|decision",
                 "");
-        unless(!scenario.simulated(), "mode " + scenario.mode(), "game", "");
+        unless(
+                !scenario.simulated(),
+                "mode " + scenario.mode(),
+                scenario.partialViews() ? "game.(?!exact-up-to|sources).*" : "game",
+                "");
         unless(scenario.mode() != Mode.LIVE, "mode live", "engine", "");
         unless(
                 scenario.game().large(Collections.max(scenario.peers())),
-                "a game of at most 'game.exact-up-to' peers",
+                (scenario.partialViews() ? "an overlay" : "a game") + " of at most 'game.exact-up-to' peers",
                 "game.sources",
                 "it is measured from all peers");
     }

@@ -57,9 +57,11 @@ public record CellRecord(Replication figures, CellRows rows, List<List<String>> 
                     + Measured.LEFT_OUT + " in measures.csv counts them");
         }
         if (replication.measures().stream().anyMatch(each -> each.name().equals(Measured.SAMPLED_SOURCES))) {
-            notes.add(
-                    "games of more than 'game.exact-up-to' peers are measured from sampled sources and log no rewirings; "
-                            + Measured.SAMPLING_ERROR + " in measures.csv is the standard error of their cost");
+            boolean game = replication.traffic().isEmpty();
+            notes.add((game ? "games" : "simulations")
+                    + " of more than 'game.exact-up-to' peers are measured from sampled sources and log no rewirings; "
+                    + Measured.SAMPLING_ERROR + " in measures.csv is the standard error of their "
+                    + (game ? "cost" : "last sample's cost"));
         }
         return notes;
     }

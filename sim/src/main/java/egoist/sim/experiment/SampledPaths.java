@@ -1,0 +1,74 @@
+package egoist.sim.experiment;
+
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.Overlay;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.measure.CostTable;
+import egoist.sim.measure.Measured;
+import egoist.sim.measure.OverlayCosts;
+import egoist.sim.measure.PathSample;
+import egoist.sim.measure.SampledCosts;
+import egoist.sim.measure.Sources;
+import egoist.sim.measure.internal.UnreachablePairs;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures a large simulation from sampled sources. They are drawn as in a large game, but among the peers that are
+ * present, so without churn both modes measure from the same peers.
+ *
+ * @param count the number of sources
+ * @param weights for each peer its row of preference weights, or null for uniform preferences
+ */
+@SuppressWarnings("ArrayRecordComponent")
+record SampledPaths(CostTable direct, int count, int @Nullable [] @Nullable [] weights, long penalty, int mostRelays) {
+    /** Returns the costs of an overlay. The pairs without a path are counted exactly where that is cheap. */
+    OverlayCosts costs(Overlay overlay, int[] present) {
+        OverlayCosts costs = measure(overlay, present, direct.sources(count, present), (source, lengths) -> {});
+        OptionalLong exact = mostRelays == WiringPolicy.ANY_RELAYS && present.length > count
+                ? UnreachablePairs.count(overlay, present, count)
+                : OptionalLong.empty();
+        return exact.isEmpty() ? costs : withUnreachable(costs, exact.getAsLong());
+    }
+
+    private OverlayCosts withUnreachable(OverlayCosts costs, long pairs) {
+        int present = costs.perMember().length;
+        double share = (double) pairs / present / (present - 1);
+        // With preferences, the cost depends on which pairs have no path, so it keeps the sample's.
+        boolean priced = weights == null && direct.algebra() == PathAlgebra.ADDITIVE && !Double.isNaN(costs.pathMean());
+        return new OverlayCosts(
+                priced ? costs.pathMean() * (1 - share) + costs.penalty() * share : costs.mean(),
+                costs.perMember(),
+                costs.efficiencyMean(),
+                pairs,
+                costs.pathMean(),
+                priced ? costs.penalty() * share : costs.penaltyMean(),
+                costs.penalty(),
+                costs.directedLinks());
+    }
+
+    /** Adds the shape of the final overlay, the distribution of its path costs, and the error of the sample. */
+    Replication addTo(Replication run, int[] present, long atMicros) {
+        Sources sources = direct.sources(count, present);
+        int sampled = sources.ids().length;
+        PathSample sample = new PathSample(direct, atMicros, sampled, present);
+        OverlayCosts costs = measure(run.overlay(), present, sources, sample);
+        PathSample.Figures figures = sample.finish(run.overlay(), present);
+        double error = sources.standardError(peer -> costs.perMember()[Arrays.binarySearch(present, peer)]);
+        return run.withPathQuantiles(figures.quantiles())
+                .with(List.of(
+                        new Measured(Measured.SAMPLED_SOURCES, sampled),
+                        new Measured(Measured.SAMPLING_ERROR, error / 1000)))
+                .with(Experiment.measured(figures.shape()));
+    }
+
+    private OverlayCosts measure(Overlay overlay, int[] present, Sources sources, SampledCosts.Paths reader) {
+        PathAlgebra algebra = direct.algebra();
+        SampledCosts costs = new SampledCosts(present, algebra, weights, penalty, () -> 1, () -> false);
+        return Objects.requireNonNull(
+                costs.of(overlay, () -> SampledCosts.shortest(overlay, algebra, mostRelays), sources.ids(), reader));
+    }
+}
