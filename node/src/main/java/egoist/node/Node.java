@@ -1,5 +1,6 @@
 package egoist.node;
 
+import egoist.config.InvalidProgramException;
 import egoist.node.driver.PeerDriver;
 import egoist.node.driver.internal.Harness;
 import egoist.node.identity.Credentials;
@@ -329,7 +330,10 @@ public final class Node implements NodeView, AutoCloseable {
     private void failed(RuntimeException e) {
         counters.rejected("peer-failed");
         StackTraceElement[] trace = e.getStackTrace();
-        announcer.happened(NodeEvent.Kind.WARNING, "", "peer-failed", e + (trace.length > 0 ? " at " + trace[0] : ""));
+        String text = e instanceof InvalidProgramException
+                ? String.valueOf(e.getMessage())
+                : e + (trace.length > 0 ? " at " + trace[0] : "");
+        announcer.happened(NodeEvent.Kind.WARNING, "", "peer-failed", text);
     }
 
     /**
@@ -487,6 +491,11 @@ public final class Node implements NodeView, AutoCloseable {
     public LocalHealth localHealth() {
         int patience = now().peer().patience();
         return new LocalHealth(driver.lateMicros(), driver.stalledMicros(), patience);
+    }
+
+    @Override
+    public String policyWarning() {
+        return driver.policyWarning();
     }
 
     @Override

@@ -40,7 +40,7 @@ public interface Environment {
 
     /**
      * Asks the simulator or node to run the policy that chooses this peer's next links. The result must be delivered
-     * exactly once, through {@link Peer#adopt}. Never called while an earlier request is pending.
+     * exactly once, through {@link Peer#adopt} or {@link Peer#decisionFailed}. Never called while an earlier request is pending.
      */
     void solve(WiringProblem problem);
 

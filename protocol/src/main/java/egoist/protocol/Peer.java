@@ -199,6 +199,11 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
     }
 
     @Override
+    public void decisionFailed(Wiring current) {
+        rewirer.decisionFailed();
+    }
+
+    @Override
     public void leave(boolean restarts) {
         if (!gone()) {
             departure.begin(restarts);

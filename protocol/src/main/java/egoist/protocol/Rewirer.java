@@ -223,6 +223,12 @@ final class Rewirer {
         }
     }
 
+    /** Gives up the pending decision, and those queued behind it, which would most likely fail too. */
+    void decisionFailed() {
+        pending = null;
+        again = false;
+    }
+
     /**
      * Returns whether the improvement of {@code next} over the current links, per target, is within the measurement
      * noise.

@@ -4,7 +4,7 @@ import egoist.protocol.message.Message;
 import egoist.protocol.overlay.Wiring;
 
 /**
- * A state machine with five inputs, run by a driver: a {@link Peer}, a peer with a journal, or the {@link Bootstrap}.
+ * A state machine that is run by a driver: a {@link Peer}, a peer with a journal, or the {@link Bootstrap}.
  * Its outputs are calls to its {@link Environment}; the inputs return nothing.
  */
 public interface StateMachine {
@@ -19,6 +19,16 @@ public interface StateMachine {
 
     /** Delivers the links that the policy chose after a call of {@link Environment#solve}. */
     void adopt(Wiring wiring);
+
+    /**
+     * Answers a call of {@link Environment#solve} for which the policy failed. The peer keeps its links and its
+     * policy's memory, and asks again at its next rewiring.
+     *
+     * @param current the {@linkplain egoist.protocol.policy.WiringProblem#current links} in the unsolved problem
+     */
+    default void decisionFailed(Wiring current) {
+        adopt(current);
+    }
 
     /**
      * Starts leaving. The peer announces this and keeps forwarding traffic for the configured time while others find

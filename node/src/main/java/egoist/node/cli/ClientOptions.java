@@ -113,7 +113,7 @@ final class ClientOptions {
             throw new UserError(named + (Files.exists(named) ? ": permission denied" : ": no such file"));
         }
         Path from = named == null && Files.exists(ConfigOptions.DEFAULT_FILE) ? ConfigOptions.DEFAULT_FILE : named;
-        NodeConfigReader reader = new NodeConfigReader(environment);
+        NodeConfigReader reader = NodeConfigReader.withoutPrograms(environment);
         NodeConfig config = reader.read(from, List.of()).value();
         if (config != null) {
             NodeConfig beside = from == null ? config : LocalNode.startedBeside(from, config, reader);

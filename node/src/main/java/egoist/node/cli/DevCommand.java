@@ -17,7 +17,7 @@ import egoist.node.identity.Credentials;
 import egoist.node.identity.DenyList;
 import egoist.node.identity.Identity;
 import egoist.node.identity.OverlayKeys;
-import egoist.program.JavaPolicies;
+import egoist.program.internal.NodePrograms;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
@@ -87,7 +87,8 @@ public final class DevCommand implements Callable<Integer> {
             names = "--policy",
             paramLabel = "NAME",
             defaultValue = "best-response",
-            description = "Policy that chooses the links: a name, or a jar or Java file (default: ${DEFAULT-VALUE}).")
+            description =
+                    "Policy that chooses the links: a name, a script, a Java file or a jar (default: ${DEFAULT-VALUE}).")
     private String policy;
 
     @Option(
@@ -194,7 +195,7 @@ public final class DevCommand implements Callable<Integer> {
                             defaults.policyParameters(),
                             defaults.metric(),
                             defaults.protocol(),
-                            JavaPolicies.find(policy))
+                            new NodePrograms(System.getenv()).find(policy))
                     .with("epoch", epoch)
                     .with("ping", "5s")
                     .with("boot-delay", "2s")

@@ -122,6 +122,11 @@ final class LeavingView implements NodeView {
     }
 
     @Override
+    public String policyWarning() {
+        return node.policyWarning();
+    }
+
+    @Override
     public LocalHealth localHealth() {
         return node.localHealth();
     }

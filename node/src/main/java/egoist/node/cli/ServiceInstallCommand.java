@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -85,7 +86,9 @@ final class ServiceInstallCommand implements Callable<Integer> {
                 .forEach(variable -> spec.commandLine()
                         .getErr()
                         .println("note: the service does not get $" + variable + "; put it into " + options.file()));
-        NodeConfigReader reader = new NodeConfigReader(Map.of());
+        Map<String, String> inherited = new HashMap<>(options.environment());
+        inherited.keySet().removeIf(name -> !name.equals("HOME") && !ServiceInstallation.INHERITED.contains(name));
+        NodeConfigReader reader = new NodeConfigReader(inherited);
         NodeConfig here = ConfigOptions.valid(reader.read(file, List.of()));
         NodeConfig config = LocalNode.startedBeside(file, here, reader);
         if (NodePresence.hasRun(here.dataDirectory()) && !NodePresence.hasRun(config.dataDirectory())) {

@@ -18,8 +18,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Installs the service of one node, and hands the running node over to it. */
 final class ServiceInstallation {
-    /** Java needs the locale to open files whose names are not ASCII; policies in other languages need the search path. */
-    private static final List<String> INHERITED = List.of("PATH", "LANG", "LC_ALL", "LC_CTYPE", "MALLOC_ARENA_MAX");
+    /**
+     * Java needs the locale to open files whose names are not ASCII. Policy scripts need the search path, their Python
+     * and the list of allowed folders.
+     */
+    static final List<String> INHERITED =
+            List.of("PATH", "LANG", "LC_ALL", "LC_CTYPE", "MALLOC_ARENA_MAX", "EGOIST_PYTHON", "XDG_CONFIG_HOME");
 
     private static final Pattern UNIT = Pattern.compile("(?m)/(egoist-node[^/\\s]*)\\.service$");
     private static final long POLL_MILLIS = 250;

@@ -39,8 +39,9 @@ final class ServiceUninstallCommand implements Callable<Integer> {
             Account account = options.account();
             ServiceFiles files = new ServiceFiles(options.initSystem(account), account);
             // The file may be invalid or gone. Its name is needed only if its folder has moved.
-            NodeConfig config =
-                    new NodeConfigReader(Map.of()).read(file, List.of()).value();
+            NodeConfig config = NodeConfigReader.withoutPrograms(Map.of())
+                    .read(file, List.of())
+                    .value();
             String name = files.nameFor(file, config == null ? "" : config.name());
             Map<String, Path> installed = files.installed();
             if (!installed.containsKey(name)) {

@@ -124,6 +124,9 @@ public final class StatusCommand extends Reading {
                     refusal.path("text").asString() + "; next attempt in "
                             + Texts.duration(refusal.path("againSeconds").asLong()));
         }
+        if (!status.path("policyWarning").asString("").isEmpty()) {
+            line(out, "warning", status.path("policyWarning").asString());
+        }
         status.path("accessWarnings").forEach(warning -> line(out, "warning", warning.asString()));
         ReachNotes.warnings(status).forEach(warning -> line(out, "warning", warning));
         for (JsonNode namesakes : status.path("namesakes")) {

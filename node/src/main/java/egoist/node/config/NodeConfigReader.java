@@ -5,6 +5,7 @@ import egoist.config.ConfigCodes;
 import egoist.config.ConfigReader;
 import egoist.config.GivenSetting;
 import egoist.config.Problem;
+import egoist.config.Programs;
 import egoist.config.Section;
 import egoist.config.Selection;
 import egoist.config.Setting;
@@ -17,6 +18,7 @@ import egoist.node.NodeSettings;
 import egoist.node.address.MachineName;
 import egoist.node.stream.rule.StreamRules;
 import egoist.node.stream.rule.TopicRules;
+import egoist.program.internal.NodePrograms;
 import egoist.protocol.PeerRecipe;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.parameter.Parameters;
@@ -39,8 +41,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class NodeConfigReader {
     private final Map<String, String> environment;
-    private final ConfigReader reader =
-            new ConfigReader(NodeFormat.format(), NodeChecks::problems).withShorthands(NodeFormat.LISTS);
+    private final ConfigReader reader;
 
     /**
      * Creates a reader.
@@ -49,7 +50,18 @@ public final class NodeConfigReader {
      *     are read
      */
     public NodeConfigReader(Map<String, String> environment) {
+        this(environment, new NodePrograms(environment));
+    }
+
+    private NodeConfigReader(Map<String, String> environment, Programs programs) {
         this.environment = Map.copyOf(environment);
+        this.reader =
+                new ConfigReader(NodeFormat.format(programs), NodeChecks::problems).withShorthands(NodeFormat.LISTS);
+    }
+
+    /** Returns a reader that does not start a user's policy. Its configurations can locate a node, but not run one. */
+    public static NodeConfigReader withoutPrograms(Map<String, String> environment) {
+        return new NodeConfigReader(environment, NodePrograms.none());
     }
 
     /**
@@ -75,6 +87,7 @@ public final class NodeConfigReader {
     public List<String> strayVariables() {
         List<String> known = new ArrayList<>(List.of("EGOIST_API", "EGOIST_API_TOKEN_FILE", "EGOIST_CONFIG"));
         known.add("EGOIST_DATA_MIRROR"); // read by the simulator, which may run in the same shell
+        known.add("EGOIST_PYTHON");
         NodeFormat.settings().forEach(setting -> known.add(setting.variable()));
         return environment.keySet().stream()
                 .filter(name -> name.startsWith("EGOIST_") && !known.contains(name))

@@ -2,11 +2,12 @@ package egoist.node.config;
 
 import egoist.config.Format;
 import egoist.config.Key;
+import egoist.config.Programs;
 import egoist.config.Shape;
 import egoist.node.Endpoint;
 import egoist.node.NodeLimits;
 import egoist.node.stream.rule.StreamRules;
-import egoist.program.JavaPolicies;
+import egoist.program.internal.NodePrograms;
 import egoist.protocol.PeerConfig;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
@@ -89,11 +90,18 @@ public final class NodeFormat {
 
     /** Returns the format of a node's configuration file. */
     public static Format format() {
-        return new Format(
-                "node configuration", "Egoist node", root(), "a node needs no file: every setting has a default");
+        return format(new NodePrograms(System.getenv()));
     }
 
-    private static Shape.Block root() {
+    static Format format(Programs programs) {
+        return new Format(
+                "node configuration",
+                "Egoist node",
+                root(programs),
+                "a node needs no file: every setting has a default");
+    }
+
+    private static Shape.Block root(Programs programs) {
         return new Shape.Block(List.of(
                 Key.of(Parameter.text("name", "", "name of this node; the machine's host name if empty")),
                 Key.of(Parameter.text(
@@ -128,7 +136,7 @@ public final class NodeFormat {
                                 "maximum number of neighbours that this node chooses; k / 2, rounded down, if links are used both ways")),
                 new Key(
                         "policy",
-                        new Shape.Selected(POLICIES, "policy", List.of(), new JavaPolicies()),
+                        new Shape.Selected(POLICIES, "policy", List.of(), programs),
                         "best-response",
                         false,
                         "policy that chooses the neighbours"),
@@ -361,7 +369,7 @@ public final class NodeFormat {
      */
     public static List<Setting> settings() {
         List<Setting> settings = new ArrayList<>();
-        collect(root(), "", settings);
+        collect(root(NodePrograms.none()), "", settings);
         return settings;
     }
 

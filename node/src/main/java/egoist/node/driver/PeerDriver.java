@@ -67,6 +67,7 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
     private volatile long turnMicros;
     private final AtomicLong stalledMicros = new AtomicLong();
     private final FadingPeak late = new FadingPeak(60_000_000);
+    private final DecisionHealth decisions = new DecisionHealth();
     private long nowMicros;
     private long loadMicros;
     private double load;
@@ -219,6 +220,11 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
         return late.at(clock.micros());
     }
 
+    /** Returns why the policy does not choose links at present, or an empty string if it does. */
+    public String policyWarning() {
+        return decisions.warning(clock.micros());
+    }
+
     // The event loop.
 
     private long peerMicros() {
@@ -298,16 +304,19 @@ public final class PeerDriver implements Environment, Delivery, AutoCloseable {
      */
     private void solve() throws InterruptedException {
         WiringProblem problem = problems.take();
-        Wiring answer = problem.current();
+        Runnable answer = () -> machine.decisionFailed(problem.current());
         try {
             long beganNanos = System.nanoTime();
-            answer = policy.choose(problem);
+            decisions.began(clock.micros());
+            Wiring wiring = policy.choose(problem);
+            answer = () -> machine.adopt(wiring);
+            decisions.succeeded();
             decided.accept((System.nanoTime() - beganNanos) / 1000);
         } catch (RuntimeException e) {
+            decisions.failed(e);
             failed.accept(e);
         } finally {
-            Wiring wiring = answer;
-            add(() -> machine.adopt(wiring));
+            add(answer);
         }
     }
 

@@ -94,6 +94,7 @@ final class Documents {
         ArrayNode namesakes = document.putArray("namesakes");
         Namesakes.among(view.members()).forEach(namesakes::add);
         view.access().warnings().forEach(document.putArray("accessWarnings")::add);
+        document.put("policyWarning", view.policyWarning());
         document.put("insecure", status.insecure());
         if (status.certificateExpiryMillis() > 0) {
             document.put(

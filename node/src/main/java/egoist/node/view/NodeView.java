@@ -100,6 +100,11 @@ public interface NodeView {
     /** Returns how much the machine's load is delaying the node. */
     LocalHealth localHealth();
 
+    /** Returns why the node's policy fails or hangs, or an empty string if its last decision succeeded. */
+    default String policyWarning() {
+        return "";
+    }
+
     /** Adds a listener for future events. It is called on the node's threads and must return quickly. */
     void listen(NodeListener listener);
 

@@ -136,7 +136,8 @@ public final class ConfigCodes {
         permissions, so Egoist starts them only after you have allowed their folder. The permission is stored:
             egoist sim allow FOLDER
         The scenario that names the program must be in an allowed folder too. '--allow-programs' allows them for one
-        command.\
+        command of the simulator. A node starts a script by the same rule, with the list of the account that runs it;
+        a script named by --policy or $EGOIST_POLICY needs no permission.\
         """);
 
     public static final Code PROGRAM = new Code("E024", "a program that cannot be used", """

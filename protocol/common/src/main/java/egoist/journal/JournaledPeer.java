@@ -141,6 +141,11 @@ public final class JournaledPeer implements Machine, StateMachine {
     }
 
     @Override
+    public void decisionFailed(Wiring current) {
+        input("failed " + JournalText.of(current), () -> peer.decisionFailed(current));
+    }
+
+    @Override
     public void leave(boolean restarts) {
         input(restarts ? "leave restart" : "leave", () -> peer.leave(restarts));
     }

@@ -291,6 +291,11 @@ public final class Replay {
             }
             case "expire" -> peer.expire(Timer.valueOf(rest));
             case "adopt" -> peer.adopt(JournalText.wiring(rest));
+            case "failed" -> {
+                // A failure may depend on the machine, as a timeout does, so the decision is not repeated.
+                problem = null;
+                peer.decisionFailed(JournalText.wiring(rest));
+            }
             case "leave" -> peer.leave(rest.equals("restart"));
             default -> throw new IllegalArgumentException("unknown input '" + kind + "'");
         }

@@ -11,8 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens policies in Java files and jars without asking for permission. A node uses this, because its operator trusts
- * its configuration.
+ * Opens policies in Java files and jars without asking for permission. A node loads them this way.
  *
  * @hidden
  */

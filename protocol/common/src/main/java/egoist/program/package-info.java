@@ -3,6 +3,7 @@
  *
  * <ul>
  *   <li>Entry points: {@link egoist.program.JavaProgram}, and {@link egoist.program.JavaPolicies} for a node.
+ *       Scripts are in {@code egoist.program.internal}.
  *   <li>Loading: {@code SourceCompiler} compiles in memory, {@code ClassChoice} picks the class, and
  *       {@code RecordEntry} derives its parameters.
  *   <li>{@link egoist.program.CheckedPolicy} validates every decision of a loaded policy.

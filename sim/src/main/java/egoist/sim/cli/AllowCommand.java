@@ -20,8 +20,9 @@ import picocli.CommandLine.Spec;
 /** {@code egoist sim allow}: manages the folders from which scenarios may start programs. */
 @Command(
         name = "allow",
-        description = "Allows scenarios to start your own policies and models from a folder, including later edits of"
-                + " them. These programs run with all your permissions.",
+        description =
+                "Allows scenarios and nodes to start your own policies and models from a folder, including later edits of"
+                        + " them. These programs run with all your permissions.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {"  egoist sim allow .", "  egoist sim allow --list", "  egoist sim allow --not ~/downloads/study"},

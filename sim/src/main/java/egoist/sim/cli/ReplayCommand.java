@@ -50,7 +50,7 @@ final class ReplayCommand implements Callable<Integer> {
     @Option(
             names = "--policy",
             paramLabel = "FILE",
-            description = "the Java file or jar of the node's policy, if it is no longer at the recorded path; jars"
+            description = "the file of the node's policy, if it is no longer at the recorded path; jars"
                     + " that it needs are read from the same folder")
     private @Nullable Path policy;
 

@@ -1,6 +1,5 @@
 package egoist.sim.program;
 
-import egoist.config.ConfigCodes;
 import egoist.config.InvalidProgramException;
 import egoist.config.Program;
 import egoist.config.Programs;
@@ -8,12 +7,13 @@ import egoist.config.Source;
 import egoist.program.CheckedPolicy;
 import egoist.program.JavaProgram;
 import egoist.program.Sha256;
+import egoist.program.internal.AllowList;
+import egoist.program.internal.ScriptOutput;
+import egoist.program.internal.ScriptProgram;
+import egoist.program.internal.UnstartedProgram;
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.metric.Metric;
 import egoist.protocol.metric.PathAlgebra;
-import egoist.protocol.parameter.Durations;
-import egoist.protocol.parameter.Parameter;
-import egoist.protocol.parameter.Registry;
 import egoist.protocol.policy.WiringPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,8 +42,6 @@ public final class OwnPrograms {
         ALL,
         NONE
     }
-
-    private static final int DECISION_SECONDS = 60;
 
     private final Rule rule;
     private final AllowedFolders folders;
@@ -175,18 +173,16 @@ public final class OwnPrograms {
     }
 
     private Program open(Programs.Named named, Class<?> wanted) {
+        if (rule == Rule.NONE) {
+            return unstarted(named, kept(named));
+        }
         String refusal = refusal(named);
         if (refusal != null) {
-            String file = String.valueOf(named.file().getFileName());
             if (refuses) {
-                throw new InvalidProgramException(
-                        ConfigCodes.NOT_STARTED,
-                        "would start " + file + (file.endsWith(".py") ? " with python3" : "") + "; if you trust "
-                                + refusal);
+                throw AllowList.refusal(named.file(), refusal);
             }
-            if (rule != Rule.NONE) {
-                notes.add(file + " was not started, so its parameters are not checked; if you trust " + refusal);
-            }
+            notes.add(named.file().getFileName() + " was not started, so its parameters are not checked; if you trust "
+                    + refusal);
             return unstarted(named, kept(named));
         }
         CacheKey key = new CacheKey(
@@ -195,7 +191,7 @@ public final class OwnPrograms {
                 named.jarFiles(),
                 named.type(),
                 named.name(),
-                timeout(named),
+                ScriptProgram.timeout(named),
                 fileStamp(named.file()));
         Program program = cache.get(key);
         if (program == null) {
@@ -227,8 +223,8 @@ public final class OwnPrograms {
             String python = cache.values().stream()
                     .flatMap(program -> Stream.ofNullable(program.facts().get(ScriptProgram.EXECUTABLE)))
                     .findFirst()
-                    .orElseGet(ScriptProgram::python);
-            return ScriptProgram.open(named.name(), file, timeout(named), python, output);
+                    .orElseGet(() -> ScriptProgram.python(System.getenv()));
+            return ScriptProgram.open(named.name(), file, ScriptProgram.timeout(named), python, output);
         }
         return JavaProgram.open(named.name(), file, jars, named.type(), wanted).with(OwnPrograms::requireAdditive);
     }
@@ -242,16 +238,6 @@ public final class OwnPrograms {
             throw new IllegalArgumentException("the link costs of a custom metric must be additive along a path");
         }
         return made;
-    }
-
-    private static int timeout(Programs.Named named) {
-        Object given = named.given().get("decision-timeout");
-        try {
-            return given == null ? DECISION_SECONDS : (int) (Durations.micros(given.toString()) / 1_000_000);
-        } catch (IllegalArgumentException e) {
-            // An invalid timeout needs no error here, because the validation of the scenario reports it to the user.
-            return DECISION_SECONDS;
-        }
     }
 
     private @Nullable KeptProgram kept(Programs.Named named) {
@@ -275,7 +261,7 @@ public final class OwnPrograms {
      * program may be started.
      */
     private @Nullable String refusal(Programs.Named named) {
-        if (rule == Rule.ALL || (named.source().kind() == Source.Kind.SET && repeated == null && rule != Rule.NONE)) {
+        if (rule == Rule.ALL || (named.source().kind() == Source.Kind.SET && repeated == null)) {
             return null;
         }
         List<Path> needed = new ArrayList<>();
@@ -292,25 +278,7 @@ public final class OwnPrograms {
         if (repeated != null) {
             needed.add(repeated.toAbsolutePath().normalize().resolve("manifest.json"));
         }
-        Set<String> missing = new LinkedHashSet<>();
-        for (Path file : needed) {
-            Path folder = file.getParent();
-            if (folder != null && (rule == Rule.NONE || !folders.cover(folder) || !isTargetAllowed(file))) {
-                missing.add(folder.toString());
-            }
-        }
-        List<String> all = List.copyOf(missing);
-        missing.removeIf(folder -> all.stream()
-                .anyMatch(other -> !other.equals(folder) && Path.of(folder).startsWith(other)));
-        return missing.isEmpty()
-                ? null
-                : (missing.size() == 1 ? "this folder" : "these folders") + ": egoist sim allow "
-                        + String.join(" ", missing);
-    }
-
-    /** Returns whether a file is missing or, after resolving symbolic links, inside an allowed folder. */
-    private boolean isTargetAllowed(Path file) {
-        return !Files.exists(file) || folders.cover(file);
+        return folders.allowList.advice(needed);
     }
 
     /**
@@ -318,14 +286,8 @@ public final class OwnPrograms {
      * scenario gives.
      */
     private static Program unstarted(Programs.Named named, @Nullable KeptProgram before) {
-        List<Parameter> parameters = new ArrayList<>();
-        named.given().forEach((name, value) -> parameters.add(parameter(name, value)));
         return new Program(
-                new Registry.Entry<>(
-                        named.name(),
-                        "a program that was not started",
-                        parameters,
-                        given -> new Unstarted(named.name())),
+                UnstartedProgram.entry(named, new Unstarted(named.name())),
                 before == null ? List.of(named.file()) : before.files(),
                 before == null ? Map.of("program", hash(named.file())) : before.identity(),
                 Map.of());
@@ -337,13 +299,5 @@ public final class OwnPrograms {
         } catch (IOException e) {
             return "unknown";
         }
-    }
-
-    private static Parameter parameter(String name, Object value) {
-        return value instanceof Boolean
-                ? Parameter.flag(name, false, "")
-                : value instanceof Number
-                        ? Parameter.number(name, 0.0, -Double.MAX_VALUE, Double.MAX_VALUE, "")
-                        : Parameter.text(name, "", "");
     }
 }

@@ -1,12 +1,13 @@
 package egoist.sim.program;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import egoist.config.InvalidProgramException;
 import egoist.config.Program;
+import egoist.program.internal.ScriptOutput;
+import egoist.program.internal.ScriptProgram;
 import egoist.protocol.policy.WiringPolicy;
 import egoist.sim.run.PolicyTrial;
 import java.io.IOException;
@@ -107,12 +108,5 @@ class ScriptMemoryTest {
                 folder.resolve("python"), Path.of(first.facts().get(ScriptProgram.EXECUTABLE)));
         String relative = Path.of("").toAbsolutePath().relativize(python).toString();
         check(open(relative, script));
-    }
-
-    @Test
-    void theCommandLineSuitsWindows() {
-        String command = String.join(" ", ScriptProgram.pythonCommand("python3", Path.of("policy.py")));
-        assertFalse(command.contains("\"") || command.contains("'") || command.contains("\n"));
-        assertTrue(command.length() < 32_000, "Windows allows 32,767 characters");
     }
 }

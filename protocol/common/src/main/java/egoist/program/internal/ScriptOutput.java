@@ -1,4 +1,4 @@
-package egoist.sim.program;
+package egoist.program.internal;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,12 +15,13 @@ import org.jspecify.annotations.Nullable;
  * Collects what a script prints. The first lines are shown at once, and all lines go to a log file in the results
  * folder.
  */
-final class ScriptOutput {
+public final class ScriptOutput {
     private static final int MAX_SHOWN_LINES = 20;
     private static final int MAX_BUFFERED_LINES = 10_000;
 
     private final String file;
     private final Consumer<String> screen;
+    private final boolean unlimited;
     private final List<String> buffered = new ArrayList<>();
     private @Nullable Path log;
     private int count;
@@ -31,12 +32,26 @@ final class ScriptOutput {
      * @param file file name of the script
      * @param screen receives the lines to show to the user
      */
-    ScriptOutput(String file, Consumer<String> screen) {
+    public ScriptOutput(String file, Consumer<String> screen) {
+        this(file, screen, false);
+    }
+
+    /** Returns a collector that shows every line and keeps none, for a node, whose standard error is its log. */
+    static ScriptOutput unlimited(String file, Consumer<String> screen) {
+        return new ScriptOutput(file, screen, true);
+    }
+
+    private ScriptOutput(String file, Consumer<String> screen, boolean unlimited) {
+        this.unlimited = unlimited;
         this.file = file;
         this.screen = screen;
     }
 
     synchronized void append(String line) {
+        if (unlimited) {
+            screen.accept(file + "| " + line);
+            return;
+        }
         count++;
         if (count <= MAX_SHOWN_LINES) {
             screen.accept(file + "| " + line);
@@ -54,7 +69,7 @@ final class ScriptOutput {
      * Starts logging to a file in the folder, including the lines buffered so far. The file is created only if there
      * is output.
      */
-    synchronized void keepIn(Path folder) {
+    public synchronized void keepIn(Path folder) {
         Path kept = folder.resolve(file + ".log");
         try {
             Files.deleteIfExists(kept);

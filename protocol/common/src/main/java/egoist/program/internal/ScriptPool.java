@@ -1,4 +1,4 @@
-package egoist.sim.program;
+package egoist.program.internal;
 
 import egoist.config.InvalidProgramException;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package egoist.sim.program;
+package egoist.program.internal;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

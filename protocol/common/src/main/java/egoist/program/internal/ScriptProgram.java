@@ -1,8 +1,10 @@
-package egoist.sim.program;
+package egoist.program.internal;
 
 import egoist.config.InvalidProgramException;
 import egoist.config.Program;
+import egoist.config.Programs;
 import egoist.program.Sha256;
+import egoist.protocol.parameter.Durations;
 import egoist.protocol.parameter.Parameter;
 import egoist.protocol.parameter.Parameters;
 import egoist.protocol.parameter.Registry;
@@ -26,19 +28,20 @@ import tools.jackson.databind.json.JsonMapper;
  * Loads a policy script. Python scripts run inside Egoist's driver; any other executable implements the program protocol
  * itself. The script describes its parameters in its answer to the first request.
  */
-final class ScriptProgram {
+public final class ScriptProgram {
     /** Regular expression for the policy names that denote scripts. */
-    static final String NAMES = ".+\\.py|.*/.*";
+    public static final String NAMES = ".+\\.py|.*/.*";
 
     /**
      * The key under which the details recorded for a Python script hold the path of the Python interpreter. Starting
      * that path is faster than resolving the interpreter's command again.
      */
-    static final String EXECUTABLE = "executable";
+    public static final String EXECUTABLE = "executable";
 
     /** Version of the program protocol between Egoist and a script. */
     static final int VERSION = 1;
 
+    private static final int DECISION_SECONDS = 60;
     private static final String DRIVER = "driver.py";
     /**
      * Python code that runs Egoist's driver script, which is passed in Base64 as the next command line argument.
@@ -76,8 +79,20 @@ final class ScriptProgram {
      * @param python command of the Python interpreter
      * @throws InvalidProgramException if the script cannot be used
      */
-    static Program open(String entry, Path file, int decisionSeconds, String python, ScriptOutput output) {
+    public static Program open(String entry, Path file, int decisionSeconds, String python, ScriptOutput output) {
         return new ScriptProgram(file, decisionSeconds, python, output).program(entry);
+    }
+
+    /** Returns the time limit for one decision in seconds, from the configuration's {@code decision-timeout}. */
+    public static int timeout(Programs.Named named) {
+        Object given = named.given().get("decision-timeout");
+        try {
+            return given == null ? DECISION_SECONDS : (int) (Durations.micros(given.toString()) / 1_000_000);
+        } catch (IllegalArgumentException e) {
+            // An invalid timeout needs no error here, because the validation of the configuration reports it to the
+            // user.
+            return DECISION_SECONDS;
+        }
     }
 
     private boolean isPython() {
@@ -85,8 +100,8 @@ final class ScriptProgram {
     }
 
     /** Returns the command of the Python interpreter: {@code $EGOIST_PYTHON}, or else {@code python3}. */
-    static String python() {
-        String given = System.getenv("EGOIST_PYTHON");
+    public static String python(Map<String, String> environment) {
+        String given = environment.get("EGOIST_PYTHON");
         return given == null || given.isBlank() ? "python3" : given;
     }
 

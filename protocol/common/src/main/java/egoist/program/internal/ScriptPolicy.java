@@ -1,4 +1,4 @@
-package egoist.sim.program;
+package egoist.program.internal;
 
 import egoist.program.CheckedPolicy;
 import egoist.protocol.overlay.Wiring;
@@ -28,12 +28,19 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
     private final Deque<ScriptProcess> processes = new ConcurrentLinkedDeque<>();
 
     /** The most recent choice of links by each peer, as the script answered it. */
-    private final Map<Integer, Decision> lastDecisions = new ConcurrentHashMap<>();
+    private final Map<Decider, Decision> lastDecisions = new ConcurrentHashMap<>();
 
     /**
      * The script's memory: state, encoded as JSON, that is passed back to the script at the same peer's next decision.
      */
     record ScriptMemory(String json) implements Memory {}
+
+    /** Identifies a peer. Nodes in one process all have the same local id, but differ in how they break ties. */
+    private record Decider(int self, long ties) {
+        Decider(WiringProblem problem) {
+            this(problem.self(), problem.ties());
+        }
+    }
 
     private record Decision(long seed, Memory memory) {}
 
@@ -94,7 +101,8 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
                     + " are allowed (" + where + ")");
         }
         lastDecisions.put(
-                problem.self(), new Decision(problem.seed(), kept.isEmpty() ? Memory.NONE : new ScriptMemory(kept)));
+                new Decider(problem),
+                new Decision(problem.seed(), kept.isEmpty() ? Memory.NONE : new ScriptMemory(kept)));
         return Wiring.of(links);
     }
 
@@ -119,10 +127,10 @@ final class ScriptPolicy implements WiringPolicy, AutoCloseable {
      */
     @Override
     public Memory remember(WiringProblem problem, Wiring chosen) {
-        Decision last = lastDecisions.get(problem.self());
+        Decision last = lastDecisions.get(new Decider(problem));
         if (last == null || last.seed() != problem.seed()) {
             choose(problem);
-            last = lastDecisions.get(problem.self());
+            last = lastDecisions.get(new Decider(problem));
         }
         return last == null ? Memory.NONE : last.memory();
     }

@@ -1,4 +1,4 @@
-package egoist.sim.program;
+package egoist.program.internal;
 
 import egoist.protocol.overlay.PrimitiveDijkstra;
 import egoist.protocol.policy.BestResponse;

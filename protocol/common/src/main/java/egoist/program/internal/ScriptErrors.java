@@ -1,4 +1,4 @@
-package egoist.sim.program;
+package egoist.program.internal;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

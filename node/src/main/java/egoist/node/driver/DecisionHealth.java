@@ -1,0 +1,44 @@
+package egoist.node.driver;
+
+import egoist.config.InvalidProgramException;
+
+/** Tracks whether the policy fails or hangs, for the node's status. Safe for use by many threads. */
+final class DecisionHealth {
+    /** Built-in policies decide within a second among as many members as a node accepts. */
+    private static final long SLOW_MICROS = 10_000_000;
+
+    private static final long IDLE = Long.MAX_VALUE;
+
+    private long beganMicros = IDLE;
+    private int failuresInRow;
+    private String reason = "";
+
+    synchronized void began(long nowMicros) {
+        beganMicros = nowMicros;
+    }
+
+    synchronized void succeeded() {
+        beganMicros = IDLE;
+        failuresInRow = 0;
+    }
+
+    synchronized void failed(RuntimeException failure) {
+        beganMicros = IDLE;
+        failuresInRow++;
+        String text = failure instanceof InvalidProgramException ? failure.getMessage() : failure.toString();
+        // The log has the traceback that follows the first line.
+        reason = String.valueOf(text).lines().findFirst().orElse("").replaceAll("\\p{Cc}", " ");
+    }
+
+    /** Returns one line for the operator, or an empty string if there is nothing to report. */
+    synchronized String warning(long nowMicros) {
+        if (failuresInRow > 0) {
+            return "the policy failed" + (failuresInRow > 1 ? " " + failuresInRow + " times in a row" : "")
+                    + ", so the links stay as they are: " + reason;
+        }
+        return beganMicros != IDLE && nowMicros - beganMicros >= SLOW_MICROS
+                ? "the policy has not answered for " + (nowMicros - beganMicros) / 1_000_000
+                        + " s, so the links stay as they are"
+                : "";
+    }
+}

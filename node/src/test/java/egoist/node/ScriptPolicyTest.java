@@ -1,0 +1,148 @@
+package egoist.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.config.Checked;
+import egoist.config.GivenSetting;
+import egoist.config.InvalidConfigException;
+import egoist.config.Programs;
+import egoist.config.Source;
+import egoist.journal.Replay;
+import egoist.node.config.NodeConfig;
+import egoist.node.config.NodeConfigReader;
+import egoist.program.internal.AllowList;
+import egoist.program.internal.NodePrograms;
+import egoist.protocol.PeerRecipe;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests nodes whose policy is a Python script. */
+@Timeout(600)
+class ScriptPolicyTest {
+    /** Moves its links at every decision, by its memory, so that a replay notices a memory that was lost. */
+    private static final String SCRIPT = """
+        import os, pathlib, time
+        pathlib.Path("loaded").touch()
+        def choose(problem, step=1):
+            if os.path.exists("raise"):
+                raise ValueError("out of ideas")
+            if os.path.exists("hang"):
+                time.sleep(600)
+            turn = (problem.memory or 0) + step
+            peers = sorted(problem.costs)
+            return [peers[turn % len(peers)]], turn
+        """;
+
+    @TempDir
+    private Path directory;
+
+    private Path folder;
+    private Path file;
+    private Map<String, String> environment;
+
+    @BeforeEach
+    void writeFiles() throws IOException {
+        folder = Files.createDirectory(directory.resolve("node"));
+        Files.writeString(folder.resolve("mine.py"), SCRIPT);
+        file = Files.writeString(folder.resolve("node.yaml"), "policy: {policy: mine.py, decision-timeout: 2s}\n");
+        environment = Map.of("XDG_CONFIG_HOME", directory.toString());
+    }
+
+    private void allow(Path allowed) throws IOException {
+        new AllowList(AllowList.userFile(environment)).allow(allowed);
+    }
+
+    private Checked<NodeConfig> read() {
+        return new NodeConfigReader(environment).read(file, List.of());
+    }
+
+    @Test
+    void aScriptStartsOnlyFromAnAllowedFolder() throws IOException {
+        String refusal = InvalidConfigException.text(read().problems());
+        assertTrue(refusal.contains("egoist sim allow " + folder), refusal);
+        assertTrue(NodeConfigReader.withoutPrograms(environment)
+                .read(file, List.of())
+                .ok());
+        assertFalse(Files.exists(folder.resolve("loaded")));
+        allow(folder);
+        assertTrue(read().ok());
+        assertTrue(Files.exists(folder.resolve("loaded")));
+    }
+
+    @Test
+    void aConfigurationElsewhereCannotStartAnAllowedScript() throws IOException {
+        allow(folder);
+        file = Files.writeString(directory.resolve("other.yaml"), "policy: node/mine.py\n");
+        assertFalse(read().ok());
+    }
+
+    @Test
+    void aScriptThatTheOperatorNamesNeedsNoPermission() {
+        String script = folder.resolve("mine.py").toString();
+        assertTrue(new NodeConfigReader(environment)
+                .read(null, List.of(GivenSetting.flag("--policy", "policy", script)))
+                .ok());
+        assertTrue(new NodeConfigReader(Map.of("EGOIST_POLICY", script))
+                .read(null, List.of())
+                .ok());
+    }
+
+    @Test
+    void aScriptThatFailsOrHangsLeavesTheLinksAndRecovers() throws Exception {
+        allow(folder);
+        PeerRecipe script = read().orThrow().recipe();
+        PeerRecipe fast = LocalOverlay.fast(1).with("epoch", "300ms");
+        PeerRecipe recipe = new PeerRecipe(
+                1, script.policy(), script.policyParameters(), script.metric(), fast.protocol(), script.own());
+        Path journal = directory.resolve("journal");
+        try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2))) {
+            overlay.bootstrap();
+            overlay.start(overlay.settings(1));
+            overlay.start(overlay.settings(2));
+            Node node = overlay.start(new NodeSettingsBuilder()
+                    .from(overlay.settings(3))
+                    .peer(recipe)
+                    .journal(journal)
+                    .build());
+            overlay.await("links", Await.DEADLINE, () -> node.status().ready());
+            for (Map.Entry<String, String> trouble : List.of(
+                    Map.entry("raise", "mine.py line 5: ValueError: out of ideas"),
+                    Map.entry("hang", "mine.py gave no answer within 2 s"))) {
+                Path flag = Files.createFile(folder.resolve(trouble.getKey()));
+                overlay.await(
+                        "a warning", Await.DEADLINE, () -> node.policyWarning().contains(trouble.getValue()));
+                Files.delete(flag);
+                overlay.await(
+                        "recovery", Await.DEADLINE, () -> node.policyWarning().isEmpty());
+            }
+        }
+        List<String> lines = Files.readAllLines(journal);
+        assertFailuresChangedNothing(lines);
+        Programs.Named named =
+                new Programs.Named(folder.resolve("mine.py").toString(), Source.set("", 0), List.of(), "", Map.of());
+        assertNull(Replay.of(lines.iterator(), own -> new NodePrograms(environment).open(named))
+                .difference());
+    }
+
+    /** In a journal, the line after an input gives the number and the hash of the peer's outputs. */
+    private static void assertFailuresChangedNothing(List<String> journal) {
+        int failures = 0;
+        for (int i = 0; i + 1 < journal.size(); i++) {
+            if (journal.get(i).matches("\\d+ \\S+ failed .*")) {
+                failures++;
+                assertEquals("  0 0", journal.get(i + 1));
+            }
+        }
+        assertTrue(failures >= 2, "failures: " + failures);
+    }
+}
