@@ -1,5 +1,8 @@
 package egoist.protocol;
 
+import egoist.protocol.annotation.Internal;
+import egoist.protocol.forwarding.Topology;
+import egoist.protocol.forwarding.internal.PartnerSet;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.message.JoinReply;
 import egoist.protocol.message.KeepAlive;
@@ -11,6 +14,7 @@ import egoist.protocol.overlay.LinkStateDatabase;
 import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.protocol.policy.WiringProblem;
+import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -409,6 +413,30 @@ public final class Peer extends PeerNews implements Machine, OverlayPeer {
      */
     public Overlay countedLinks() {
         return view.countedLinks();
+    }
+
+    /**
+     * Returns the partners over whose links messages spread.
+     *
+     * @param forwards whether a peer forwards messages; the others are left out
+     * @hidden
+     */
+    @Internal
+    public PartnerSet partnerSet(IntPredicate forwards) {
+        return gone() ? PartnerSet.NONE : view.partnerSet(links, forwards);
+    }
+
+    /**
+     * Returns the announced links between the peers that forward messages. Unlike {@link #countedLinks}, they are equal
+     * on all peers with the same {@link #linkStateDigest}, so these peers compute the same trees.
+     */
+    public Topology topology(IntPredicate forwards) {
+        return view.topology(forwards);
+    }
+
+    /** Returns a digest of the link-state database, which changes with every announcement that the peer accepts. */
+    public long linkStateDigest() {
+        return database.digest();
     }
 
     /** Returns one more than the greatest id that may be in use, for observers that iterate over ids. */

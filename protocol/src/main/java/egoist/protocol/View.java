@@ -2,6 +2,8 @@ package egoist.protocol;
 
 import static egoist.protocol.metric.PathAlgebra.NO_LINK;
 
+import egoist.protocol.forwarding.Topology;
+import egoist.protocol.forwarding.internal.PartnerSet;
 import egoist.protocol.message.Announcement;
 import egoist.protocol.overlay.AnnouncementColumns;
 import egoist.protocol.overlay.IdSet;
@@ -14,6 +16,8 @@ import egoist.protocol.policy.Memory;
 import egoist.protocol.policy.WiringProblem;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -212,6 +216,39 @@ final class View {
             }
         }
         return Arrays.copyOf(linkable, count);
+    }
+
+    /** Returns the partners that forward messages, first those to which a link carries this peer's traffic. */
+    PartnerSet partnerSet(Links links, IntPredicate forwards) {
+        Wiring carrying = links.carrying();
+        int[] carried = Arrays.stream(carrying.toArray()).filter(forwards).toArray();
+        IntStream others = Arrays.stream(links.incomingIds()).filter(id -> !carrying.contains(id) && forwards.test(id));
+        int[] ids = IntStream.concat(Arrays.stream(carried), others).toArray();
+        return new PartnerSet(
+                config.ring().place(self),
+                ids,
+                Arrays.stream(ids).mapToLong(config.ring()::place).toArray(),
+                Arrays.stream(ids)
+                        .map(id -> Topology.additiveCost(config.metric().algebra(), prober.cost(id)))
+                        .toArray(),
+                carried.length);
+    }
+
+    /** Returns the links as they were announced. This peer's own checks would make its trees differ from the others'. */
+    Topology topology(IntPredicate forwards) {
+        AnnouncementColumns announcements = database.columns();
+        int ids = database.ids();
+        boolean[] included = new boolean[ids];
+        int stride = 1;
+        for (int id = 0; id < ids; id++) {
+            included[id] = announcements.isLive(id);
+            stride = included[id] ? Math.max(stride, announcements.degree(id)) : stride;
+        }
+        Overlay overlay = new Overlay(ids, stride);
+        for (int id = 0; id < ids; id++) {
+            announcements.putLinks(id, included, config.metric().algebra().mostOfLink(), overlay);
+        }
+        return Topology.of(overlay, config.metric().algebra(), forwards, config.ring()::place);
     }
 
     /** Returns whether every member has announced its links. */

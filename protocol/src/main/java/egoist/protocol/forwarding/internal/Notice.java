@@ -3,15 +3,21 @@ package egoist.protocol.forwarding.internal;
 /**
  * What a peer has of the messages of one incarnation of a source. A notice is not signed, so it may be false.
  *
+ * @param start the peer skipped the messages with a lower number, because they are older than it
  * @param next the peer needs no message with a lower number
  * @param held the messages that it can send, as ascending pairs of a first number and the number after the last
  */
-public record Notice(int source, long incarnation, long next, long[] held) {
+public record Notice(int source, long incarnation, long start, long next, long[] held) {
     /** The maximum number of pairs in {@link #held}. */
     public static final int MAX_RANGES = 8;
 
     public Notice {
-        boolean valid = source >= 0 && Batch.inRange(next) && held.length % 2 == 0 && held.length <= 2 * MAX_RANGES;
+        boolean valid = source >= 0
+                && start >= 0
+                && start <= next
+                && Batch.inRange(next)
+                && held.length % 2 == 0
+                && held.length <= 2 * MAX_RANGES;
         for (int i = 0; valid && i < held.length; i++) {
             valid = Batch.inRange(held[i]) && (i == 0 || held[i] > held[i - 1]);
         }

@@ -1,0 +1,277 @@
+package egoist.protocol.forwarding.internal;
+
+import static egoist.protocol.forwarding.internal.SpreadContext.NEVER;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The streams of all sources. The store keeps their batches within the limits of time, memory and rate, and makes sure
+ * that a source's incarnations are delivered one after the other.
+ */
+final class MessageStore {
+    /** The largest difference between clocks that is assumed. A partner cannot make a later message look old. */
+    private static final long MAX_SKEW_MICROS = 300_000_000;
+
+    /** The number of a source's verified incarnations that are kept, and that of its merely claimed ones. */
+    private static final int MAX_INCARNATIONS = 3;
+
+    /** Batches are released in this many steps in a retention period. */
+    private static final int RELEASE_STEPS = 16;
+
+    private final SpreadContext context;
+    private final NoticeExchange notices;
+    private final Sequencer sequencer;
+    private final TreeMap<Integer, Source> sources = new TreeMap<>();
+    private long bytes;
+    private long streamsCreated;
+    private long releaseMicros = NEVER;
+
+    private static final class Source {
+        /** In ascending order of incarnation. */
+        final List<MessageStream> streams = new ArrayList<>(1);
+
+        final RateLimit rate;
+        long bytes;
+        /** Incarnations up to this one were dropped and are ignored. */
+        long floor = Long.MIN_VALUE;
+
+        Source(SpreadLimits limits) {
+            rate = new RateLimit(2.0 * limits.bytesPerSecond(), limits.sourceBytes());
+        }
+    }
+
+    MessageStore(SpreadContext context, NoticeExchange notices) {
+        this.context = context;
+        this.notices = notices;
+        this.sequencer = new Sequencer(context, notices);
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    List<MessageStream> streams() {
+        return sources.values().stream()
+                .flatMap(source -> source.streams.stream())
+                .toList();
+    }
+
+    private Source source(MessageStream stream) {
+        return sources.computeIfAbsent(stream.source, id -> new Source(context.limits));
+    }
+
+    @Nullable
+    MessageStream find(int id, long incarnation) {
+        Source source = sources.get(id);
+        for (int i = 0; source != null && i < source.streams.size(); i++) {
+            if (source.streams.get(i).incarnation == incarnation) {
+                return source.streams.get(i);
+            }
+        }
+        return null;
+    }
+
+    /** Returns a stream, which is created if necessary, or null if the incarnation is too old. */
+    @Nullable
+    MessageStream open(int id, long incarnation) {
+        MessageStream stream = find(id, incarnation);
+        if (stream != null) {
+            return stream;
+        }
+        Source source = sources.computeIfAbsent(id, key -> new Source(context.limits));
+        if (incarnation <= source.floor) {
+            return null;
+        }
+        List<MessageStream> claimed =
+                source.streams.stream().filter(each -> !each.verified()).toList();
+        if (claimed.size() >= MAX_INCARNATIONS) {
+            drop(source, claimed.get(0));
+        }
+        stream = new MessageStream(streamsCreated++, id, incarnation, context.startedMicros + MAX_SKEW_MICROS);
+        int index = source.streams.size();
+        for (; index > 0 && source.streams.get(index - 1).incarnation > incarnation; index--) {
+            stream.closed |= source.streams.get(index - 1).begun;
+        }
+        source.streams.add(index, stream);
+        return stream;
+    }
+
+    /** Takes note of a signed header. The stream may be dropped as a result. */
+    void learn(MessageStream stream, Batch batch, long ageMicros) {
+        boolean known = stream.verified();
+        long before = stream.next;
+        sequencer.learn(stream, batch, ageMicros);
+        while (!stream.begun
+                && stream.next > before
+                && !stream.batches.isEmpty()
+                && stream.batches.firstKey() < stream.next) {
+            discard(stream, stream.batches.firstEntry().getValue());
+        }
+        if (stream.closed) {
+            giveUp(stream, stream.proven);
+        }
+        if (!known) {
+            Source source = source(stream);
+            List<MessageStream> verified =
+                    source.streams.stream().filter(MessageStream::verified).toList();
+            if (verified.size() > MAX_INCARNATIONS) {
+                giveUp(verified.get(0), verified.get(0).proven);
+                source.floor = verified.get(0).incarnation;
+                drop(source, verified.get(0));
+            }
+        }
+    }
+
+    /** Adds a batch without chunks, or returns null if its source has exceeded its rate. */
+    @Nullable
+    StoredBatch add(MessageStream stream, Batch batch, long ageMicros, int sender) {
+        Source source = source(stream);
+        StoredBatch stored = new StoredBatch(batch, context.now() - ageMicros, sender);
+        if (batch.source() != context.self && !source.rate.take(stored.charge(), context.now())) {
+            return null;
+        }
+        stream.batches.put(batch.first(), stored);
+        source.bytes += stored.charge();
+        bytes += stored.charge();
+        releaseMicros = Math.min(releaseMicros, context.now() + context.limits.retentionMicros());
+        context.wakeBy(releaseMicros);
+        return stored;
+    }
+
+    /**
+     * Delivers what is next in a stream. Its first message waits for a while if messages of an earlier incarnation are
+     * missing.
+     *
+     * @return the time at which that wait ends, or {@link SpreadContext#NEVER} if nothing waits
+     */
+    long deliver(MessageStream stream) {
+        if (!Sequencer.ready(stream)) {
+            return NEVER;
+        }
+        if (!stream.begun) {
+            long deadline = stream.provenMicros + context.gapWaitMicros();
+            for (MessageStream earlier : source(stream).streams) {
+                boolean awaited = earlier.incarnation < stream.incarnation && !earlier.closed && earlier.lacks();
+                if (awaited && context.now() < deadline) {
+                    return deadline;
+                }
+            }
+            closeEarlier(stream);
+        }
+        sequencer.deliver(stream);
+        return NEVER;
+    }
+
+    /** Stops waiting for the messages of a stream below {@code end}. */
+    void giveUp(MessageStream stream, long end) {
+        long first = stream.next;
+        if (end > first) {
+            closeEarlier(stream);
+            sequencer.giveUp(stream, end);
+            for (StoredBatch stored :
+                    List.copyOf(stream.batches.subMap(first, stream.next).values())) {
+                if (!stored.complete()) {
+                    discard(stream, stored);
+                }
+            }
+        }
+    }
+
+    private void closeEarlier(MessageStream stream) {
+        for (MessageStream earlier : source(stream).streams) {
+            if (earlier.incarnation < stream.incarnation && !earlier.closed) {
+                earlier.closed = true;
+                giveUp(earlier, earlier.proven);
+            }
+        }
+    }
+
+    /** Releases the oldest batches until the memory limits hold. A source's only batch may exceed its own limit. */
+    void limit(MessageStream stream) {
+        Source source = source(stream);
+        while (source.bytes > context.limits.sourceBytes() && count(source) > 1) {
+            releaseOldest(source);
+        }
+        while (bytes > context.limits.totalBytes()) {
+            Source largest = source;
+            for (Source other : sources.values()) {
+                largest = other.bytes > largest.bytes ? other : largest;
+            }
+            if (largest.bytes == bytes && count(largest) == 1) {
+                return;
+            }
+            releaseOldest(largest);
+        }
+    }
+
+    private static int count(Source source) {
+        int count = 0;
+        for (MessageStream stream : source.streams) {
+            count += stream.batches.size();
+        }
+        return count;
+    }
+
+    private void releaseOldest(Source source) {
+        for (MessageStream stream : source.streams) {
+            if (!stream.batches.isEmpty()) {
+                release(stream, stream.batches.firstEntry().getValue());
+                return;
+            }
+        }
+    }
+
+    private void release(MessageStream stream, StoredBatch stored) {
+        giveUp(stream, stored.batch.end());
+        discard(stream, stored);
+    }
+
+    private void discard(MessageStream stream, StoredBatch stored) {
+        if (stream.batches.remove(stored.batch.first(), stored)) {
+            source(stream).bytes -= stored.charge();
+            bytes -= stored.charge();
+            stored.discard();
+            stream.mark(stored);
+        }
+    }
+
+    /** Releases the batches whose retention time has passed, and returns the time at which the next one's will have. */
+    long expire() {
+        long now = context.now();
+        if (now >= releaseMicros) {
+            long retention = context.limits.retentionMicros();
+            releaseMicros = NEVER;
+            for (MessageStream stream : streams()) {
+                while (!stream.batches.isEmpty()) {
+                    StoredBatch oldest = stream.batches.firstEntry().getValue();
+                    if (oldest.storedMicros + retention > now) {
+                        long due = Math.max(oldest.storedMicros + retention, now + retention / RELEASE_STEPS);
+                        releaseMicros = Math.min(releaseMicros, due);
+                        break;
+                    }
+                    release(stream, oldest);
+                }
+            }
+        }
+        return releaseMicros;
+    }
+
+    /** Drops everything about a source, without reporting gaps. */
+    void forget(int id) {
+        Source source = sources.get(id);
+        if (source != null) {
+            List.copyOf(source.streams).forEach(stream -> drop(source, stream));
+            sources.remove(id);
+        }
+    }
+
+    private void drop(Source source, MessageStream stream) {
+        List.copyOf(stream.batches.values()).forEach(stored -> discard(stream, stored));
+        source.streams.remove(stream);
+        stream.dropped = true;
+        notices.dropped(stream);
+    }
+}

@@ -1,0 +1,90 @@
+package egoist.protocol.forwarding.internal;
+
+import egoist.protocol.forwarding.ForwardingProblem;
+import egoist.protocol.forwarding.ForwardingRule;
+import egoist.protocol.random.SplitMix64;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A peer's current partners, and their state. */
+final class PartnerTable {
+    private final SpreadContext context;
+    private final long seed;
+    /** The partners in the order of the latest {@link PartnerSet}. */
+    private Partner[] all = {};
+
+    private int[] ids = {};
+    private int[] carrying = {};
+    private int[] costs = {};
+    private long lastSession;
+
+    PartnerTable(SpreadContext context, long seed) {
+        this.context = context;
+        this.seed = seed;
+    }
+
+    Partner[] all() {
+        return all;
+    }
+
+    @Nullable
+    Partner find(int id) {
+        for (int i = 0; i < ids.length; i++) {
+            if (ids[i] == id) {
+                return all[i];
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Replaces the partners, and returns those that are gone.
+     *
+     * @param mayKnowUs whether a new partner may remember an earlier session with this peer
+     */
+    List<Partner> update(PartnerSet set, boolean mayKnowUs) {
+        Partner[] updated = new Partner[set.ids().length];
+        boolean[] selected = set.selected(context.rule.meshDegree());
+        List<Partner> gone = new ArrayList<>(Arrays.asList(all));
+        for (int i = 0; i < updated.length; i++) {
+            Partner partner = find(set.ids()[i]);
+            if (partner == null) {
+                lastSession = Math.max(lastSession, context.now()) + 1;
+                partner = new Partner(set.ids()[i], lastSession);
+                partner.unconfirmed = mayKnowUs;
+                partner.owed = mayKnowUs;
+            }
+            gone.remove(partner);
+            partner.cost = set.costs()[i];
+            partner.selected = i < selected.length && selected[i];
+            updated[i] = partner;
+        }
+        all = updated;
+        ids = set.ids();
+        carrying = Arrays.copyOf(ids, set.carrying());
+        costs = Arrays.copyOf(set.costs(), set.carrying());
+        return gone;
+    }
+
+    /** Returns the input of the rule for a batch. */
+    ForwardingProblem problem(Batch batch, int sender) {
+        ForwardingRule rule = context.rule;
+        boolean[] mesh = new boolean[carrying.length];
+        for (int i = 0; rule.meshDegree() > 0 && i < mesh.length; i++) {
+            mesh[i] = all[i].selected || all[i].selects;
+        }
+        return new ForwardingProblem(
+                context.self,
+                batch.source(),
+                sender,
+                batch.bytes(),
+                carrying,
+                costs,
+                mesh,
+                SplitMix64.mix(
+                        SplitMix64.mix(SplitMix64.mix(seed + batch.source()) + batch.incarnation()) + batch.first()),
+                rule.needsOverlay() ? context.environment.topology() : null);
+    }
+}

@@ -1,0 +1,62 @@
+package egoist.protocol.forwarding.internal;
+
+import java.util.Arrays;
+import java.util.Map;
+
+/**
+ * Numbers a peer's own batches and paces them. Besides the rate limit there is a window: a publisher may be at most
+ * half of a source's memory ahead of its median partner. So it slows down to the speed of the overlay before messages
+ * are lost, but a slow minority does not delay it.
+ */
+final class Publisher {
+    private static final long WINDOW_POLL_MICROS = 20_000;
+
+    private final SpreadContext context;
+    private final PartnerTable partners;
+    private final RateLimit rate;
+    final MessageStream stream;
+    private long previousMicros;
+    /** The total charge of all batches so far. */
+    private long offset;
+
+    Publisher(SpreadContext context, PartnerTable partners, MessageStream stream) {
+        this.context = context;
+        this.partners = partners;
+        this.stream = stream;
+        this.rate = new RateLimit((double) context.limits.bytesPerSecond(), context.limits.sourceBytes() / 2);
+        stream.begun = true;
+    }
+
+    long delayMicros(int bytes) {
+        long charge = SpreadLimits.charge(bytes);
+        long ahead = bytesAhead();
+        boolean full = ahead > 0 && ahead + charge > context.limits.sourceBytes() / 2;
+        return Math.max(rate.delayMicros(charge, context.now()), full ? WINDOW_POLL_MICROS : 0);
+    }
+
+    private long bytesAhead() {
+        Partner[] all = partners.all();
+        long[] nexts = new long[all.length];
+        for (int i = 0; i < all.length; i++) {
+            Claim claim = stream.claim(all[i]);
+            nexts[i] = claim == null ? 0 : claim.next();
+        }
+        Arrays.sort(nexts);
+        Map.Entry<Long, StoredBatch> oldest =
+                all.length == 0 ? null : stream.batches.ceilingEntry(nexts[all.length / 2]);
+        return oldest == null ? 0 : offset - oldest.getValue().offset;
+    }
+
+    Batch nextBatch(int count, int bytes) {
+        return new Batch(
+                context.self, context.incarnation, stream.proven, count, bytes, context.now(), previousMicros, null);
+    }
+
+    void published(StoredBatch stored) {
+        rate.take(stored.charge(), context.now());
+        stored.offset = offset;
+        offset += stored.charge();
+        previousMicros = stored.batch.publishedMicros();
+        context.published += stored.batch.count();
+    }
+}

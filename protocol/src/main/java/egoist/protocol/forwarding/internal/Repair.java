@@ -1,0 +1,299 @@
+package egoist.protocol.forwarding.internal;
+
+import static egoist.protocol.forwarding.internal.SpreadContext.LONG_AGO;
+import static egoist.protocol.forwarding.internal.SpreadContext.NEVER;
+
+import egoist.protocol.forwarding.internal.MessageStream.Fetch;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests the messages that partners have and that the rule failed to bring, and gives up on those that nobody has.
+ *
+ * <p>Three things keep it from requesting what is merely on its way. A notice must wait before it counts. Nothing is
+ * requested while chunks of the same or an earlier batch are still being pushed. And the wait doubles whenever a
+ * request turns out to have been needless.
+ */
+final class Repair {
+    /** The wait for rules that specify none, whose batched notices only serve repair. */
+    private static final long DEFAULT_WAIT_MICROS = 250_000;
+
+    private static final long MAX_WAIT_MICROS = 4_000_000;
+    /** A lengthened wait halves in this time. */
+    private static final long HALF_LIFE_MICROS = 10_000_000;
+    /** A request fails if nothing answers it for this time plus the wait. */
+    private static final long ANSWER_MICROS = 750_000;
+    /** A stream is examined at most this often. */
+    private static final long STEP_MICROS = 20_000;
+
+    private static final long RETRY_MICROS = 125_000;
+    private static final int MAX_RETRY_DOUBLINGS = 7;
+    private static final int MAX_FETCHES = 64;
+    /** Added to the age limit of a request, because messages age while it travels. */
+    private static final long AGE_MARGIN_MICROS = 5_000_000;
+
+    private final SpreadContext context;
+    private final MessageStore store;
+    /** The streams that may lack messages, by id. */
+    private final TreeMap<Long, MessageStream> watched = new TreeMap<>();
+
+    private long dueMicros = NEVER;
+    private long lengthenedWait;
+    private long lengthenedMicros = LONG_AGO;
+    private long requestedMicros = LONG_AGO;
+
+    Repair(SpreadContext context, MessageStore store) {
+        this.context = context;
+        this.store = store;
+    }
+
+    private long waitMicros() {
+        long halvings = Math.min(Long.SIZE - 1, (context.now() - lengthenedMicros) / HALF_LIFE_MICROS);
+        long base = context.rule.waitMicros() > 0 ? context.rule.waitMicros() : DEFAULT_WAIT_MICROS;
+        return Math.max(base, lengthenedWait >> halvings);
+    }
+
+    /** Examines a stream soon if it lacks messages. */
+    void watch(MessageStream stream) {
+        if (stream.source != context.self && stream.lacks()) {
+            watched.put(stream.id, stream);
+            dueMicros = Math.min(dueMicros, context.now() + (stream.fetches.isEmpty() ? 5 : 1) * STEP_MICROS);
+            context.wakeBy(dueMicros);
+        }
+    }
+
+    /** Requests a batch that a partner offers, unless it is already arriving or requested. */
+    void offered(MessageStream stream, Partner partner, Packet.Offer offer) {
+        Claim claim = stream.claimOrAdd(partner);
+        boolean missing = offer.first() >= stream.next && !stream.batches.containsKey(offer.first());
+        stream.fetches.removeIf(fetch -> !missesAny(stream, fetch));
+        if (missing && stream.fetchOf(offer.first()) == null && claim.retryMicros <= context.now()) {
+            request(stream, claim, offer.first(), offer.end(), null);
+            watched.put(stream.id, stream);
+            dueMicros = Math.min(dueMicros, context.now() + ANSWER_MICROS + waitMicros());
+            context.wakeBy(dueMicros);
+        }
+    }
+
+    /** Records the arrival of a piece of a batch that is stored. */
+    void arrived(MessageStream stream, StoredBatch stored, int from, boolean requested, boolean fresh) {
+        long now = context.now();
+        Fetch fetch = stream.fetchOf(stored.batch.first());
+        if (fresh && requested) {
+            stored.fetched = true;
+            // Answers to several requests share the partner's queue, so any answer shows that all are being served.
+            for (Fetch each : stream.fetches) {
+                if (each.claim.partner.id == from) {
+                    answered(each);
+                }
+            }
+        } else if (fresh) {
+            stored.pushedMicros = now;
+        }
+        boolean needless = requested ? !fresh : stored.fetched || (fresh && fetch != null);
+        if (needless && requestedMicros > lengthenedMicros) {
+            long most = Math.min(MAX_WAIT_MICROS, context.limits.retentionMicros() / 8);
+            lengthenedWait = Math.min(2 * waitMicros(), most);
+            lengthenedMicros = now;
+        }
+    }
+
+    private void answered(Fetch fetch) {
+        fetch.activeMicros = context.now();
+        fetch.claim.failures = 0;
+        fetch.claim.partner.failures = 0;
+    }
+
+    /** Records a partner's answer that it cannot send the first messages that were requested. */
+    void refused(MessageStream stream, Partner partner, Batch batch) {
+        for (Fetch fetch : stream.fetches) {
+            if (fetch.claim.partner == partner && fetch.first < batch.end()) {
+                // The batch itself may follow, if it is the first after a gap.
+                boolean follows = fetch.first < batch.first() && batch.end() < fetch.claim.ripeEnd(batch.first());
+                fetch.first = follows ? batch.first() : batch.end();
+                fetch.claim.floor = Math.max(fetch.claim.floor, fetch.first);
+            }
+        }
+    }
+
+    /** Examines the streams if that is due, and returns the time at which it will be due again. */
+    long expire() {
+        long now = context.now();
+        if (now >= dueMicros) {
+            long due = NEVER;
+            for (MessageStream stream : List.copyOf(watched.values())) {
+                due = Math.min(due, stream.dropped ? NEVER : examine(stream, now));
+                if (stream.dropped || (!stream.lacks() && stream.fetches.isEmpty())) {
+                    watched.remove(stream.id);
+                }
+            }
+            dueMicros = Math.max(due, now + STEP_MICROS);
+        }
+        return dueMicros;
+    }
+
+    private long examine(MessageStream stream, long now) {
+        long wait = waitMicros();
+        long due = store.deliver(stream) == NEVER ? NEVER : now + NoticeExchange.INTERVAL_MICROS;
+        due = Math.min(due, giveUpIfLost(stream, now));
+        stream.fetches.removeIf(fetch -> !missesAny(stream, fetch) || failed(fetch, now - ANSWER_MICROS - wait));
+        if (stream.lacks()) {
+            for (Claim claim : stream.claims) {
+                due = Math.min(due, claim.ripen(now, wait));
+                due = Math.min(due, claim.retryMicros > now ? claim.retryMicros : NEVER);
+            }
+            due = Math.min(due, requestMissing(stream, now, wait));
+        }
+        for (Fetch fetch : stream.fetches) {
+            due = Math.min(due, fetch.activeMicros + ANSWER_MICROS + wait);
+        }
+        return due;
+    }
+
+    private static boolean missesAny(MessageStream stream, Fetch fetch) {
+        fetch.first = Math.max(fetch.first, stream.next);
+        StoredBatch stored = stream.batches.get(fetch.first);
+        for (; stored != null && stored.complete(); stored = stream.batches.get(fetch.first)) {
+            fetch.first = stored.batch.end();
+        }
+        return fetch.first < fetch.end;
+    }
+
+    private boolean failed(Fetch fetch, long silentSince) {
+        Claim claim = fetch.claim;
+        if (fetch.activeMicros > silentSince) {
+            return false;
+        }
+        if (claim.retryMicros <= context.now()) {
+            claim.retryMicros = context.now() + (RETRY_MICROS << Math.min(claim.failures++, MAX_RETRY_DOUBLINGS));
+            claim.partner.failures++;
+        }
+        return true;
+    }
+
+    /**
+     * Gives up on the next message if partners have passed it and none has it, or else after the retention time.
+     * Returns the time at which that may happen next.
+     */
+    private long giveUpIfLost(MessageStream stream, long now) {
+        if (stream.next >= stream.proven || Sequencer.ready(stream)) {
+            return NEVER;
+        }
+        long passed = 0;
+        long held = Long.MAX_VALUE;
+        for (Claim claim : stream.claims) {
+            passed = Math.max(passed, claim.passed(stream.next));
+            held = Math.min(held, claim.firstHeld(stream.next));
+        }
+        boolean lost = passed > stream.next && held > stream.next;
+        long deadline = stream.stuckMicros + (lost ? context.gapWaitMicros() : context.limits.retentionMicros());
+        if (now < deadline) {
+            return deadline;
+        }
+        Long stored = stream.batches.higherKey(stream.next);
+        long end = stored == null ? stream.proven : stored;
+        store.giveUp(stream, lost ? Math.min(end, Math.min(passed, held)) : end);
+        return now;
+    }
+
+    /** Requests the missing messages that ripe notices name, and returns the time at which a deferral ends. */
+    private long requestMissing(MessageStream stream, long now, long wait) {
+        long due = NEVER;
+        // A partner that pushes slowly on purpose must not hold off repair until the messages expire.
+        boolean patient =
+                stream.next >= stream.deferredEnd || now < stream.deferredMicros + context.limits.retentionMicros() / 4;
+        long pushed = stream.pushedMicros;
+        long number = stream.next;
+        for (StoredBatch stored : stream.batches.tailMap(number, true).values()) {
+            if (number < stored.batch.first()) {
+                due = Math.min(
+                        due, requestRange(stream, number, stored.batch.first(), null, patient ? pushed + wait : now));
+            }
+            pushed = Math.max(pushed, stored.pushedMicros);
+            number = stored.batch.end();
+            if (!stored.complete()) {
+                due = Math.min(
+                        due, requestRange(stream, stored.batch.first(), number, stored, patient ? pushed + wait : now));
+            }
+        }
+        due = Math.min(due, requestRange(stream, number, Long.MAX_VALUE, null, patient ? pushed + wait : now));
+        requestProof(stream, now);
+        return due;
+    }
+
+    /**
+     * Requests the parts of a range that are offered and not yet requested, but not before {@code notBefore}.
+     *
+     * @param partial the incomplete batch that makes up the range, or null if nothing of the range has arrived
+     * @return {@code notBefore} if a request was deferred, and otherwise {@link SpreadContext#NEVER}
+     */
+    private long requestRange(
+            MessageStream stream, long first, long end, @Nullable StoredBatch partial, long notBefore) {
+        long now = context.now();
+        long number = first;
+        while (number < end && stream.fetches.size() < MAX_FETCHES) {
+            Claim best = null;
+            long start = end;
+            for (Claim claim : stream.claims) {
+                long held = claim.retryMicros > now ? end : claim.firstRipe(number);
+                if (held < start || (held == start && best != null && better(claim, best))) {
+                    best = claim;
+                    start = held;
+                }
+            }
+            if (best == null) {
+                break;
+            }
+            Fetch running = stream.fetchOf(start);
+            number = running != null ? running.end : Math.min(end, best.ripeEnd(start));
+            if (running == null && now < notBefore) {
+                if (stream.next >= stream.deferredEnd) {
+                    stream.deferredEnd = number;
+                    stream.deferredMicros = now;
+                }
+                return notBefore;
+            }
+            if (running == null) {
+                for (Fetch later : stream.fetches) {
+                    number = later.first > start ? Math.min(number, later.first) : number;
+                }
+                request(stream, best, start, number, partial);
+                requestedMicros = now;
+            }
+        }
+        return NEVER;
+    }
+
+    /** Asks for a marker if a partner has passed messages for which no signed header is known, and holds none of them. */
+    private void requestProof(MessageStream stream, long now) {
+        Claim best = null;
+        for (Claim claim : stream.claims) {
+            boolean passed = claim.ripeNext() > stream.proven && claim.firstRipe(stream.proven) == Long.MAX_VALUE;
+            if (passed && claim.retryMicros <= now && (best == null || better(claim, best))) {
+                best = claim;
+            }
+        }
+        if (best != null && stream.fetchOf(stream.proven) == null) {
+            request(stream, best, stream.proven, stream.proven + 1, null);
+        }
+    }
+
+    private static boolean better(Claim one, Claim other) {
+        int fewer = other.partner.failures - one.partner.failures;
+        return fewer > 0 || (fewer == 0 && one.partner.cost < other.partner.cost);
+    }
+
+    private void request(MessageStream stream, Claim claim, long first, long end, @Nullable StoredBatch partial) {
+        if (stream.fetches.size() >= 16 * MAX_FETCHES) {
+            return;
+        }
+        long now = context.now();
+        long maxAge = stream.begun ? Batch.MAX_NUMBER : Math.max(0, now - context.startedMicros) + AGE_MARGIN_MICROS;
+        long[] have = partial == null ? new long[0] : partial.have.toLongArray();
+        stream.fetches.add(new Fetch(claim, first, end, now));
+        context.requests++;
+        context.environment.send(
+                claim.partner.id, new Packet.Request(stream.source, stream.incarnation, first, end, maxAge, have));
+    }
+}

@@ -1,0 +1,73 @@
+package egoist.protocol.forwarding.internal;
+
+import egoist.protocol.forwarding.ForwardingRule;
+
+/** What the components of one {@link Spreader} share: its settings, its timer and its counters. */
+final class SpreadContext {
+    /** The time of an event that is not scheduled. */
+    static final long NEVER = Long.MAX_VALUE;
+
+    /** The time of an event that has not happened; adding a delay to it does not overflow. */
+    static final long LONG_AGO = Long.MIN_VALUE / 2;
+
+    private static final long MAX_GAP_WAIT_MICROS = 10_000_000;
+
+    final int self;
+    final long incarnation;
+    final long startedMicros;
+    final ForwardingRule rule;
+    final SpreadLimits limits;
+    final SpreadEnvironment environment;
+
+    long published;
+    long delivered;
+    long missed;
+    long pieces;
+    long duplicates;
+    long fetched;
+    long throttled;
+    long requests;
+
+    private long wakeMicros = NEVER;
+
+    SpreadContext(
+            int self,
+            long incarnation,
+            long startedMicros,
+            ForwardingRule rule,
+            SpreadLimits limits,
+            SpreadEnvironment environment) {
+        this.self = self;
+        this.incarnation = incarnation;
+        this.startedMicros = startedMicros;
+        this.rule = rule;
+        this.limits = limits;
+        this.environment = environment;
+    }
+
+    long now() {
+        return environment.nowMicros();
+    }
+
+    /** Returns how long a peer waits for a missing message that no partner offers. */
+    long gapWaitMicros() {
+        return Math.min(MAX_GAP_WAIT_MICROS, limits.retentionMicros() / 4);
+    }
+
+    /** Makes sure that the timer expires no later than the given time. */
+    void wakeBy(long micros) {
+        if (micros < wakeMicros) {
+            wakeMicros = micros;
+            environment.wake(Math.max(micros, now()));
+        }
+    }
+
+    /** Records that the timer is no longer set. */
+    void woke() {
+        wakeMicros = NEVER;
+    }
+
+    SpreadCounts counts() {
+        return new SpreadCounts(published, delivered, missed, pieces, duplicates, fetched, throttled, requests);
+    }
+}

@@ -1,0 +1,293 @@
+package egoist.protocol.forwarding.internal;
+
+import egoist.protocol.forwarding.ForwardingProblem;
+import egoist.protocol.forwarding.ForwardingRule;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Spreads messages for one incarnation of one peer. One thread at a time may call it, and its only outputs are calls to
+ * its {@link SpreadEnvironment}.
+ *
+ * <p>It delivers each message that was published after the peer started once and in its source's order, or reports it
+ * in a gap. That holds under any rule, and whether packets are lost, duplicated or reordered. Until it meets a message,
+ * it sends nothing and sets no timer.
+ */
+public final class Spreader {
+    private final SpreadContext context;
+    private final PartnerTable partners;
+    private final NoticeExchange notices;
+    private final MessageStore store;
+    private final Forwarder forwarder;
+    private final Repair repair;
+    private @Nullable Publisher publisher;
+    /** The partners, until the first message makes it necessary to keep state for each. */
+    private @Nullable PartnerSet dormant = PartnerSet.NONE;
+
+    /** Creates the spreader of a peer that starts now. */
+    public Spreader(
+            int self,
+            long incarnation,
+            ForwardingRule rule,
+            SpreadLimits limits,
+            SpreadEnvironment environment,
+            long seed) {
+        this(self, incarnation, environment.nowMicros(), rule, limits, environment, seed);
+    }
+
+    /**
+     * Creates a spreader.
+     *
+     * @param incarnation must be greater than in every earlier run of this peer
+     * @param startedMicros the time at which the peer started; it does not ask for earlier messages
+     * @param seed the seed of the rule's random choices
+     */
+    public Spreader(
+            int self,
+            long incarnation,
+            long startedMicros,
+            ForwardingRule rule,
+            SpreadLimits limits,
+            SpreadEnvironment environment,
+            long seed) {
+        this.context = new SpreadContext(self, incarnation, startedMicros, rule, limits, environment);
+        this.partners = new PartnerTable(context, seed);
+        this.notices = new NoticeExchange(context, partners);
+        this.store = new MessageStore(context, notices);
+        this.forwarder = new Forwarder(context, partners);
+        this.repair = new Repair(context, store);
+    }
+
+    /** Replaces the partners. A new partner gets notices of everything that this peer knows. */
+    public void setPartners(PartnerSet set) {
+        if (dormant != null) {
+            dormant = set;
+            return;
+        }
+        List<Partner> gone = partners.update(set, true);
+        for (MessageStream stream : gone.isEmpty() ? List.<MessageStream>of() : store.streams()) {
+            stream.claims.removeIf(claim -> gone.contains(claim.partner));
+            stream.fetches.removeIf(fetch -> gone.contains(fetch.claim.partner));
+            repair.watch(stream);
+        }
+        for (Partner partner : partners.all()) {
+            if (partner.owed) {
+                notices.schedule();
+            }
+        }
+    }
+
+    private void activate() {
+        if (dormant != null) {
+            partners.update(dormant, false);
+            dormant = null;
+        }
+    }
+
+    private Publisher publisher() {
+        if (publisher == null) {
+            activate();
+            publisher = new Publisher(
+                    context, partners, Objects.requireNonNull(store.open(context.self, context.incarnation)));
+        }
+        return publisher;
+    }
+
+    /** Returns 0 if a batch of this size may be published now, and otherwise the time after which to ask again. */
+    public long publishDelayMicros(int bytes) {
+        return publisher().delayMicros(bytes);
+    }
+
+    /**
+     * Returns the header of the next batch, for the driver to sign.
+     *
+     * @throws IllegalArgumentException if there is no message, or more than {@link Batch#MAX_BYTES} bytes
+     */
+    public Batch nextBatch(int count, int bytes) {
+        return publisher().nextBatch(count, bytes);
+    }
+
+    /**
+     * Publishes the batch that {@link #nextBatch} returned. The driver must first wait for {@link #publishDelayMicros}.
+     *
+     * @param contents the content of each chunk; empty in the simulator
+     */
+    public void publish(Batch batch, List<?> contents) {
+        MessageStream stream = publisher().stream;
+        boolean own = batch.source() == context.self && batch.incarnation() == context.incarnation;
+        if (!own || batch.first() != stream.proven || (!contents.isEmpty() && contents.size() != batch.chunks())) {
+            throw new IllegalArgumentException(
+                    "this is not the next batch, or its contents are not one for each chunk");
+        }
+        store.learn(stream, batch, 0);
+        StoredBatch stored = Objects.requireNonNull(store.add(stream, batch, 0, ForwardingProblem.NO_SENDER));
+        publisher().published(stored);
+        for (int index = 0; index < batch.chunks(); index++) {
+            stored.add(index, contents.isEmpty() ? null : contents.get(index), context.now());
+            forwarder.forward(stream, stored, index, ForwardingProblem.NO_SENDER);
+        }
+        store.deliver(stream);
+        store.limit(stream);
+    }
+
+    /**
+     * Returns whether a piece could be of use. If not, the driver need not verify it; it should pass it to
+     * {@link #duplicate} instead of {@link #receive}.
+     */
+    public boolean wants(Batch batch, int index) {
+        MessageStream stream = store.find(batch.source(), batch.incarnation());
+        if (batch.source() == context.self || stream == null) {
+            return batch.source() != context.self;
+        }
+        StoredBatch stored = stream.batches.get(batch.first());
+        return stored != null ? !stored.have.get(index) : batch.first() >= stream.next || !stream.begun;
+    }
+
+    /** Counts an unverified piece that is not {@linkplain #wants wanted}. It may show that a request was needless. */
+    public void duplicate(int from, Packet.Piece piece) {
+        MessageStream stream = store.find(piece.batch().source(), piece.batch().incarnation());
+        StoredBatch stored =
+                stream == null ? null : stream.batches.get(piece.batch().first());
+        if (stream != null && stored != null) {
+            repair.arrived(stream, stored, from, piece.requested(), false);
+        }
+        context.pieces++;
+        context.duplicates++;
+        context.environment.arrived(from, piece, false);
+    }
+
+    /** Handles a packet. Only pieces and markers, which are signed, are accepted from a peer that is not a partner. */
+    public void receive(int from, Packet packet) {
+        activate();
+        Partner partner = partners.find(from);
+        if (packet instanceof Packet.Piece piece) {
+            receive(from, piece);
+        } else if (packet instanceof Packet.Marker marker) {
+            receive(partner, marker);
+        } else if (partner != null && packet instanceof Packet.Notices list) {
+            notices.receive(partner, list);
+            list.notices().forEach(notice -> receive(partner, notice));
+        } else if (partner != null && packet instanceof Packet.Offer offer) {
+            MessageStream stream = foreign(offer.source(), offer.incarnation());
+            if (stream != null) {
+                repair.offered(stream, partner, offer);
+            }
+        } else if (partner != null && packet instanceof Packet.Request request) {
+            MessageStream stream = store.find(request.source(), request.incarnation());
+            if (stream != null) {
+                forwarder.serve(partner, stream, request);
+            }
+        }
+    }
+
+    /** Returns the stream of another source, or null if it is to be ignored. */
+    private @Nullable MessageStream foreign(int source, long incarnation) {
+        return source == context.self ? null : store.open(source, incarnation);
+    }
+
+    private void receive(int from, Packet.Piece piece) {
+        Batch batch = piece.batch();
+        MessageStream stream = wants(batch, piece.index()) ? foreign(batch.source(), batch.incarnation()) : null;
+        if (stream == null) {
+            duplicate(from, piece);
+            return;
+        }
+        store.learn(stream, batch, piece.ageMicros());
+        StoredBatch stored = stream.batches.get(batch.first());
+        boolean passed = stream.dropped || batch.first() < stream.next;
+        if (passed || (stored == null ? stream.overlaps(batch) : !stored.batch.equals(batch))) {
+            if (passed) {
+                stream.mark(new StoredBatch(batch, context.now() - piece.ageMicros(), from));
+            }
+            duplicate(from, piece);
+        } else {
+            stored = stored != null ? stored : store.add(stream, batch, piece.ageMicros(), from);
+            context.pieces++;
+            context.environment.arrived(from, piece, stored != null);
+            if (stored == null) {
+                context.throttled++;
+            } else {
+                accept(stream, stored, from, piece);
+            }
+        }
+        settle(stream);
+    }
+
+    private void accept(MessageStream stream, StoredBatch stored, int from, Packet.Piece piece) {
+        stored.add(piece.index(), piece.content(), context.now());
+        context.fetched += piece.requested() ? 1 : 0;
+        if (stored.batch.first() == stream.next) {
+            stream.stuckMicros = context.now();
+        }
+        repair.arrived(stream, stored, from, piece.requested(), true);
+        forwarder.forward(stream, stored, piece.index(), from);
+        if (stored.complete()) {
+            notices.changed(stream);
+        }
+    }
+
+    private void receive(@Nullable Partner partner, Packet.Marker marker) {
+        Batch batch = marker.batch();
+        MessageStream stream = foreign(batch.source(), batch.incarnation());
+        if (stream != null) {
+            store.learn(stream, batch, marker.ageMicros());
+            if (!stream.batches.containsKey(batch.first())) {
+                stream.mark(new StoredBatch(batch, context.now() - marker.ageMicros(), ForwardingProblem.NO_SENDER));
+            }
+            if (partner != null) {
+                repair.refused(stream, partner, batch);
+            }
+            settle(stream);
+        }
+    }
+
+    private void settle(MessageStream stream) {
+        if (!stream.dropped) {
+            store.deliver(stream);
+            store.limit(stream);
+            repair.watch(stream);
+        }
+    }
+
+    private void receive(Partner partner, Notice notice) {
+        boolean own = notice.source() == context.self;
+        MessageStream stream = own
+                ? store.find(context.self, notice.incarnation())
+                : store.open(notice.source(), notice.incarnation());
+        if (stream != null) {
+            stream.claimOrAdd(partner).update(notice, own ? Long.MAX_VALUE : stream.next, context.now());
+            repair.watch(stream);
+        }
+    }
+
+    /** Handles the timer that {@link SpreadEnvironment#wake} set. A call at any other time is harmless. */
+    public void expire() {
+        context.woke();
+        context.wakeBy(Math.min(Math.min(repair.expire(), store.expire()), notices.expire()));
+    }
+
+    /** Reports that the queue to a partner has room again. */
+    public void writable(int partner) {
+        Partner found = partners.find(partner);
+        if (found != null) {
+            forwarder.drain(found);
+        }
+    }
+
+    /** Drops everything about another source, for example because its id is about to be reused. */
+    public void forget(int source) {
+        if (source != context.self) {
+            store.forget(source);
+        }
+    }
+
+    public SpreadCounts counts() {
+        return context.counts();
+    }
+
+    /** Returns the memory that the stored messages count for. */
+    public long storedBytes() {
+        return store.bytes();
+    }
+}

@@ -1,0 +1,82 @@
+package egoist.protocol.forwarding.internal;
+
+import egoist.protocol.forwarding.Forwarding;
+import java.util.BitSet;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A batch of which a peer has some or all chunks. */
+final class StoredBatch {
+    final Batch batch;
+    /** The time of publication by this peer's clock. It is too late by the time that the batch spent on links. */
+    final long bornMicros;
+    /** The partner from which the first chunk arrived. */
+    final int sender;
+
+    final BitSet have = new BitSet();
+    /** The time at which the latest new chunk arrived. */
+    long storedMicros;
+    /** The time at which the latest new chunk arrived without a request. */
+    long pushedMicros = SpreadContext.LONG_AGO;
+    /** Whether a chunk arrived on request. */
+    boolean fetched;
+    /** For a peer's own batch, the total charge of its earlier ones. */
+    long offset;
+    /** The rule's result, from the time at which the rule is asked until the batch is complete. */
+    @Nullable
+    Forwarding forwarding;
+
+    private Object @Nullable [] contents;
+    private int missing;
+    private boolean discarded;
+
+    StoredBatch(Batch batch, long bornMicros, int sender) {
+        this.batch = batch;
+        this.bornMicros = bornMicros;
+        this.sender = sender;
+        this.missing = batch.chunks();
+    }
+
+    /** Stores a chunk that was missing. */
+    void add(int index, @Nullable Object content, long nowMicros) {
+        have.set(index);
+        missing--;
+        storedMicros = nowMicros;
+        if (content != null) {
+            if (contents == null) {
+                contents = new Object[batch.chunks()];
+            }
+            contents[index] = content;
+        }
+    }
+
+    boolean complete() {
+        return missing == 0;
+    }
+
+    List<Object> contents() {
+        return contents == null ? List.of() : List.of(contents);
+    }
+
+    Packet.Piece piece(int index, boolean requested, long nowMicros) {
+        return new Packet.Piece(batch, index, age(nowMicros), requested, contents == null ? null : contents[index]);
+    }
+
+    long age(long nowMicros) {
+        return Math.min(nowMicros - bornMicros, Batch.MAX_NUMBER);
+    }
+
+    long charge() {
+        return SpreadLimits.charge(batch.bytes());
+    }
+
+    /** Releases the content, to which a slow partner's outbox would otherwise keep a reference. */
+    void discard() {
+        discarded = true;
+        contents = null;
+    }
+
+    boolean discarded() {
+        return discarded;
+    }
+}

@@ -1,0 +1,335 @@
+package egoist.protocol.forwarding.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.protocol.forwarding.ForwardingRule;
+import egoist.protocol.forwarding.ForwardingRules;
+import egoist.protocol.forwarding.Topology;
+import egoist.protocol.overlay.Overlay;
+import egoist.protocol.random.SplitMix64;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Spreaders on a virtual clock, with uplinks, delays and faults. Each peer learns of a change of the links after a
+ * random time, so views differ. Every delivery and gap is checked against the guarantee as it happens.
+ */
+final class SpreadWorld {
+    static final long SECOND = 1_000_000;
+    private static final double BYTES_PER_MICRO = 50 / 8.0;
+    private static final int QUEUE_BYTES = 64 << 10;
+
+    final SplitMix64 random;
+    final Member[] members;
+    /** The publication time of each message, by stream. */
+    final Map<StreamId, List<Long>> published = new HashMap<>();
+    /** Peers on different sides cannot reach each other. */
+    final int[] sides;
+
+    double loss;
+    /** The greatest random extra delay, which reorders packets; some are then also duplicated. */
+    long jitterMicros;
+
+    long now = 1_000 * SECOND;
+    long packets;
+
+    private final ForwardingRule rule;
+    private final SpreadLimits limits;
+    private final List<TreeSet<Integer>> links = new ArrayList<>();
+    private final double[][] places;
+    private final PriorityQueue<Event> events = new PriorityQueue<>();
+    private long order;
+
+    record StreamId(int source, long incarnation) {}
+
+    private record Event(long micros, long order, Runnable action) implements Comparable<Event> {
+        @Override
+        public int compareTo(Event other) {
+            return micros != other.micros ? Long.compare(micros, other.micros) : Long.compare(order, other.order);
+        }
+    }
+
+    /** What one peer was given of one stream. */
+    static final class Account {
+        long first = -1;
+        long next;
+        final BitSet delivered = new BitSet();
+    }
+
+    SpreadWorld(int peers, String rule, SpreadLimits limits, long seed) {
+        this.random = new SplitMix64(seed);
+        this.rule = ForwardingRules.registry().get(rule).create(Map.of());
+        this.limits = limits;
+        this.members = new Member[peers];
+        this.sides = new int[peers];
+        this.places = new double[peers][];
+        for (int peer = 0; peer < peers; peer++) {
+            places[peer] = new double[] {random.nextDouble(), random.nextDouble()};
+            links.add(new TreeSet<>());
+            members[peer] = new Member(peer);
+        }
+        rewire(0);
+        run(0);
+    }
+
+    void at(long delayMicros, Runnable action) {
+        events.add(new Event(now + delayMicros, order++, action));
+    }
+
+    void run(long micros) {
+        long end = now + micros;
+        while (!events.isEmpty() && events.peek().micros() <= end) {
+            Event event = events.remove();
+            now = event.micros();
+            event.action().run();
+        }
+        now = end;
+    }
+
+    boolean idle() {
+        return events.isEmpty();
+    }
+
+    private int delay(int from, int to) {
+        return 1_000 + (int) (80_000 * Math.hypot(places[from][0] - places[to][0], places[from][1] - places[to][1]));
+    }
+
+    int[] partners(int peer) {
+        return links.get(peer).stream().mapToInt(Integer::intValue).toArray();
+    }
+
+    void restart(int peer) {
+        members[peer].alive = false;
+        members[peer] = new Member(peer);
+    }
+
+    /** Replaces the links that no longer work, keeps each side connected, and informs each peer within the given time. */
+    void rewire(long withinMicros) {
+        for (int peer = 0; peer < members.length; peer++) {
+            int self = peer;
+            links.get(peer).removeIf(other -> !reaches(self, other));
+        }
+        for (int peer = 0; peer < members.length; peer++) {
+            int self = peer;
+            int[] others = IntStream.range(1, members.length)
+                    .map(step -> (self + step) % members.length)
+                    .filter(other -> reaches(self, other))
+                    .toArray();
+            for (int i = 0;
+                    others.length > 0 && (i == 0 || (i < 4 && links.get(peer).size() < 7));
+                    i++) {
+                int other = others[i == 0 ? 0 : random.nextInt(others.length)];
+                links.get(peer).add(other);
+                links.get(other).add(peer);
+            }
+        }
+        Overlay overlay = new Overlay(members.length, 8);
+        for (int peer = 0; peer < members.length; peer++) {
+            for (int other : links.get(peer)) {
+                overlay.add(peer, other, delay(peer, other));
+            }
+        }
+        Topology topology = Topology.of(overlay);
+        long version = ++order;
+        for (Member member : members) {
+            PartnerSet set = PartnerSet.of(member.id, topology.neighbours(member.id), topology.costs(member.id));
+            at(random.nextLong(withinMicros + 1), () -> {
+                if (member.alive && version > member.version) {
+                    member.version = version;
+                    member.topology = topology;
+                    member.spreader.setPartners(set);
+                }
+            });
+        }
+    }
+
+    private boolean reaches(int from, int to) {
+        return members[from].alive && members[to].alive && sides[from] == sides[to];
+    }
+
+    /** Publishes a batch unless the source is dead or must wait, and returns whether it did. */
+    boolean publish(int source, int count, int bytes) {
+        Member member = members[source];
+        if (!member.alive || member.spreader.publishDelayMicros(bytes) > 0) {
+            return false;
+        }
+        Batch batch = member.spreader.nextBatch(count, bytes);
+        List<Long> times =
+                published.computeIfAbsent(new StreamId(source, batch.incarnation()), id -> new ArrayList<>());
+        IntStream.range(0, count).forEach(i -> times.add(now));
+        member.spreader.publish(batch, contents(batch));
+        return true;
+    }
+
+    private static List<Object> contents(Batch batch) {
+        return IntStream.range(0, batch.chunks())
+                .<Object>mapToObj(index -> batch.first() * 1_000 + index)
+                .toList();
+    }
+
+    /** Returns the number of pieces that peers received for each one that they needed. */
+    double copies() {
+        long pieces = 0;
+        long duplicates = 0;
+        for (Member member : members) {
+            pieces += member.spreader.counts().pieces();
+            duplicates += member.spreader.counts().duplicates();
+        }
+        return (double) pieces / (pieces - duplicates);
+    }
+
+    /**
+     * Checks that every live peer was given each message of the live sources that was published after it started, and
+     * returns the number of these messages that it was given only as gaps.
+     */
+    long missed(String context) {
+        long missed = 0;
+        for (Member source : members) {
+            StreamId id = new StreamId(source.id, source.startedMicros);
+            List<Long> times = published.getOrDefault(id, List.of());
+            for (Member member : members) {
+                Account account = member.accounts.getOrDefault(id, new Account());
+                for (int number = 0; source.alive && member.alive && number < times.size(); number++) {
+                    if (times.get(number) >= member.startedMicros && !account.delivered.get(number)) {
+                        boolean reported = account.first >= 0 && account.first <= number && number < account.next;
+                        assertTrue(
+                                reported, context + ": peer " + member.id + " silently lacks " + number + " of " + id);
+                        missed++;
+                    }
+                }
+            }
+        }
+        return missed;
+    }
+
+    /** One incarnation of a peer. */
+    final class Member implements SpreadEnvironment {
+        final int id;
+        final long startedMicros = now;
+        final Spreader spreader;
+        final Map<StreamId, Account> accounts = new HashMap<>();
+        boolean alive = true;
+        /** Whether it sends no pieces, although its notices offer them. */
+        boolean withholds;
+        /** Whether nothing that is sent to it leaves the sender's queue. */
+        boolean stalled;
+
+        long deliveredMicros;
+        private final Map<Integer, Long> incarnations = new HashMap<>();
+        private final int[] queued = new int[members.length];
+        private Topology topology = Topology.of(new Overlay(0, 1));
+        private long version;
+        private long wakeMicros;
+        private long freeMicros;
+
+        Member(int id) {
+            this.id = id;
+            this.spreader = new Spreader(id, now, rule, limits, this, random.nextLong());
+        }
+
+        @Override
+        public long nowMicros() {
+            return now;
+        }
+
+        @Override
+        public void wake(long atMicros) {
+            assertTrue(atMicros >= now);
+            wakeMicros = atMicros;
+            at(atMicros - now, () -> {
+                if (alive && wakeMicros == atMicros) {
+                    spreader.expire();
+                }
+            });
+        }
+
+        @Override
+        public boolean hasRoom(int partner) {
+            return queued[partner] < QUEUE_BYTES && !members[partner].stalled;
+        }
+
+        @Override
+        public void send(int to, Packet packet) {
+            packets++;
+            if (withholds
+                    && packet instanceof Packet.Piece piece
+                    && piece.batch().source() != id) {
+                return;
+            }
+            int bytes = packet.wireBytes();
+            freeMicros = Math.max(freeMicros, now) + (long) (bytes / BYTES_PER_MICRO);
+            queued[to] += bytes;
+            at(freeMicros - now, () -> {
+                queued[to] -= bytes;
+                int copies = random.nextDouble() < loss ? 0 : jitterMicros > 0 && random.nextInt(50) == 0 ? 2 : 1;
+                for (int copy = 0; alive && copy < copies; copy++) {
+                    at(delay(id, to) + random.nextLong(jitterMicros + 1), () -> {
+                        if (members[to].alive && !members[to].stalled && sides[id] == sides[to]) {
+                            members[to].spreader.receive(id, packet);
+                        }
+                    });
+                }
+                if (alive) {
+                    spreader.writable(to);
+                }
+            });
+        }
+
+        @Override
+        public void deliver(Batch batch, List<Object> contents) {
+            assertEquals(contents(batch), contents);
+            Long latest = incarnations.put(batch.source(), batch.incarnation());
+            assertTrue(latest == null || latest <= batch.incarnation(), "an earlier incarnation follows a later one");
+            account(batch.source(), batch.incarnation(), batch.first(), batch.end())
+                    .delivered
+                    .set((int) batch.first(), (int) batch.end());
+            deliveredMicros = now;
+            assertTrue(spreader.storedBytes() <= limits.totalBytes() + SpreadLimits.charge(Batch.MAX_BYTES));
+        }
+
+        @Override
+        public void gap(int source, long incarnation, long first, long end) {
+            account(source, incarnation, first, end);
+        }
+
+        private Account account(int source, long incarnation, long first, long end) {
+            StreamId stream = new StreamId(source, incarnation);
+            assertTrue(
+                    first < end
+                            && end <= published.getOrDefault(stream, List.of()).size(),
+                    "no such messages");
+            Account account = accounts.computeIfAbsent(stream, key -> new Account());
+            if (account.first < 0) {
+                account.first = first;
+            } else {
+                assertEquals(account.next, first, "peer " + id + " repeats or skips a message of " + stream);
+            }
+            account.next = end;
+            return account;
+        }
+
+        @Override
+        public Topology topology() {
+            return topology;
+        }
+
+        Account of(int source) {
+            return accounts.getOrDefault(new StreamId(source, members[source].startedMicros), new Account());
+        }
+    }
+
+    long total(ToLongFunction<SpreadCounts> count) {
+        return Arrays.stream(members)
+                .mapToLong(member -> count.applyAsLong(member.spreader.counts()))
+                .sum();
+    }
+}

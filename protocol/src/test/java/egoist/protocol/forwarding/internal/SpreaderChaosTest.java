@@ -1,0 +1,95 @@
+package egoist.protocol.forwarding.internal;
+
+import static egoist.protocol.forwarding.internal.SpreadWorld.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.protocol.Effort;
+import egoist.protocol.forwarding.ForwardingRules;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Seeded tests of the guarantee. {@code -Degoist.spreading.seed=N} repeats one case. */
+class SpreaderChaosTest {
+    private static final List<String> RULES =
+            List.copyOf(ForwardingRules.registry().names());
+    private static final int FIRST_SEED = Integer.getInteger("egoist.spreading.seed", 0);
+
+    private static int endSeed(int byDefault, int thorough) {
+        return FIRST_SEED + (FIRST_SEED > 0 ? 1 : Effort.cases(byDefault, thorough));
+    }
+
+    @Test
+    void killingATenthOfThePeersLosesNothingOfTheSurvivingSources() {
+        for (int seed = FIRST_SEED; seed < endSeed(1, 10); seed++) {
+            int peers = Effort.cases(20, 100);
+            SpreadWorld world = new SpreadWorld(peers, "tree", SpreadLimits.DEFAULT, seed);
+            for (int victim = 0; victim < peers; victim += 10) {
+                SpreadWorld.Member member = world.members[victim];
+                long death = world.random.nextLong(5 * SECOND, 35 * SECOND);
+                world.at(death, () -> member.alive = false);
+                world.at(death + 5 * SECOND, () -> world.rewire(SECOND / 2));
+            }
+            for (int message = 0; message < 10_000; ) {
+                message += world.publish(world.random.nextInt(5), 4, 800) ? 4 : 0;
+                world.run(16_000);
+            }
+            world.run(20 * SECOND);
+            assertEquals(0, world.missed("seed " + seed), "seed " + seed);
+            assertTrue(world.total(SpreadCounts::fetched) > 0);
+            assertTrue(world.copies() <= 1.2, "seed " + seed + ": " + world.copies() + " copies");
+        }
+    }
+
+    @Test
+    void nothingIsLostIfEveryFaultIsShorterThanTheRetentionTime() {
+        for (int seed = FIRST_SEED; seed < endSeed(6, 600); seed++) {
+            SpreadWorld world = chaos(seed, new SpreadLimits(300 * SECOND, 16 << 20, 64 << 20, 4 << 20), false);
+            assertEquals(0, world.missed("seed " + seed), "seed " + seed);
+        }
+    }
+
+    @Test
+    void everyLossIsReportedUnderChurnWithShortRetentionAndLittleMemory() {
+        long missed = 0;
+        for (int seed = FIRST_SEED; seed < endSeed(12, 1_200); seed++) {
+            missed += chaos(seed, new SpreadLimits(4 * SECOND, 200_000, 400_000, 1 << 20), true)
+                    .missed("seed " + seed);
+        }
+        assertTrue(missed > 0, "the faults are too mild to cause a gap");
+    }
+
+    /** Publishes for 30 s under loss, reordering, withholding, restarts and partitions, and then lets the overlay settle. */
+    private static SpreadWorld chaos(int seed, SpreadLimits limits, boolean sourcesRestart) {
+        int peers = 12;
+        SpreadWorld world =
+                new SpreadWorld(peers, seed % 2 == 0 ? "tree" : RULES.get(seed / 2 % RULES.size()), limits, seed);
+        world.loss = world.random.nextDouble(0.2);
+        world.jitterMicros = world.random.nextLong(200_000);
+        world.members[peers - 1].withholds = true;
+        for (int step = 0; step < 300; step++) {
+            int peer = sourcesRestart ? world.random.nextInt(peers) : world.random.nextInt(3, peers);
+            switch (world.random.nextInt(60)) {
+                case 0 -> world.members[peer].alive = false;
+                case 1, 2 -> world.restart(peer);
+                case 3 -> Arrays.setAll(world.sides, each -> world.random.nextInt(2));
+                case 4 -> Arrays.fill(world.sides, 0);
+                case 5, 6, 7 -> world.rewire(2 * SECOND);
+                default ->
+                    world.publish(
+                            world.random.nextInt(3),
+                            1 + world.random.nextInt(3),
+                            world.random.nextInt(10) == 0 ? world.random.nextInt(100_000) : 100);
+            }
+            world.run(world.random.nextLong(200_000));
+        }
+        Arrays.fill(world.sides, 0);
+        world.rewire(2 * SECOND);
+        world.run(100 * SECOND);
+        world.members[peers - 1].withholds = false;
+        world.run(900 * SECOND);
+        assertTrue(world.idle(), "seed " + seed + ": the peers never fall silent");
+        return world;
+    }
+}

@@ -1,0 +1,208 @@
+package egoist.protocol.forwarding.internal;
+
+import static egoist.protocol.forwarding.internal.SpreadWorld.SECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.protocol.forwarding.ForwardingRules;
+import egoist.protocol.forwarding.internal.SpreadWorld.Account;
+import egoist.protocol.forwarding.internal.SpreadWorld.Member;
+import egoist.protocol.forwarding.internal.SpreadWorld.StreamId;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class SpreaderTest {
+    private static SpreadWorld world(String rule) {
+        return new SpreadWorld(20, rule, SpreadLimits.DEFAULT, 1);
+    }
+
+    private static void publish(SpreadWorld world, int source, int messages, int bytes, long intervalMicros) {
+        for (int message = 0; message < messages; world.run(intervalMicros)) {
+            message += world.publish(source, 1, bytes) ? 1 : 0;
+        }
+    }
+
+    @Test
+    void withoutMessagesNothingIsSentAndNoTimerIsSet() {
+        SpreadWorld world = world("tree");
+        world.members[3].alive = false;
+        world.rewire(0);
+        world.run(0);
+        assertTrue(world.idle());
+        assertEquals(0, world.packets);
+
+        publish(world, 0, 3, 100, SECOND);
+        world.run(2 * SECOND);
+        long packets = world.packets;
+        world.run(70 * SECOND);
+        assertEquals(packets, world.packets);
+        assertTrue(world.idle());
+        assertEquals(0, world.members[1].spreader.storedBytes());
+    }
+
+    @Test
+    void everyRuleDeliversEverythingAndOnlySomeSendDuplicates() {
+        for (String rule : ForwardingRules.registry().names()) {
+            SpreadWorld world = world(rule);
+            publish(world, 0, 5, 1_000, 10_000);
+            publish(world, 1, 2, 200_000, 10_000);
+            world.run(10 * SECOND);
+            assertEquals(0, world.missed(rule), rule);
+            assertEquals(
+                    rule.equals("tree") || rule.equals("announce"), world.copies() == 1, rule + " " + world.copies());
+        }
+    }
+
+    @Test
+    void aBacklogOfLargeMessagesIsNotFetchedTwice() {
+        SpreadWorld world = world("tree");
+        for (int round = 0; round < 4; round++) {
+            publish(world, 0, 1, 4 << 20, 1_000);
+            publish(world, 0, 1, 100, 1_000);
+            publish(world, 1 + round, 1, 1_000_000, 1_000);
+        }
+        world.run(30 * SECOND);
+        assertEquals(0, world.missed("backlog"));
+        assertTrue(world.copies() <= 1.1, world.copies() + " copies");
+    }
+
+    @Test
+    void theLastMessageArrivesAlthoughItsPiecesAndFirstNoticesAreLost() {
+        SpreadWorld world = world("tree");
+        publish(world, 0, 2, 100, SECOND);
+        world.loss = 1;
+        publish(world, 0, 1, 100, 5 * SECOND);
+        world.loss = 0;
+        world.run(10 * SECOND);
+        assertEquals(0, world.missed("last"));
+    }
+
+    @Test
+    void peersThatWithholdDelayMessagesByLittle() {
+        SpreadWorld world = world("tree");
+        Arrays.stream(world.partners(0)).skip(1).forEach(peer -> world.members[peer].withholds = true);
+        publish(world, 0, 300, 1_000, 50_000);
+        world.run(2 * SECOND);
+        assertEquals(0, world.missed("withheld"));
+        assertTrue(world.copies() <= 1.2, world.copies() + " copies");
+    }
+
+    @Test
+    void aNewcomerStartsWithTheFirstMessageAfterItsStart() {
+        SpreadWorld world = world("tree");
+        publish(world, 0, 10, 100, SECOND);
+        world.restart(5);
+        world.sides[5] = 1;
+        publish(world, 0, 10, 100, SECOND);
+        world.sides[5] = 0;
+        world.rewire(0);
+        world.run(10 * SECOND);
+        assertEquals(
+                "{10, 11, 12, 13, 14, 15, 16, 17, 18, 19}",
+                world.members[5].of(0).delivered.toString());
+        assertEquals(0, world.total(SpreadCounts::missed));
+    }
+
+    @Test
+    void aPartitionThatOutlastsTheRetentionTimeIsReportedWithoutALaterMessage() {
+        SpreadWorld world = world("tree");
+        publish(world, 0, 2, 100, SECOND);
+        Arrays.fill(world.sides, 10, 20, 1);
+        world.rewire(0);
+        publish(world, 0, 3, 100, SECOND);
+        world.run(600 * SECOND);
+        Arrays.fill(world.sides, 0);
+        world.rewire(0);
+        world.run(45 * SECOND);
+        assertEquals(10 * 3, world.missed("partition"));
+    }
+
+    @Test
+    void theLastMessagesOfASourcePrecedeThoseOfItsNextIncarnation() {
+        SpreadWorld world = world("tree");
+        StreamId earlier = new StreamId(0, world.now);
+        world.sides[7] = 1;
+        publish(world, 0, 3, 100, SECOND);
+        world.restart(0);
+        world.rewire(0);
+        publish(world, 0, 3, 100, SECOND);
+        world.sides[7] = 0;
+        world.rewire(0);
+        world.run(5 * SECOND);
+        assertEquals(
+                3,
+                Objects.requireNonNull(world.members[7].accounts.get(earlier))
+                        .delivered
+                        .cardinality());
+        assertEquals(0, world.missed("restart"));
+    }
+
+    @Test
+    void aPublisherIsSlowedToItsRateAndAStalledPartnerDelaysNobody() {
+        SpreadLimits limits = new SpreadLimits(60 * SECOND, 400_000, 400_000, 100_000);
+        SpreadWorld world = new SpreadWorld(10, "tree", limits, 1);
+        Member stalled = world.members[world.partners(0)[0]];
+        stalled.stalled = true;
+        long start = world.now;
+        publish(world, 0, 120, 10_000 - SpreadLimits.CHUNK_OVERHEAD, 1_000);
+        assertEquals(10, (double) (world.now - start) / SECOND, 0.1);
+        world.run(3 * SECOND);
+        for (Member member : world.members) {
+            assertEquals(member == stalled ? 0 : 120, member.of(0).delivered.cardinality());
+            assertTrue(member.spreader.storedBytes() <= limits.sourceBytes());
+        }
+    }
+
+    @Test
+    void aPublisherIsSlowedToTheSpeedOfTheOverlay() {
+        SpreadWorld world = new SpreadWorld(10, "tree", new SpreadLimits(60 * SECOND, 4 << 20, 4 << 20, 1L << 30), 1);
+        publish(world, 0, 100, 200_000, 1_000);
+        world.run(10 * SECOND);
+        assertEquals(0, world.missed("window"));
+    }
+
+    @Test
+    void aSourceThatIgnoresItsRateIsThrottled() {
+        SpreadWorld world = new SpreadWorld(3, "flood", new SpreadLimits(60 * SECOND, 100_000, 100_000, 10_000), 1);
+        world.published.put(new StreamId(9, 1), Collections.nCopies(1_000, world.now));
+        Spreader spreader = world.members[0].spreader;
+        for (int number = 0; number < 1_000; number++) {
+            Batch batch = new Batch(9, 1, number, 1, 1_000 - SpreadLimits.CHUNK_OVERHEAD, world.now, world.now, null);
+            spreader.receive(1, new Packet.Piece(batch, 0, 0, false, number * 1_000L));
+        }
+        assertEquals(100, spreader.counts().delivered());
+        assertEquals(900, spreader.counts().throttled());
+    }
+
+    @Test
+    void falseNoticesAndAgesCauseNoGapAndNoLoss() {
+        SpreadWorld world = world("tree");
+        int liar = world.partners(5)[1];
+        long incarnation = world.now;
+        world.members[liar].withholds = true;
+        world.sides[5] = 1;
+        publish(world, 0, 2, 100, SECOND);
+        Spreader victim = world.members[5].spreader;
+        Batch second = new Batch(0, incarnation, 1, 1, 100, incarnation + SECOND, incarnation, null);
+        victim.receive(liar, new Packet.Marker(second, 1_000 * SECOND));
+        world.sides[5] = 0;
+        for (int round = 1; round <= 30; round++) {
+            long[] everything = {0, 1L << 50};
+            List<Notice> lies = List.of(
+                    new Notice(0, incarnation, 0, 1L << 50, everything),
+                    new Notice(0, incarnation + round, 0, 9, everything));
+            victim.receive(liar, new Packet.Notices(round, 0, 1, 0, 0, false, lies));
+            victim.receive(liar, new Packet.Offer(0, incarnation, round + 1, 1L << 50));
+            publish(world, 0, 1, 100, SECOND);
+        }
+        world.run(100 * SECOND);
+        Account account = world.members[5].of(0);
+        assertEquals(32, account.delivered.cardinality());
+        assertEquals(0, victim.counts().missed());
+        assertFalse(victim.wants(second, 0));
+    }
+}
