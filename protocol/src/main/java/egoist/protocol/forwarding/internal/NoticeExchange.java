@@ -54,6 +54,14 @@ final class NoticeExchange {
         context.wakeBy(dueMicros);
     }
 
+    /** Makes a partner send all its notices again, by starting a new session. */
+    void renew(Partner partner) {
+        partner.session = partners.newSession();
+        partner.unconfirmed = true;
+        partner.owed = true;
+        schedule();
+    }
+
     /** Handles everything in a packet but the notices themselves. */
     void receive(Partner partner, Packet.Notices packet) {
         partner.selects = packet.mesh();

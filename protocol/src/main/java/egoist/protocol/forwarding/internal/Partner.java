@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /** The state that a {@link Spreader} keeps for one partner. */
 final class Partner {
     final int id;
-    /** Identifies this object to the partner, which repeats its notices when the session changes. */
-    final long session;
+    /** Identifies this state to the partner, which repeats its notices when the session changes. */
+    long session;
 
     int cost;
     /** Whether this peer selected the partner for its mesh. */

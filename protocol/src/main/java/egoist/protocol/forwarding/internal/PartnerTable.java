@@ -51,8 +51,7 @@ final class PartnerTable {
         for (int i = 0; i < updated.length; i++) {
             Partner partner = find(set.ids()[i]);
             if (partner == null) {
-                lastSession = Math.max(lastSession, context.now()) + 1;
-                partner = new Partner(set.ids()[i], lastSession);
+                partner = new Partner(set.ids()[i], newSession());
                 partner.unconfirmed = mayKnowUs;
                 partner.owed = mayKnowUs;
             }
@@ -66,6 +65,12 @@ final class PartnerTable {
         carrying = Arrays.copyOf(ids, set.carrying());
         costs = Arrays.copyOf(set.costs(), set.carrying());
         return gone;
+    }
+
+    /** Returns a session that neither this incarnation nor an earlier one has used. */
+    long newSession() {
+        lastSession = Math.max(lastSession, context.now()) + 1;
+        return lastSession;
     }
 
     /** Returns the input of the rule for a batch. */

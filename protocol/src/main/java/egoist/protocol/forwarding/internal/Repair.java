@@ -28,13 +28,14 @@ final class Repair {
     private static final long STEP_MICROS = 20_000;
 
     private static final long RETRY_MICROS = 125_000;
-    private static final int MAX_RETRY_DOUBLINGS = 7;
+    private static final int MAX_FAILURES = 7;
     private static final int MAX_FETCHES = 64;
     /** Added to the age limit of a request, because messages age while it travels. */
     private static final long AGE_MARGIN_MICROS = 5_000_000;
 
     private final SpreadContext context;
     private final MessageStore store;
+    private final NoticeExchange notices;
     /** The streams that may lack messages, by id. */
     private final TreeMap<Long, MessageStream> watched = new TreeMap<>();
 
@@ -43,7 +44,8 @@ final class Repair {
     private long lengthenedMicros = LONG_AGO;
     private long requestedMicros = LONG_AGO;
 
-    Repair(SpreadContext context, MessageStore store) {
+    Repair(SpreadContext context, MessageStore store, NoticeExchange notices) {
+        this.notices = notices;
         this.context = context;
         this.store = store;
     }
@@ -138,6 +140,13 @@ final class Repair {
         long due = store.deliver(stream) == NEVER ? NEVER : now + NoticeExchange.INTERVAL_MICROS;
         due = Math.min(due, giveUpIfLost(stream, now));
         stream.fetches.removeIf(fetch -> !missesAny(stream, fetch) || failed(fetch, now - ANSWER_MICROS - wait));
+        for (Claim claim : List.copyOf(stream.claims)) {
+            if (claim.failures > MAX_FAILURES && claim.retryMicros <= now) {
+                // The partner may have restarted since its notice. If the notice still holds, it will send it again.
+                stream.claims.remove(claim);
+                notices.renew(claim.partner);
+            }
+        }
         if (stream.lacks()) {
             for (Claim claim : stream.claims) {
                 due = Math.min(due, claim.ripen(now, wait));
@@ -166,7 +175,7 @@ final class Repair {
             return false;
         }
         if (claim.retryMicros <= context.now()) {
-            claim.retryMicros = context.now() + (RETRY_MICROS << Math.min(claim.failures++, MAX_RETRY_DOUBLINGS));
+            claim.retryMicros = context.now() + (RETRY_MICROS << Math.min(claim.failures++, MAX_FAILURES));
             claim.partner.failures++;
         }
         return true;

@@ -56,7 +56,7 @@ public final class Spreader {
         this.notices = new NoticeExchange(context, partners);
         this.store = new MessageStore(context, notices);
         this.forwarder = new Forwarder(context, partners);
-        this.repair = new Repair(context, store);
+        this.repair = new Repair(context, store, notices);
     }
 
     /** Replaces the partners. A new partner gets notices of everything that this peer knows. */
