@@ -23,6 +23,7 @@
     <module>sim</module>
     <module>sim/spark</module>
     <module>node</module>
+    <module>sim/live</module>
     <module>benchmarks</module>
     <module>node/packaging</module>
   </modules>
@@ -39,6 +40,7 @@
     <immutables.version>2.12.3</immutables.version>
     <protobuf.version>4.36.2</protobuf.version>
     <jackson.version>3.2.4</jackson.version>
+    <shade.skip>false</shade.skip><!-- the launcher builds sim/live while the simulator runs from its jar -->
     <spark.version>4.2.0</spark.version>
     <!-- The default tests are short: the optimizing JIT compiler costs them more CPU time than it saves. Heavy profiles use it. -->
     <test.argLine>-Xmx2g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.argLine>
@@ -643,6 +645,7 @@
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
           <configuration>
+            <skip>${shade.skip}</skip>
             <createDependencyReducedPom>false</createDependencyReducedPom>
             <outputDirectory>${project.basedir}/target</outputDirectory><!-- where the launcher looks, also after a quick build -->
             <filters>

@@ -59,6 +59,13 @@
         <include>egoist-node.jar</include>
       </includes>
     </fileSet>
+    <fileSet>
+      <directory>${root}/sim/live/target</directory>
+      <outputDirectory>lib</outputDirectory>
+      <includes>
+        <include>egoist-live.jar</include>
+      </includes>
+    </fileSet>
   </fileSets>
   <files>
     <file>

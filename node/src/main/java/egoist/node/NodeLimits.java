@@ -82,6 +82,14 @@ public record NodeLimits(
                 .build();
     }
 
+    /** Returns a copy with a different rate limit for signature checks. */
+    public NodeLimits withVerifications(int perSecond) {
+        return new NodeLimitsBuilder()
+                .from(this)
+                .verificationsPerSecond(perSecond)
+                .build();
+    }
+
     /** Returns a copy with different timeouts. */
     public NodeLimits withTimes(Duration handshake, Duration frame, Duration silent, Duration write) {
         return new NodeLimitsBuilder()

@@ -313,6 +313,11 @@ public record PeerConfig(
                 .build();
     }
 
+    /** Returns a copy with other weights of targets. */
+    public PeerConfig withPreference(Preference other) {
+        return new PeerConfigBuilder().from(this).preference(other).build();
+    }
+
     /** Returns a copy with different settings for checking the link costs that other peers announce. */
     public PeerConfig withAuditing(Auditing other) {
         return new PeerConfigBuilder().from(this).auditing(other).build();

@@ -8,7 +8,11 @@ import picocli.CommandLine.Option;
 
 /** The option that sets how many threads execute the cells (the single runs) of a scenario. */
 final class EngineArguments {
-    @Option(names = "-j", paramLabel = "N", description = "number of threads; default one per processor")
+    @Option(
+            names = "-j",
+            paramLabel = "N",
+            description =
+                    "number of threads, and of live cells at once; default one thread per processor, and as many live cells as fit")
     private @Nullable Integer threads;
 
     /** Returns whether the user set the number of threads with the option {@code -j}. */
@@ -21,6 +25,6 @@ final class EngineArguments {
         if (number < 1) {
             throw new UserError("-j must be at least 1, not " + number);
         }
-        return new ThreadPoolEngine(number);
+        return given() ? new ThreadPoolEngine(number, number) : new ThreadPoolEngine(number);
     }
 }

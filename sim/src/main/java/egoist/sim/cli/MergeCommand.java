@@ -226,6 +226,7 @@ final class MergeCommand implements Callable<Integer> {
                 CellRecord found = record.orElseThrow(() -> new UserError(part + " lacks " + cell
                         + ": it was run with other data, or is damaged; run the part again" + otherBuild));
                 folder.store().write(key, CellCodec.encode(found));
+                CellStore.existing(part).journals(key).copyTo(folder.store().journals(key));
                 listener.result(found.figures());
             }
             String reference = grid.scenarios().values().iterator().next().reference();

@@ -90,7 +90,8 @@ final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = "--dry-run",
-            description = "list the cells and the memory they need, without running or writing anything")
+            description =
+                    "list the cells, the time and memory they need, and how many real nodes fit, without running or writing anything")
     private boolean dryRun;
 
     @Option(names = "--force", description = "run finished cells again")
@@ -222,6 +223,7 @@ final class RunCommand implements Callable<Integer> {
             folder.ranOn(engine.place());
             messages.introduce(
                     job.sweep, job.cells.size(), folder.known(job.cells), earlier, engine.place(), job.directory);
+            before.notes().forEach(note -> messages.info("note: " + note));
             if (!kept.isEmpty()) {
                 messages.info(kept);
             }

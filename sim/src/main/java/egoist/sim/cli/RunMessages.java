@@ -12,6 +12,7 @@ import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.run.RunFolder;
 import egoist.sim.run.Stopwatch;
 import egoist.sim.run.SweepRun;
+import egoist.sim.run.internal.LiveNotes;
 import egoist.sim.scenario.Engines;
 import egoist.sim.scenario.OtherWorlds;
 import egoist.sim.scenario.Repeats;
@@ -105,7 +106,14 @@ final class RunMessages {
         int total = run.cells().size();
         String counts = total + " cells: " + folder.finished() + " ok, " + failed + " failed, "
                 + (total - folder.finished() - failed) + " skipped";
-        folder.notes().forEach(note -> info("note: " + note));
+        for (String note : folder.notes()) {
+            if (LiveNotes.isWarning(note)) {
+                err.println("warning: " + note);
+                err.flush();
+            } else {
+                info("note: " + note);
+            }
+        }
         String plain = Engines.plain(scenario);
         info(counts + " in " + Stopwatch.text(seconds) + (plain.isEmpty() ? "" : ", " + plain) + "; results in "
                 + folder.directory());

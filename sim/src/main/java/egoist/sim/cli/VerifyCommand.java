@@ -17,6 +17,7 @@ import egoist.sim.run.RunFolder;
 import egoist.sim.run.RunSpec;
 import egoist.sim.run.SweepRun;
 import egoist.sim.run.internal.CsvComparison;
+import egoist.sim.run.internal.LiveVerification;
 import egoist.sim.run.internal.RecordedRun;
 import egoist.sim.scenario.ScenarioRegistries;
 import egoist.sim.scenario.Sweep;
@@ -46,7 +47,7 @@ import picocli.CommandLine.Spec;
         name = "verify",
         description =
                 "Repeats the run in a folder's manifest and compares the fingerprint of every cell and the bytes of"
-                        + " every CSV file. The folder may have moved: input files are found by their digests in or beside it.",
+                        + " every CSV file. The folder may have moved: input files are found by their digests in or beside it. Live cells are not repeated; their nodes' journals are replayed.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExample:%n",
         footer = "  egoist sim verify results/quickstart",
@@ -120,12 +121,15 @@ final class VerifyCommand implements Callable<Integer> {
         CellKeys keys = CellKeys.of(sweep, grid);
         Path again = scratch.resolve("run");
         List<String> differences = new ArrayList<>();
+        LiveVerification live = new LiveVerification(directory, grid, keys);
         try (RunFolder folder = RunFolder.open(again, asked, sweep, keys)) {
             Engine engine = engines.engine();
             Interruption interruption = Interruption.stops(engine);
             try {
                 SweepRun run = new SweepRun(asked, grid, keys, folder, engine, err, quiet, false, 0);
+                run.takeLiveCellsFrom(live, whyOtherKeys(recorded, keys));
                 run.run(interruption);
+                differences.addAll(live.replay(interruption::happened));
                 folder.finish(run.reference(), run.rows(), 0, interruption.happened());
                 if (interruption.happened()) {
                     return ExitCodes.INTERRUPTED;
@@ -137,6 +141,7 @@ final class VerifyCommand implements Callable<Integer> {
                 interruption.allowExit();
             }
         }
+        live.summary().ifPresent(spec.commandLine().getOut()::println);
         traces(before, new ResultFolder(again), differences);
         CsvComparison files = CsvComparison.of(directory, again, recorded.isOfThisBuild());
         differences.addAll(0, files.differences());
@@ -145,6 +150,15 @@ final class VerifyCommand implements Callable<Integer> {
         }
         differences.addAll(0, recorded.changedInputs(keys));
         return report(before.runs().size(), recorded, differences, files.extended());
+    }
+
+    /** Returns the known reasons why this process looks for stored cells under other keys than the run did. */
+    private static String whyOtherKeys(RecordedRun recorded, CellKeys keys) throws IOException {
+        List<String> reasons = new ArrayList<>(recorded.changedInputs(keys));
+        if (!recorded.isOfThisBuild()) {
+            reasons.add(recorded.otherBuild() + ", and only that one can replay its journals");
+        }
+        return reasons.isEmpty() ? "" : "; " + String.join("; ", reasons);
     }
 
     private int report(int cells, RecordedRun recorded, List<String> differences, List<String> extended)

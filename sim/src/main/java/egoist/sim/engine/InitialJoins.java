@@ -2,18 +2,28 @@ package egoist.sim.engine;
 
 import egoist.sim.churn.ChurnEvent;
 import egoist.sim.random.SeedStreams;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Schedules each peer's first join. */
 final class InitialJoins {
     private InitialJoins() {}
 
+    /** Queues the first joins. */
+    static void schedule(EventQueue queue, int peers, SimulatorOptions options, SeedStreams seeds) {
+        for (ChurnEvent join : of(peers, options, seeds)) {
+            queue.push(join.atMicros(), Events.of(Events.FIRST_JOIN, join.peer()));
+        }
+    }
+
     /**
-     * Queues the first join of each peer at a random time in the join period. Skips peers whose first churn event is a
+     * Returns the first join of each peer at a random time in the join period. Skips peers whose first churn event is a
      * join, because that event brings them in.
      *
      * @throws IllegalArgumentException if a churn event names a peer that does not exist
      */
-    static void schedule(EventQueue queue, int peers, SimulatorOptions options, SeedStreams seeds) {
+    static List<ChurnEvent> of(int peers, SimulatorOptions options, SeedStreams seeds) {
+        List<ChurnEvent> joins = new ArrayList<>();
         boolean[] late = new boolean[peers];
         boolean[] seen = new boolean[peers];
         for (ChurnEvent event : options.churn()) {
@@ -26,8 +36,9 @@ final class InitialJoins {
         for (int id = 0; id < peers; id++) {
             if (!late[id]) {
                 long at = seeds.random("arrival", id).nextLong(options.joinOverMicros() + 1);
-                queue.push(at, Events.of(Events.FIRST_JOIN, id));
+                joins.add(new ChurnEvent(at, id, ChurnEvent.Kind.JOIN));
             }
         }
+        return joins;
     }
 }

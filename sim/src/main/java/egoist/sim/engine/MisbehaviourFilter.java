@@ -7,6 +7,7 @@ import egoist.protocol.message.Limits;
 import egoist.protocol.message.Message;
 import egoist.protocol.metric.Coordinate;
 import egoist.protocol.metric.PathAlgebra;
+import egoist.sim.engine.internal.LocalIds;
 import egoist.sim.misbehaviour.Claims;
 import java.util.Arrays;
 import java.util.Map;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class MisbehaviourFilter {
     private final Claims claims;
     private final int id;
+    /** Converts the ids in the peer's messages to those of the scenario. */
+    private final LocalIds ids;
+
     private final boolean reportsInLinks;
     /**
      * The peer's last true announcement and its falsified version. Cached because the engine recognizes the copies of
@@ -36,6 +40,12 @@ final class MisbehaviourFilter {
      *     so, this peer falsifies those reports too
      */
     MisbehaviourFilter(Claims claims, int id, boolean reportsInLinks) {
+        this(claims, id, reportsInLinks, new LocalIds(0));
+    }
+
+    /** Creates the filter for a peer whose ids differ from those of the scenario. */
+    MisbehaviourFilter(Claims claims, int id, boolean reportsInLinks, LocalIds ids) {
+        this.ids = ids;
         this.claims = claims;
         this.id = id;
         this.reportsInLinks = reportsInLinks;
@@ -62,7 +72,7 @@ final class MisbehaviourFilter {
     }
 
     private @Nullable Announcement apply(Announcement announcement, Peer peer) {
-        if (announcement.origin() != id) {
+        if (ids.swap(announcement.origin()) != id) {
             return claims.relays(id) ? announcement : null;
         }
         if (announcement.departed()) {
@@ -81,7 +91,7 @@ final class MisbehaviourFilter {
         boolean[] donated = new boolean[neighbours.length];
         int count = 0;
         for (int i = 0; i < neighbours.length; i++) {
-            int cost = claims.announced(id, truth.neighbour(i), truth.cost(i));
+            int cost = claims.announced(id, ids.swap(truth.neighbour(i)), truth.cost(i));
             if (cost != PathAlgebra.NO_LINK) {
                 neighbours[count] = truth.neighbour(i);
                 costs[count] = cost;
@@ -90,7 +100,7 @@ final class MisbehaviourFilter {
         }
         Map<Integer, Integer> objections = objections(truth, peer);
         return new Announcement(
-                        id,
+                        truth.origin(),
                         truth.epoch(),
                         truth.sequence(),
                         false,
@@ -121,7 +131,7 @@ final class MisbehaviourFilter {
         }
         for (int owner : peer.status().inLinks()) {
             int measured = peer.linkCost(owner);
-            boolean denies = claims.denies(owner, id);
+            boolean denies = claims.denies(ids.swap(owner), id);
             boolean lies = denies || (claims.distorts(id) && measured != PathAlgebra.NO_LINK);
             if (lies && objections.size() < Limits.OBJECTIONS) {
                 objections.put(owner, denies ? 0 : Math.max(1, claims.farEnd(id, measured)));

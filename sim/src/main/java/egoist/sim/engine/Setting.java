@@ -2,6 +2,7 @@ package egoist.sim.engine;
 
 import egoist.protocol.PeerConfig;
 import egoist.protocol.annotation.Internal;
+import egoist.sim.engine.internal.RunConditions;
 import egoist.sim.network.LinkCosts;
 import egoist.sim.network.TrueCosts;
 import egoist.sim.network.World;
@@ -32,6 +33,11 @@ public record Setting(
             SeedStreams seeds,
             SimulatorOptions options) {
         this(config, peers, underlay, truth, seeds, options, config);
+    }
+
+    /** Returns the conditions of this run, for a driver other than the simulator. */
+    public RunConditions conditions() {
+        return new SettingConditions(this);
     }
 
     /** Returns a copy of this setting in which each peer with an odd id opens {@code degree} links. */

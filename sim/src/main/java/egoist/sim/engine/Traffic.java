@@ -2,6 +2,7 @@ package egoist.sim.engine;
 
 import egoist.protocol.annotation.Internal;
 import egoist.protocol.message.Message;
+import egoist.protocol.message.MessageCodec;
 
 /**
  * Counts the bits and messages sent, by message kind, separately for originated and forwarded messages.
@@ -32,6 +33,21 @@ public final class Traffic {
     /** Returns the traffic since {@code earlier}, which must be an earlier {@link #copy} of these counters. */
     public Traffic since(Traffic earlier) {
         return copy().plus(earlier, -1);
+    }
+
+    /** Adds the counts of another object to these. */
+    public void addAll(Traffic other) {
+        plus(other, 1);
+    }
+
+    /** Counts a message that a peer sends, as the simulator does. */
+    public void sent(Message message, boolean forwarded) {
+        add(message.kind().ordinal(), forwarded, MessageCodec.wireBytes(message) * Byte.SIZE);
+    }
+
+    /** Counts a message that the network lost. */
+    public void lost(Message.Kind kind) {
+        addLost(kind.ordinal());
     }
 
     private Traffic plus(Traffic other, int sign) {

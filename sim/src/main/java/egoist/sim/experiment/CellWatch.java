@@ -5,6 +5,7 @@ import egoist.sim.checkpoint.CheckpointFile;
 import egoist.sim.engine.Simulator;
 import egoist.sim.game.GameWatch;
 import java.io.IOException;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,14 @@ public interface CellWatch {
      * {@link #advanced} was spent on that measurement, not on simulating.
      */
     default void observed(Cell cell) {}
+
+    /** Called several times a second while a cell runs on real nodes. */
+    default void ranLive(Cell cell, long nowMicros, long durationMicros) {}
+
+    /** Returns the folder for the journals of a cell that runs on real nodes, or null to keep none. */
+    default @Nullable Path journals(Cell cell) {
+        return null;
+    }
 
     /** Returns the checkpoint file of a cell, or null to keep no checkpoints. */
     default @Nullable CheckpointFile checkpoint(Cell cell) {

@@ -14,10 +14,7 @@ import egoist.sim.application.graph.Eclipse;
 import egoist.sim.churn.ChurnEvent;
 import egoist.sim.churn.ChurnRate;
 import egoist.sim.engine.Setting;
-import egoist.sim.engine.Simulator;
-import egoist.sim.engine.SimulatorOptions;
 import egoist.sim.engine.internal.ObservedPeers;
-import egoist.sim.fault.FaultModels;
 import egoist.sim.game.EpochSample;
 import egoist.sim.game.GameWatch;
 import egoist.sim.game.RewiringLog;
@@ -32,12 +29,14 @@ import egoist.sim.measure.SampledCosts;
 import egoist.sim.measure.internal.MeasureLabels;
 import egoist.sim.misbehaviour.Claims;
 import egoist.sim.network.World;
-import egoist.sim.network.internal.PeerResolver;
 import egoist.sim.network.internal.PeerWeights;
+import egoist.sim.realtime.internal.Journals;
+import egoist.sim.realtime.internal.LiveCell;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.RunSamples;
 import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -142,14 +141,7 @@ public final class Experiment implements CellRun {
     /** Returns null if the cell was stopped. */
     private @Nullable Outcome outcome(Cell cell, BooleanSupplier stopped) {
         try (CellPolicies policies = new CellPolicies()) {
-            Scenario own = policies.in(grid.scenario(cell));
-            Scenario placed = WorldWirings.in(own, cell, () -> worlds.of(cell));
-            Scenario grouped = own.groups().isEmpty() ? placed : CellGroups.in(placed, cell, worlds.of(cell), policies);
-            Scenario scenario = CellBaselines.in(grouped, cell, () -> worlds.of(cell));
-            if (scenario.mode() == Mode.LIVE) {
-                throw new IllegalArgumentException(
-                        "mode live needs real nodes, which the simulator alone cannot start");
-            }
+            Scenario scenario = prepared(cell, policies);
             if (scenario.floods()) {
                 FloodRun floods = new FloodRun(scenario, cell);
                 Replication run = floods.run(watch, stopped);
@@ -157,6 +149,26 @@ public final class Experiment implements CellRun {
             }
             Replication run = scenario.simulated() ? simulate(scenario, cell, stopped) : play(scenario, cell, stopped);
             return run == null ? null : new Outcome(run, worlds.of(cell).world);
+        }
+    }
+
+    /** Returns the cell's scenario with policies that are ready for its network and its groups. */
+    private Scenario prepared(Cell cell, CellPolicies policies) {
+        Scenario own = policies.in(grid.scenario(cell));
+        Scenario placed = WorldWirings.in(own, cell, () -> worlds.of(cell));
+        Scenario grouped = own.groups().isEmpty() ? placed : CellGroups.in(placed, cell, worlds.of(cell), policies);
+        return CellBaselines.in(grouped, cell, () -> worlds.of(cell));
+    }
+
+    /** Replays the journals that the nodes of a cell in mode live wrote. */
+    public Journals.Replayed replay(Cell cell, Journals journals, BooleanSupplier stopped) throws IOException {
+        try (CellPolicies policies = new CellPolicies()) {
+            Scenario scenario = prepared(cell, policies);
+            Setting setting =
+                    CellSettings.of(scenario, cell, worlds.of(cell), 1).actual();
+            return journals.replay(new LiveCell(scenario, setting, setting.conditions(), journals, false), stopped);
+        } finally {
+            worlds.release(cell);
         }
     }
 
@@ -286,24 +298,12 @@ public final class Experiment implements CellRun {
         Worlds.Shared shared = worlds.of(cell);
         Metric metric = scenario.metric(cell.metric()).made();
         Scenario.Chosen<WiringPolicy> choice = scenario.policies().get(cell.policy());
-        int degree = choice.made().degree(cell.degree(), cell.peers());
-        int oddDegree = choice.made().degree(cell.degree(), cell.peers(), 1);
         CostTable costs = shared.costs(metric);
-        WiringPolicy policy = choice.made().withAllCosts((from, to) -> costs.cost(from, to, 0));
-        PeerConfig config = PeerConfig.from(scenario.protocol(), degree, policy, metric, scenario.preference());
         Scenario.Timing timing = scenario.timing();
-        PeerResolver peers = shared.world.resolver();
-        List<ChurnEvent> churn = shared.groups.churn(scenario.churn(), peers, timing.durationMicros(), shared.seeds);
-        SimulatorOptions options = SimulatorOptions.DEFAULT
-                .withJoinOver(timing.joinOverMicros())
-                .withDecision(timing.decisionMicros())
-                .withThreads(threadsEach())
-                .withChurn(churn)
-                .withFaults(scenario.faults().stream()
-                        .map(fault -> FaultModels.on(fault, peers))
-                        .toList())
-                .withQuick(scenario.quick());
-        Claims claims = shared.groups.claims(scenario.misbehaviour(), cell.peers(), shared.seeds);
+        CellSettings settings = CellSettings.of(scenario, cell, shared, threadsEach());
+        PeerConfig config = settings.honest().config();
+        List<ChurnEvent> churn = settings.actual().options().churn();
+        Claims claims = settings.actual().options().claims();
         Observations observations = observations(scenario, cell, shared, metric);
         if (!churn.isEmpty() && !scenario.partialViews()) {
             observations.withViews();
@@ -312,23 +312,14 @@ public final class Experiment implements CellRun {
         if (!claims.honest()) {
             observations.among(claims, true);
             honest.among(claims, false);
-            SimulationRun twin = new SimulationRun(
-                    cell,
-                    Setting.of(config, shared.world, shared.seeds, options).withOddDegree(oddDegree),
-                    honest,
-                    CellWatch.NONE);
-            try (Simulator simulator = twin.simulator()) {
-                if (!twin.runToEnd(simulator, timing, stopped)) {
+            try (ObservedPeers twin = drive(scenario, cell, settings.honest(), honest, CellWatch.NONE, stopped)) {
+                if (twin == null) {
                     return null;
                 }
             }
         }
-        Setting setting = Setting.of(
-                        scenario.misbehaviour().audited(config), shared.world, shared.seeds, options.withClaims(claims))
-                .withOddDegree(oddDegree);
-        SimulationRun run = new SimulationRun(cell, setting, observations, watch);
-        try (Simulator simulator = run.simulator()) {
-            if (!run.runToEnd(simulator, timing, stopped)) {
+        try (ObservedPeers simulator = drive(scenario, cell, settings.actual(), observations, watch, stopped)) {
+            if (simulator == null) {
                 return null;
             }
             double epochs = (double) config.rewiring().epochMicros() / timing.sampleMicros();
@@ -345,14 +336,15 @@ public final class Experiment implements CellRun {
             observed = observations
                     .withShape(observed, present, costs, simulator.nowMicros())
                     .with(
-                            policy instanceof MixedPolicy || scenario.partialViews()
+                            config.policy() instanceof MixedPolicy || scenario.partialViews()
                                     ? List.of()
-                                    : PaperOverhead.of(cell.peers(), degree, config))
+                                    : PaperOverhead.of(cell.peers(), config.degree(), config))
                     .with(RingLinks.measured(
                             scenario,
                             cell,
                             (double) observations.seen().donatedLinks
                                     / observations.afterWarmup().size()))
+                    .with(simulator.measures())
                     .routed(relays);
             observed = observed.with(RouteCosts.of(scenario, observed, present, shared.seeds, 1, () -> false));
             IntFunction<Overlay> views = claims.honest() ? null : simulator::view;
@@ -364,6 +356,19 @@ public final class Experiment implements CellRun {
                     end,
                     () -> observations.paths(simulator, end.overlay()));
         }
+    }
+
+    /** Runs the peers to the end, simulated or on real nodes. Returns null if the run was stopped. */
+    private static @Nullable ObservedPeers drive(
+            Scenario scenario,
+            Cell cell,
+            Setting setting,
+            Observations seen,
+            CellWatch watch,
+            BooleanSupplier stopped) {
+        return scenario.mode() == Mode.LIVE
+                ? new LiveRun(cell, seen, watch, stopped, scenario.timing().durationMicros()).run(scenario, setting)
+                : new SimulationRun(cell, setting, seen, watch).run(scenario.timing(), stopped);
     }
 
     private Observations observations(Scenario scenario, Cell cell, Worlds.Shared shared, Metric metric) {

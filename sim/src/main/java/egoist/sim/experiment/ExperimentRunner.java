@@ -5,12 +5,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionService;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,20 +75,49 @@ public final class ExperimentRunner {
      * @return whether every cell was run
      */
     public boolean run(List<Cell> cells, int[] twinOf, CellRun cellRun, Listener listener) {
+        return run(cells, twinOf, cellRun, listener, cell -> false, 1);
+    }
+
+    /**
+     * Runs all cells, some of them only after all others have ended.
+     *
+     * @param last selects the cells that must not share the processors with the others
+     * @param lastAtOnce the number of threads for those cells
+     * @return whether every cell was run
+     */
+    public boolean run(
+            List<Cell> cells, int[] twinOf, CellRun cellRun, Listener listener, Predicate<Cell> last, int lastAtOnce) {
+        List<Cell> originals = cells.stream()
+                .filter(cell -> twinOf[cell.index()] == cell.index())
+                .toList();
+        List<Cell> first = originals.stream().filter(last.negate()).toList();
+        CountDownLatch firstEnded = new CountDownLatch(first.size());
+        BlockingQueue<Future<Outcome>> outcomes = new LinkedBlockingQueue<>();
         ExecutorService pool = Executors.newFixedThreadPool(threads);
+        ExecutorService lastPool = Executors.newFixedThreadPool(lastAtOnce);
         try {
-            CompletionService<Outcome> completion = new ExecutorCompletionService<>(pool);
-            int started = 0;
-            for (Cell cell : cells) {
-                if (twinOf[cell.index()] == cell.index()) {
-                    completion.submit(() -> attempt(cell, cellRun));
-                    started++;
-                }
+            CompletionService<Outcome> completion = new ExecutorCompletionService<>(pool, outcomes);
+            for (Cell cell : first) {
+                completion.submit(() -> {
+                    try {
+                        return attempt(cell, cellRun);
+                    } finally {
+                        firstEnded.countDown();
+                    }
+                });
             }
-            return collect(cells, twinOf, completion, started, listener);
+            CompletionService<Outcome> lastCompletion = new ExecutorCompletionService<>(lastPool, outcomes);
+            for (Cell cell : originals.stream().filter(last).toList()) {
+                lastCompletion.submit(() -> {
+                    firstEnded.await();
+                    return attempt(cell, cellRun);
+                });
+            }
+            return collect(cells, twinOf, completion, originals.size(), listener);
         } finally {
             stop();
             pool.shutdownNow();
+            lastPool.shutdownNow();
         }
     }
 

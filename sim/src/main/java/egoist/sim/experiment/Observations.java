@@ -141,6 +141,11 @@ final class Observations {
         return seen.views;
     }
 
+    /** Returns whether samples read {@link ObservedPeers#view}. */
+    boolean readsViews() {
+        return seen.views != null || claims != null;
+    }
+
     /** Takes the sample that is due at {@code nowMicros}. */
     void sample(long nowMicros, ObservedPeers running) {
         int[] present =

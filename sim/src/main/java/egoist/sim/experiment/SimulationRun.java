@@ -44,6 +44,21 @@ final class SimulationRun {
         }
     }
 
+    /** Returns the simulator at its end, which the caller must close, or null if the run was stopped. */
+    @Nullable
+    Simulator run(Scenario.Timing timing, BooleanSupplier stopped) {
+        Simulator simulator = simulator();
+        boolean finished = false;
+        try {
+            finished = runToEnd(simulator, timing, stopped);
+            return finished ? simulator : null;
+        } finally {
+            if (!finished) {
+                simulator.close();
+            }
+        }
+    }
+
     /** Restores the simulator from the checkpoint, or creates a new one. */
     Simulator simulator() {
         if (file != null && file.exists()) {

@@ -2,6 +2,7 @@ package egoist.sim.experiment;
 
 import egoist.protocol.annotation.Internal;
 import egoist.sim.game.GameProgress;
+import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.sweep.Point;
 import java.util.HashMap;
@@ -72,14 +73,23 @@ public record TimeEstimate(double seconds, int known, long cores) {
         double modelled = 0;
         for (Map.Entry<Cell, Double> cell : finished.entrySet()) {
             sums.merge(Treatment.of(cell.getKey()), new Sum(cell.getValue(), 1), Sum::plus);
-            took += cell.getValue();
-            modelled += model(grid, cell.getKey());
+            if (grid.scenario(cell.getKey()).mode() != Mode.LIVE) {
+                took += cell.getValue();
+                modelled += model(grid, cell.getKey());
+            }
         }
         double scale = modelled > 0 ? took / modelled : 1;
         double seconds = 0;
         for (Cell cell : cells) {
             Sum same = sums.get(Treatment.of(cell));
-            seconds += same == null ? scale * model(grid, cell) : same.seconds / same.cells;
+            Scenario scenario = grid.scenario(cell);
+            if (same != null) {
+                seconds += same.seconds / same.cells;
+            } else {
+                seconds += scenario.mode() == Mode.LIVE
+                        ? scenario.timing().durationMicros() / 1e6
+                        : scale * model(grid, cell);
+            }
         }
         return new TimeEstimate(seconds, finished.size(), cells.isEmpty() ? Long.MAX_VALUE : usableCores(grid, cells));
     }

@@ -24,6 +24,21 @@ public interface Fault {
     /** Drops, delays or duplicates a message that is sent while the fault is active. */
     default void onMessage(Transit transit) {}
 
+    /** Returns whether the fault drops every message from one peer to another while it is active. */
+    default boolean blocks(int from, int to) {
+        return false;
+    }
+
+    /** Returns whether the fault keeps others from opening connections to the peer. */
+    default boolean hides(int peer) {
+        return false;
+    }
+
+    /** Returns why the fault cannot be injected between real nodes, or an empty string if it can. */
+    default String whyNotLive() {
+        return "";
+    }
+
     /**
      * Returns whether the fault pauses the peer. A paused peer's messages and timers are postponed until the fault
      * ends.

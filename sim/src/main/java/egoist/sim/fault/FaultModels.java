@@ -178,6 +178,13 @@ public final class FaultModels {
         Fault with(UnaryOperator<PeerSet> change);
 
         @Override
+        default void onMessage(Transit transit) {
+            if (blocks(transit.from(), transit.to())) {
+                transit.lose();
+            }
+        }
+
+        @Override
         default long fromMicros() {
             return window().fromMicros();
         }
@@ -226,10 +233,8 @@ public final class FaultModels {
         }
 
         @Override
-        public void onMessage(Transit transit) {
-            if (peers.contains(transit.from()) != peers.contains(transit.to())) {
-                transit.lose();
-            }
+        public boolean blocks(int from, int receiver) {
+            return peers.contains(from) != peers.contains(receiver);
         }
 
         @Override
@@ -245,10 +250,8 @@ public final class FaultModels {
         }
 
         @Override
-        public void onMessage(Transit transit) {
-            if (peers.contains(transit.from()) && to.contains(transit.to())) {
-                transit.lose();
-            }
+        public boolean blocks(int from, int receiver) {
+            return peers.contains(from) && to.contains(receiver);
         }
 
         @Override
@@ -265,10 +268,8 @@ public final class FaultModels {
         }
 
         @Override
-        public void onMessage(Transit transit) {
-            if (hides(transit.from()) && hides(transit.to())) {
-                transit.lose();
-            }
+        public boolean blocks(int from, int receiver) {
+            return hides(from) && hides(receiver);
         }
 
         /** The number of open peers decides whether an overlay works at all, so a share must not be approximate. */
@@ -278,7 +279,8 @@ public final class FaultModels {
         }
 
         /** The roster has a negative id and is always open. */
-        private boolean hides(int peer) {
+        @Override
+        public boolean hides(int peer) {
             return peer >= 0 && peers.contains(peer);
         }
 
@@ -309,6 +311,11 @@ public final class FaultModels {
 
     private record Reorder(Window window, PeerSet peers, double probability, long byMicros) implements Timed {
         @Override
+        public String whyNotLive() {
+            return "the TCP connections between real nodes keep messages in order";
+        }
+
+        @Override
         public Fault with(UnaryOperator<PeerSet> change) {
             return new Reorder(window, change.apply(peers), probability, byMicros);
         }
@@ -329,6 +336,11 @@ public final class FaultModels {
     }
 
     private record Duplicate(Window window, PeerSet peers, double probability, long byMicros) implements Timed {
+        @Override
+        public String whyNotLive() {
+            return "the TCP connections between real nodes deliver each message once";
+        }
+
         @Override
         public Fault with(UnaryOperator<PeerSet> change) {
             return new Duplicate(window, change.apply(peers), probability, byMicros);
@@ -367,6 +379,11 @@ public final class FaultModels {
     }
 
     private record Drift(Window window, PeerSet peers, int ppm) implements Timed {
+        @Override
+        public String whyNotLive() {
+            return "the nodes of a live run share the clock of this machine";
+        }
+
         @Override
         public Fault with(UnaryOperator<PeerSet> change) {
             return new Drift(window, change.apply(peers), ppm);

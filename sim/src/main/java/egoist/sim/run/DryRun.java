@@ -6,6 +6,7 @@ import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.experiment.MemoryEstimate;
 import egoist.sim.experiment.TimeEstimate;
+import egoist.sim.run.internal.LivePlan;
 import egoist.sim.scenario.ScenarioCodes;
 import egoist.sim.store.CellKeys;
 import egoist.sim.store.CellStore;
@@ -15,15 +16,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports or checks the work and the memory of a run before it starts. Writes nothing.
  *
+ * @param time the time of the cells that are not live
+ * @param live the live cells that still have to run; null if there are none
  * @hidden
  */
 @Internal
 public record DryRun(
-        List<Cell> cells, List<Cell> left, MemoryEstimate memory, TimeEstimate time, Engine engine, long heapBytes) {
+        List<Cell> cells,
+        List<Cell> left,
+        MemoryEstimate memory,
+        TimeEstimate time,
+        Engine engine,
+        long heapBytes,
+        @Nullable LivePlan live) {
+    /** Creates the report of a run without live cells. */
+    public DryRun(
+            List<Cell> cells,
+            List<Cell> left,
+            MemoryEstimate memory,
+            TimeEstimate time,
+            Engine engine,
+            long heapBytes) {
+        this(cells, left, memory, time, engine, heapBytes, null);
+    }
+
     /**
      * Estimates the time and memory of the cells that still have to run.
      *
@@ -39,13 +60,17 @@ public record DryRun(
         List<Cell> run = left.stream()
                 .filter(cell -> twins[cell.index()] == cell.index())
                 .toList();
+        LivePlan live = new LivePlan(grid, run, engine.liveAtOnce());
+        List<Cell> simulated =
+                run.stream().filter(cell -> !LivePlan.isLive(grid, cell)).toList();
         return new DryRun(
                 cells,
                 left,
-                MemoryEstimate.of(grid, run, engine.atOnce()),
-                TimeEstimate.of(grid, run, took(grid, keys, store)),
+                MemoryEstimate.of(grid, simulated, engine.atOnce()),
+                TimeEstimate.of(grid, simulated, took(grid, keys, store)),
                 engine,
-                heapBytes);
+                heapBytes,
+                live.cells().isEmpty() ? null : live);
     }
 
     /**
@@ -66,8 +91,11 @@ public record DryRun(
         return took;
     }
 
-    /** Rejects a run that needs more memory than the heap has. */
+    /** Rejects a run that needs more memory than the heap has, or more real nodes than this process can hold. */
     public void check() {
+        if (live != null) {
+            live.check();
+        }
         if (memory.bytes() > heapBytes) {
             String code = ScenarioCodes.TOO_LITTLE_MEMORY.id();
             throw new UserError(code + ": this run needs about " + MemoryEstimate.mebibytes(memory.bytes())
@@ -92,8 +120,28 @@ public record DryRun(
                 "seeds     " + cells.stream().map(Cell::seed).distinct().count(),
                 "memory    about " + MemoryEstimate.mebibytes(memory.bytes()) + biggest + "; " + fits
                         + " into the heap of " + MemoryEstimate.mebibytes(heapBytes),
-                "time      " + time(time, engine.atOnce()),
+                "time      " + (live == null ? time(time, engine.atOnce()) : withLive(live)),
                 "");
+    }
+
+    private String withLive(LivePlan plan) {
+        String simulated = time.seconds() == 0 ? "" : "simulated: " + time(time, engine.atOnce()) + "; then ";
+        return simulated + liveTime(plan) + System.lineSeparator() + "nodes     " + plan.fit();
+    }
+
+    private static String liveTime(LivePlan plan) {
+        int count = plan.cells().size();
+        return count + (count == 1 ? " live cell" : " live cells, up to " + plan.atOnce() + " at once,") + " in about "
+                + Stopwatch.text(plan.seconds());
+    }
+
+    /** Returns notes on the live cells for the start of a run. */
+    public List<String> notes() {
+        if (live == null) {
+            return List.of();
+        }
+        String real = "real nodes take real time: " + liveTime(live) + "; 'speed-up' shortens a cell";
+        return live.overloads() ? List.of(real, "this machine may distort the result: " + live.fit()) : List.of(real);
     }
 
     /** Formats the estimated time of a run and the basis of the estimate. */

@@ -44,6 +44,11 @@ public interface Engine {
         return atOnce();
     }
 
+    /** Returns the limit on the number of live cells that run concurrently, apart from the number that fit. */
+    default int liveAtOnce() {
+        return 1;
+    }
+
     /** Returns the maximum heap size of a process that runs cells, in bytes. */
     default long heapBytes() {
         return Runtime.getRuntime().maxMemory();

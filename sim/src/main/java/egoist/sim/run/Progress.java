@@ -100,6 +100,15 @@ public final class Progress implements AutoCloseable {
         }
     }
 
+    /** Records the share of its duration that a cell on real nodes has run. */
+    synchronized void ranLive(Cell cell, double share) {
+        if (!quiet) {
+            timeLeft.at(cell, share);
+            underway.ranLive(cell.index(), cell.peers(), share);
+            report();
+        }
+    }
+
     /**
      * Returns whether a report of a game's progress to {@link #played} would print anything now. This method takes no
      * lock.

@@ -15,6 +15,7 @@ import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.result.ResultColumn;
+import egoist.sim.run.internal.LiveNotes;
 import egoist.sim.run.internal.RecordedRun;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.store.CellKeys;
@@ -279,6 +280,7 @@ public final class RunFolder implements AutoCloseable {
         List<MeasureSummary.Row> measures = measures(reference);
         files.writeMeasures(measures);
         manifest.note(MeasureNotes.of(measures));
+        manifest.note(LiveNotes.of(finished));
         files.close();
         if (grouped) {
             GroupFiles.writeSummary(directory, axes, groups());

@@ -12,6 +12,7 @@ import egoist.sim.store.CellKeys;
 import egoist.sim.store.CellStore;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +90,16 @@ public final class RunWatch implements CellWatch {
     public void advanced(Cell cell, Simulator simulator, long durationMicros) {
         speed.advanced(cell.index(), simulator.messages());
         progress.simulated(cell, simulator, durationMicros);
+    }
+
+    @Override
+    public void ranLive(Cell cell, long nowMicros, long durationMicros) {
+        progress.ranLive(cell, (double) nowMicros / durationMicros);
+    }
+
+    @Override
+    public Path journals(Cell cell) {
+        return store.journals(keys.key(cell)).folder();
     }
 
     @Override

@@ -4,7 +4,10 @@ import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellWatch;
 import egoist.sim.experiment.Grid;
+import egoist.sim.realtime.internal.LiveModule;
 import egoist.sim.report.Summary;
+import egoist.sim.run.internal.LivePlan;
+import egoist.sim.run.internal.LiveVerification;
 import egoist.sim.store.CellKeys;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -32,6 +35,12 @@ public final class SweepRun {
     private List<Summary.Row> rows = List.of();
     private boolean complete;
     private final Speed speed = new Speed();
+    private Preparation preparation = round -> {};
+
+    /** Stores results of a round's cells that need not be run. */
+    interface Preparation {
+        void before(List<Cell> round) throws IOException;
+    }
 
     /**
      * Prepares the run.
@@ -58,6 +67,15 @@ public final class SweepRun {
         this.quiet = quiet;
         this.failFast = failFast;
         this.checkpointSeconds = checkpointSeconds;
+    }
+
+    /**
+     * Takes the results of live cells from an earlier run, instead of running them.
+     *
+     * @param cause continues the error for a missing result
+     */
+    public void takeLiveCellsFrom(LiveVerification earlier, String cause) {
+        preparation = round -> earlier.supply(round, folder.store(), cause);
     }
 
     /** Returns the cells of the most recent round. A run has several rounds only if {@code --until-ci} adds seeds. */
@@ -94,6 +112,7 @@ public final class SweepRun {
         Map<Grid.Setting, Integer> seeds = Map.of();
         while (true) {
             cells = spec.cells(grid, seeds);
+            preparation.before(cells);
             round();
             rows = folder.summary(reference());
             if (spec.untilCi() == 0
@@ -117,7 +136,12 @@ public final class SweepRun {
                 .filter(cell ->
                         twins[cell.index()] == cell.index() && !folder.store().has(keys.key(cell)))
                 .toList();
-        TimeLeft timeLeft = new TimeLeft(grid, toRun, engine.atOnceInAll());
+        LivePlan live = new LivePlan(grid, toRun, engine.liveAtOnce());
+        if (!live.cells().isEmpty()) {
+            // In a clone this may start a build, which should fail before any cell has run, and not disturb one.
+            LiveModule.driver();
+        }
+        TimeLeft timeLeft = new TimeLeft(grid, toRun, live.cells().isEmpty() ? engine.atOnceInAll() : live.atOnce());
         try (Progress progress = new Progress(err, cells.size(), timeLeft, quiet, columns)) {
             CellWatch watch = new RunWatch(progress, speed, folder.store(), keys, err, checkpointSeconds);
             Engine.Work work = new Engine.Work(spec, grid, cells, twins, folder.store(), keys, watch);

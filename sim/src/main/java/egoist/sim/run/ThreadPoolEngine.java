@@ -1,13 +1,17 @@
 package egoist.sim.run;
 
 import egoist.protocol.annotation.Internal;
+import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.CellRun;
 import egoist.sim.experiment.Experiment;
 import egoist.sim.experiment.ExperimentRunner;
 import egoist.sim.experiment.Replication;
+import egoist.sim.run.internal.LivePlan;
 import egoist.sim.store.StoredRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Set;
 
 /**
  * The default engine, which runs the cells of a sweep on threads of this process. A cell is one policy run in one
@@ -18,10 +22,17 @@ import java.io.UncheckedIOException;
 @Internal
 public final class ThreadPoolEngine implements Engine {
     private final int threads;
+    private final int liveAtOnce;
     private volatile ExperimentRunner runner;
     private volatile boolean stopped;
 
     public ThreadPoolEngine(int threads) {
+        this(threads, Integer.MAX_VALUE);
+    }
+
+    /** Creates an engine that also runs no more than {@code liveAtOnce} live cells at once, however many would fit. */
+    public ThreadPoolEngine(int threads, int liveAtOnce) {
+        this.liveAtOnce = liveAtOnce;
         this.threads = threads;
         this.runner = new ExperimentRunner(threads);
     }
@@ -37,22 +48,31 @@ public final class ThreadPoolEngine implements Engine {
     }
 
     @Override
+    public int liveAtOnce() {
+        return liveAtOnce;
+    }
+
+    @Override
     public boolean run(Work work, ExperimentRunner.Listener listener) {
-        Experiment experiment = new Experiment(
-                work.grid(),
-                work.cells().stream()
-                        .filter(cell -> work.twins()[cell.index()] == cell.index())
-                        .filter(cell -> !work.store().has(work.keys().key(cell)))
-                        .toList(),
-                threads,
-                work.watch());
+        List<Cell> toRun = work.cells().stream()
+                .filter(cell -> work.twins()[cell.index()] == cell.index())
+                .filter(cell -> !work.store().has(work.keys().key(cell)))
+                .toList();
+        Experiment experiment = new Experiment(work.grid(), toRun, threads, work.watch());
+        LivePlan live = new LivePlan(work.grid(), toRun, liveAtOnce);
         CellRun run = timed(new StoredRun(experiment, work.store(), work.keys()), work);
         ExperimentRunner pool = new ExperimentRunner(threads);
         runner = pool;
         if (stopped) {
             pool.stop();
         }
-        return pool.run(work.cells(), work.twins(), run, listener);
+        return pool.run(
+                work.cells(),
+                work.twins(),
+                live.admitting(run),
+                listener,
+                Set.copyOf(live.cells())::contains,
+                live.atOnce());
     }
 
     /** Wraps {@code run} so that it records the run time of each newly computed cell. */

@@ -18,6 +18,7 @@ public final class Underway {
 
     private final Map<Integer, State> states = new LinkedHashMap<>();
     private final Map<Integer, GameProgress> games = new LinkedHashMap<>();
+    private final Map<Integer, Live> live = new LinkedHashMap<>();
     private double fromSeconds;
     private long events;
     private long virtualMicros;
@@ -29,6 +30,22 @@ public final class Underway {
         }
     }
 
+    private record Live(int nodes, double share) {}
+
+    /** Records the progress of a cell on real nodes. */
+    void ranLive(int cell, int nodes, double share) {
+        live.put(cell, new Live(nodes, share));
+    }
+
+    private String liveText() {
+        return String.format(
+                Locale.ROOT,
+                "%d real nodes in %s at %.0f %%",
+                live.values().stream().mapToInt(Live::nodes).sum(),
+                live.size() == 1 ? "one cell" : live.size() + " cells",
+                100 * live.values().stream().mapToDouble(Live::share).average().orElse(0));
+    }
+
     /** Records the progress of a game. */
     void played(int cell, GameProgress progress) {
         games.put(cell, progress);
@@ -38,6 +55,7 @@ public final class Underway {
     void ended(int cell) {
         states.remove(cell);
         games.remove(cell);
+        live.remove(cell);
     }
 
     /** Records the progress of a simulation. */
@@ -61,6 +79,9 @@ public final class Underway {
 
     /** Formats the progress and the speeds since the last call; returns an empty string if nothing is running. */
     String text(double nowSeconds) {
+        if (!live.isEmpty()) {
+            return liveText();
+        }
         String speed = speed("%s events/s, %s virtual s/s, %s events pending, %s messages live", nowSeconds);
         String simulations = speed.isEmpty()
                 ? ""
@@ -86,6 +107,9 @@ public final class Underway {
      * events and the messages in flight.
      */
     String brief(double nowSeconds) {
+        if (!live.isEmpty()) {
+            return liveText();
+        }
         String speed = speed("%s ev/s, %s s/s, %s pending, %s live", nowSeconds);
         return speed.isEmpty() && !games.isEmpty() ? first().brief() : speed;
     }

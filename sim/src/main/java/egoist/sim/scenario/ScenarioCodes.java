@@ -118,6 +118,19 @@ public final class ScenarioCodes {
         estimate.\
         """);
 
+    static final Code NOT_LIVE = new Code("E128", "a setting that cannot work on real nodes", """
+        Mode live runs real nodes on this machine. They cannot follow a policy that needs knowledge which no node has, they
+        cannot measure an emulated bandwidth, and their connections neither reorder nor repeat messages. The error gives the
+        reason. Remove the setting, or remove live from 'mode'. 'egoist sim list policies' marks the policies that cannot run live.\
+        """);
+
+    /** The code for a live cell whose nodes need more threads, descriptors or memory than the process may have. */
+    public static final Code TOO_MANY_NODES = new Code("E129", "more real nodes than this machine can hold", """
+        All nodes of a live cell run in one process. A node needs about 12 threads, and two more and a file descriptor for each
+        connection. --dry-run says how many nodes fit. 'ulimit -u' and systemd's TasksMax limit the threads, 'ulimit -Hn' the
+        descriptors, and JDK_JAVA_OPTIONS=-Xmx4g sets the heap.\
+        """);
+
     static final Code FIXED_WORKLOAD = new Code("E130", "a setting that the flood workload fixes", """
         'workload: flood' is a benchmark for comparing simulators, with a known number of announcements. It has fixed
         random links drawn from the seed (42 gives the published ones), fixed delays, no churn and no faults. You can
@@ -235,6 +248,8 @@ public final class ScenarioCodes {
                 NO_FAR_END,
                 TOO_LITTLE_MEMORY,
                 NO_SUCH_PLACE,
+                NOT_LIVE,
+                TOO_MANY_NODES,
                 FIXED_WORKLOAD,
                 BAD_GROUP,
                 GROUPS_DO_NOT_FIT,

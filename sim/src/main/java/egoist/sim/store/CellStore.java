@@ -2,6 +2,7 @@ package egoist.sim.store;
 
 import egoist.protocol.annotation.Internal;
 import egoist.sim.experiment.Cell;
+import egoist.sim.realtime.internal.Journals;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -23,6 +24,8 @@ import java.util.Optional;
 public final class CellStore {
     /** The name of the store's subfolder in a result folder. */
     public static final String FOLDER = "cells";
+
+    private static final String JOURNALS = ".journals";
 
     private final Path directory;
     private final CellTimes times;
@@ -92,17 +95,30 @@ public final class CellStore {
         return directory.resolve(key + ".checkpoint");
     }
 
-    /** Deletes a cell's record and checkpoint. */
+    /** Returns the journals of a cell in mode live. */
+    public Journals journals(String key) {
+        return new Journals(directory.resolve(key + JOURNALS));
+    }
+
+    /** Deletes a cell's record, checkpoint and journals. */
     public void forget(String key) throws IOException {
         Files.deleteIfExists(file(key));
+        journals(key).delete();
         Files.deleteIfExists(checkpoint(key));
     }
 
-    /** Deletes the temporary files that a killed process left behind. */
+    /** Deletes the temporary files and unfinished journals that a killed process left behind. */
     public void sweepUp() throws IOException {
         try (var files = Files.newDirectoryStream(directory, "*.tmp")) {
             for (Path temporary : files) {
                 Files.deleteIfExists(temporary);
+            }
+        }
+        try (var folders = Files.newDirectoryStream(directory, "*" + JOURNALS)) {
+            for (Path folder : folders) {
+                if (!has(String.valueOf(folder.getFileName()).replace(JOURNALS, ""))) {
+                    Journals.delete(folder);
+                }
             }
         }
     }

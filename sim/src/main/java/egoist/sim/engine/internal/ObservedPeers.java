@@ -4,12 +4,14 @@ import egoist.protocol.overlay.Overlay;
 import egoist.protocol.overlay.Wiring;
 import egoist.sim.engine.Carriage;
 import egoist.sim.engine.Traffic;
+import egoist.sim.measure.Measured;
+import java.util.List;
 
 /**
  * The peers of a running cell, as the measuring code sees them. The simulator is one implementation. All ids are those
  * of the scenario, from 0 to {@link #peers} - 1.
  */
-public interface ObservedPeers {
+public interface ObservedPeers extends AutoCloseable {
     /** Returns the time since the start of the run. */
     long nowMicros();
 
@@ -45,4 +47,12 @@ public interface ObservedPeers {
 
     /** Returns the overlay for applications that send messages over it after the last sample. */
     Carriage carriage();
+
+    /** Returns what the driver measured about itself. */
+    default List<Measured> measures() {
+        return List.of();
+    }
+
+    @Override
+    default void close() {}
 }

@@ -135,6 +135,15 @@ public record PolicyProfile(
         return knows == Knowledge.COORDINATES;
     }
 
+    /** Returns why real nodes cannot follow the policy, or an empty string if they can. */
+    public String whyNotLive() {
+        return switch (knows) {
+            case ALL_COSTS -> "it needs the link costs of all pairs of peers, and a node measures only its own";
+            case COORDINATES -> "its clusters are computed from the true delays between all peers, which no node knows";
+            default -> "";
+        };
+    }
+
     /** Returns whether reports show this policy first, because ratios refer to it in every run that has it. */
     public boolean isMainReference() {
         return referenceRank == 1;

@@ -1,0 +1,52 @@
+package egoist.sim.live.internal;
+
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** The real time since the start of a cell, in the microseconds that the scenario uses. Thread-safe. */
+final class CellClock implements AutoCloseable {
+    private static final long NANOS_PER_MICRO = 1000;
+
+    private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(
+            1, action -> daemon(action, "egoist live timers"), new ThreadPoolExecutor.DiscardPolicy());
+    private volatile long startNanos;
+    private volatile boolean started;
+
+    static Thread daemon(Runnable action, String name) {
+        Thread thread = new Thread(action, name);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /** Starts the clock, which shows 0 until then. */
+    void start() {
+        startNanos = System.nanoTime();
+        started = true;
+    }
+
+    long nowMicros() {
+        return started ? (System.nanoTime() - startNanos) / NANOS_PER_MICRO : 0;
+    }
+
+    void sleepUntil(long micros) throws InterruptedException {
+        for (long left = micros - nowMicros(); left > 0; left = micros - nowMicros()) {
+            LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(left));
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+        }
+    }
+
+    /** Runs a short action at the given time, unless the clock is closed before. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the actions only hand work to other threads
+    void at(long micros, Runnable action) {
+        timers.schedule(action, micros - nowMicros(), TimeUnit.MICROSECONDS);
+    }
+
+    @Override
+    public void close() {
+        timers.shutdownNow();
+    }
+}

@@ -1,0 +1,56 @@
+package egoist.sim.live.internal;
+
+import egoist.protocol.message.Message;
+import egoist.sim.engine.internal.RunConditions;
+import egoist.sim.realtime.internal.LiveCell;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * What all nodes of a cell share.
+ *
+ * @param ports the underlay of the node that listens, or last listened, on each port
+ * @param handshakes the permits for TLS handshakes
+ * @param failure the first reason why the cell has no valid result
+ */
+record CellContext(
+        LiveCell cell,
+        CellClock clock,
+        CellCounters counters,
+        DistortionMeter distortion,
+        Map<Integer, NodeUnderlay> ports,
+        Semaphore handshakes,
+        AtomicReference<Throwable> failure) {
+
+    static CellContext of(LiveCell cell, Semaphore handshakes) {
+        CellClock clock = new CellClock();
+        long warmup = cell.scenario().timing().warmupMicros();
+        return new CellContext(
+                cell,
+                clock,
+                new CellCounters(cell.peers()),
+                new DistortionMeter(cell.peers(), () -> clock.nowMicros() >= warmup),
+                new ConcurrentHashMap<>(),
+                handshakes,
+                new AtomicReference<>());
+    }
+
+    RunConditions conditions() {
+        return cell.conditions();
+    }
+
+    /** Counts a message that a peer or the roster sends. The node's underlay counts those that are lost by chance. */
+    void sent(int from, int to, Message message, boolean forwarded) {
+        counters.sent(from, message, forwarded);
+        if (conditions().isBlocked(from, to, clock.nowMicros())) {
+            counters.lost(from, message.kind());
+        }
+    }
+
+    /** Makes the cell fail. */
+    void fail(Throwable cause) {
+        failure.compareAndSet(null, cause);
+    }
+}

@@ -1,0 +1,90 @@
+package egoist.sim.live.internal;
+
+import egoist.protocol.message.Message;
+import egoist.sim.engine.Traffic;
+import egoist.sim.measure.Measured;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Counts what the peers of a cell do, by the simulator's definitions. Thread-safe. */
+final class CellCounters {
+    /** The measure that counts, by reason, the input that the nodes' transports rejected. */
+    static final String REJECTED = "node-rejections";
+
+    /** The traffic of the roster and then of each peer, apart so that the peers' threads do not wait for each other. */
+    private final Traffic[] sent;
+
+    private final LongAdder arrived = new LongAdder();
+    private final Map<String, Long> rejected = new TreeMap<>();
+    private final BitSet rewired = new BitSet();
+    private long newLinks;
+
+    /** The number of peers whose decisions changed links, and the number of their new links. */
+    record Rewirings(int peers, long links) {}
+
+    CellCounters(int peers) {
+        this.sent = new Traffic[peers + 1];
+        Arrays.setAll(sent, sender -> new Traffic());
+    }
+
+    void sent(int sender, Message message, boolean forwarded) {
+        Traffic traffic = sent[sender + 1];
+        synchronized (traffic) {
+            traffic.sent(message, forwarded);
+        }
+    }
+
+    void lost(int sender, Message.Kind kind) {
+        Traffic traffic = sent[sender + 1];
+        synchronized (traffic) {
+            traffic.lost(kind);
+        }
+    }
+
+    Traffic traffic() {
+        Traffic sum = new Traffic();
+        for (Traffic traffic : sent) {
+            synchronized (traffic) {
+                sum.addAll(traffic);
+            }
+        }
+        return sum;
+    }
+
+    void arrived() {
+        arrived.increment();
+    }
+
+    long messages() {
+        return arrived.sum();
+    }
+
+    synchronized void decided(int peer, int links) {
+        if (links > 0) {
+            rewired.set(peer);
+            newLinks += links;
+        }
+    }
+
+    /** Returns the rewirings since the last call. */
+    synchronized Rewirings takeRewirings() {
+        Rewirings since = new Rewirings(rewired.cardinality(), newLinks);
+        rewired.clear();
+        newLinks = 0;
+        return since;
+    }
+
+    synchronized void rejected(Map<String, Long> counts) {
+        counts.forEach((reason, count) -> rejected.merge(reason, count, Long::sum));
+    }
+
+    synchronized List<Measured> rejections() {
+        return rejected.entrySet().stream()
+                .map(reason -> new Measured(REJECTED, reason.getKey(), reason.getValue()))
+                .toList();
+    }
+}

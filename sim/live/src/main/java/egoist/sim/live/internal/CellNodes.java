@@ -1,0 +1,168 @@
+package egoist.sim.live.internal;
+
+import egoist.node.Node;
+import egoist.sim.churn.ChurnEvent;
+import egoist.sim.measure.Measured;
+import egoist.sim.realtime.internal.Journals;
+import egoist.sim.realtime.internal.LiveCell;
+import egoist.sim.scenario.Scenario;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The nodes of one cell. A thread of its own starts them and then follows the schedule, so that measuring a sample
+ * delays no join or departure. As in the simulator, a sample precedes the events of the same instant.
+ */
+final class CellNodes implements AutoCloseable {
+    private final CellContext context;
+    private final LiveCell cell;
+    /** The nodes' data. It lies among the journals, where the next run removes it if this process is killed. */
+    private final Path data;
+
+    private final NodeFactory factory;
+    private final ExecutorService workers =
+            Executors.newCachedThreadPool(action -> CellClock.daemon(action, "egoist live worker"));
+    private final Thread schedule = CellClock.daemon(this::run, "egoist live schedule");
+    private final List<PeerSlot> slots = new ArrayList<>();
+    private final BlockingQueue<Moment> moments = new LinkedBlockingQueue<>();
+    private @Nullable Node bootstrap;
+    private volatile boolean closing;
+
+    CellNodes(LiveCell cell, Semaphore handshakes) {
+        this.context = CellContext.of(cell, handshakes);
+        this.cell = cell;
+        this.data = cell.journals().folder().resolve("nodes");
+        this.factory = new NodeFactory(context, data);
+    }
+
+    void start() {
+        schedule.start();
+    }
+
+    long nowMicros() {
+        return context.clock().nowMicros();
+    }
+
+    /** Returns the state at the next multiple of the sample interval or at the end, or null after a timeout. */
+    @Nullable
+    Moment nextMoment(long timeoutMillis) throws InterruptedException {
+        return moments.poll(timeoutMillis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Throws the first exception that any thread of the cell has reported. */
+    void throwFailure() {
+        Throwable failure = context.failure().get();
+        if (failure != null) {
+            throw failure instanceof RuntimeException known
+                    ? known
+                    : new IllegalStateException(failure.toString(), failure);
+        }
+    }
+
+    /** Returns the distortion and the nodes' rejections. Call it after {@link #close}. */
+    List<Measured> measures() {
+        List<Measured> measures = new ArrayList<>(context.distortion().result().measures());
+        measures.addAll(context.counters().rejections());
+        return measures;
+    }
+
+    private void run() {
+        try {
+            Node first = factory.startBootstrap();
+            bootstrap = first;
+            for (int id = 0; id < cell.peers() && !closing; id++) {
+                slots.add(new PeerSlot(context, factory, workers, id, first.endpoint()));
+            }
+            if (!closing) {
+                follow(cell.scenario().timing());
+            }
+        } catch (InterruptedException e) {
+            // The cell is being closed.
+        } catch (ExecutionException | RuntimeException | Error e) {
+            context.fail(e);
+        } finally {
+            // All peers stop first, so that none reacts to the closing of another.
+            slots.forEach(PeerSlot::end);
+        }
+    }
+
+    private void follow(Scenario.Timing timing) throws InterruptedException, ExecutionException {
+        Queue<ChurnEvent> events = new ArrayDeque<>(cell.conditions().events());
+        context.clock().start();
+        for (long now = 0; now < timing.durationMicros(); ) {
+            now = Math.min(now + timing.sampleMicros(), timing.durationMicros());
+            while (!events.isEmpty() && events.element().atMicros() < now) {
+                happen(events.remove());
+            }
+            context.clock().sleepUntil(now);
+            moments.add(capture(now));
+        }
+    }
+
+    private void happen(ChurnEvent event) throws InterruptedException {
+        context.clock().sleepUntil(event.atMicros());
+        PeerSlot slot = slots.get(event.peer());
+        switch (event.kind()) {
+            case JOIN -> slot.join();
+            case LEAVE -> slot.depart(true);
+            case CRASH -> slot.depart(false);
+        }
+    }
+
+    private Moment capture(long atMicros) throws InterruptedException, ExecutionException {
+        List<CompletableFuture<Moment.PeerState>> asked =
+                slots.stream().map(slot -> slot.state(cell.withViews())).toList();
+        CellCounters counters = context.counters();
+        Moment.Counts counts = new Moment.Counts(counters.traffic(), counters.messages(), counters.takeRewirings());
+        List<Moment.PeerState> states = new ArrayList<>();
+        for (CompletableFuture<Moment.PeerState> state : asked) {
+            states.add(state.get());
+        }
+        return new Moment(cell, atMicros, states, counts, 0, List.of());
+    }
+
+    /** Closes all nodes and deletes their data, even if this thread is interrupted. */
+    @Override
+    public void close() throws IOException {
+        closing = true;
+        schedule.interrupt();
+        boolean interrupted = Thread.interrupted();
+        while (schedule.isAlive()) {
+            try {
+                schedule.join();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        for (PeerSlot slot : slots) {
+            try {
+                slot.close().join();
+            } catch (CompletionException e) {
+                context.fail(e.getCause() == null ? e : e.getCause());
+            }
+        }
+        if (bootstrap != null) {
+            factory.close(bootstrap);
+        }
+        workers.shutdown();
+        context.clock().close();
+        Journals.delete(data);
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package egoist.sim.live.internal;
+
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.protocol.policy.WiringProblem;
+import egoist.protocol.policy.internal.ForwardingPolicy;
+import java.util.function.Consumer;
+
+/**
+ * The policy as one node calls it. A failed decision makes the cell fail, as it does in the simulator. Closing a node
+ * interrupts its decision, which must not happen to a script that serves the other nodes too; see {@link #finish}.
+ */
+final class Decisions implements ForwardingPolicy {
+    private final WiringPolicy policy;
+    private final Consumer<Throwable> failed;
+    private boolean finished;
+
+    Decisions(WiringPolicy policy, Consumer<Throwable> failed) {
+        this.policy = policy;
+        this.failed = failed;
+    }
+
+    @Override
+    public WiringPolicy policy() {
+        return policy;
+    }
+
+    @Override
+    public WiringPolicy around(WiringPolicy other) {
+        return new Decisions(other, failed);
+    }
+
+    @Override
+    public synchronized Wiring choose(WiringProblem problem) {
+        try {
+            return finished ? problem.current() : policy.choose(problem);
+        } catch (RuntimeException | Error e) {
+            failed.accept(e);
+            return problem.current();
+        }
+    }
+
+    /** Waits for a decision in progress. The policy is not called afterwards. */
+    synchronized void finish() {
+        finished = true;
+    }
+}

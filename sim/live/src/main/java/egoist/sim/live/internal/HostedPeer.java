@@ -1,0 +1,284 @@
+package egoist.sim.live.internal;
+
+import egoist.journal.JournaledPeer;
+import egoist.node.Endpoint;
+import egoist.node.driver.internal.Harness;
+import egoist.node.identity.GlobalId;
+import egoist.protocol.Environment;
+import egoist.protocol.Peer;
+import egoist.protocol.PeerConfig;
+import egoist.protocol.StateMachine;
+import egoist.protocol.Timer;
+import egoist.protocol.message.Announcement;
+import egoist.protocol.message.Message;
+import egoist.protocol.message.Pong;
+import egoist.protocol.overlay.Wiring;
+import egoist.protocol.policy.WiringProblem;
+import egoist.sim.engine.internal.LocalIds;
+import egoist.sim.engine.internal.PeerView;
+import egoist.sim.engine.internal.RunConditions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One incarnation of a peer inside its node. It keeps the journal, counts, and pauses and ends the peer as the scenario
+ * says. The node starts early, and the peer only at {@link #begin}, so that a join does not wait for the node.
+ */
+final class HostedPeer implements Harness, StateMachine {
+    private final CellContext context;
+    private final int id;
+    private final int incarnation;
+    private final LocalIds ids;
+    private final PeerConfig config;
+    private final List<GlobalId> everyone;
+    private final NodeUnderlay underlay;
+    /** The time on the cell's clock at which each timer is due. */
+    private final long[] dueMicros = new long[Timer.values().length];
+    /** The inputs that wait for the end of a pause. */
+    private final ArrayDeque<Runnable> postponed = new ArrayDeque<>();
+    /** Completes when the peer has ended. */
+    private final CompletableFuture<Moment.PeerState> ended = new CompletableFuture<>();
+
+    private @Nullable JournaledPeer machine;
+    private @Nullable Environment world;
+    private @Nullable Writer journal;
+    private volatile Executor peerThread = action -> {};
+
+    /** Creates an incarnation, numbered from 0, given the global id of each peer of the cell. */
+    HostedPeer(CellContext context, int id, int incarnation, List<GlobalId> everyone) {
+        this.context = context;
+        this.id = id;
+        this.incarnation = incarnation;
+        this.ids = new LocalIds(id);
+        this.config = context.cell().config(id);
+        this.everyone = everyone;
+        this.underlay = new NodeUnderlay(context, id);
+    }
+
+    PeerConfig config() {
+        return config;
+    }
+
+    NodeUnderlay underlay() {
+        return underlay;
+    }
+
+    private JournaledPeer machine() {
+        return Objects.requireNonNull(machine);
+    }
+
+    // The harness of the node.
+
+    @Override
+    public List<GlobalId> members() {
+        return IntStream.range(1, everyone.size())
+                .mapToObj(local -> everyone.get(ids.swap(local)))
+                .toList();
+    }
+
+    @Override
+    public Environment wrap(Environment driver) {
+        return new Outputs(driver);
+    }
+
+    @Override
+    public Hosted host(Environment outputs) {
+        world = outputs;
+        machine = new JournaledPeer(0, context.conditions().seed(id, incarnation), config, outputs, this::log);
+        return new Hosted(this, machine().peer());
+    }
+
+    @Override
+    public void attach(Endpoint endpoint, Executor executor) {
+        underlay.listensAt(endpoint);
+        peerThread = executor;
+    }
+
+    // The commands of the cell.
+
+    /** Connects the node to the network, and starts the peer. */
+    void begin() {
+        underlay.setOnline(true);
+        peerThread.execute(() -> handle(() -> {
+            try {
+                journal = context.cell().journals().create(id, incarnation);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            machine().start();
+        }));
+    }
+
+    /** Cuts the node off from the network, as a loss of power would, and stops the peer between two inputs. */
+    synchronized void end() {
+        underlay.setOnline(false);
+        ended.complete(Moment.PeerState.OFFLINE);
+    }
+
+    /** Completes the journal of a peer that has ended. */
+    synchronized void closeJournal() throws IOException {
+        if (journal != null) {
+            journal.close();
+        }
+    }
+
+    boolean hasEnded() {
+        return ended.isDone();
+    }
+
+    /** Reads the peer's links on its thread, and its view of the overlay if that is asked for. */
+    CompletableFuture<Moment.PeerState> state(boolean withView) {
+        CompletableFuture<Moment.PeerState> state = new CompletableFuture<>();
+        peerThread.execute(() -> {
+            Peer peer = machine().peer();
+            int peers = everyone.size();
+            state.complete(
+                    journal == null || gone()
+                            ? Moment.PeerState.OFFLINE
+                            : new Moment.PeerState(
+                                    true,
+                                    ids.swap(peer.wiring()),
+                                    ids.swap(peer.carrying()),
+                                    withView ? ids.swap(PeerView.of(peer, peers), peers) : null));
+        });
+        return hasEnded() ? ended : state.applyToEither(ended, first -> first);
+    }
+
+    // The inputs from the node, on the peer's thread.
+
+    @Override
+    public void start() {
+        // The peer starts at its time of joining.
+    }
+
+    @Override
+    public void receive(int from, Message message) {
+        context.counters().arrived();
+        if (message instanceof Pong pong && world != null) {
+            context.distortion().measured(id, ids.swap(from), world.nowMicros() - pong.sentMicros());
+        }
+        input(() -> machine().receive(from, message));
+    }
+
+    @Override
+    public void expire(Timer timer) {
+        context.distortion().timerFired(context.clock().nowMicros() - dueMicros[timer.ordinal()]);
+        input(() -> machine().expire(timer));
+    }
+
+    @Override
+    public void adopt(Wiring wiring) {
+        input(() -> {
+            Wiring before = machine().peer().chosen();
+            machine().adopt(wiring);
+            context.counters().decided(id, machine().peer().chosen().linksNotIn(before));
+        });
+    }
+
+    @Override
+    public void leave(boolean restarts) {
+        handle(() -> machine().leave(restarts));
+    }
+
+    @Override
+    public boolean gone() {
+        return hasEnded() || machine().gone();
+    }
+
+    private void input(Runnable input) {
+        if (journal != null) {
+            postponed.add(input);
+            if (postponed.size() == 1) {
+                resume();
+            }
+        }
+    }
+
+    /** Handles the waiting inputs, or arranges for that at the end of the peer's pause. */
+    private void resume() {
+        long until = context.conditions().pausedUntilMicros(id, context.clock().nowMicros());
+        if (until > 0) {
+            context.clock().at(until, () -> peerThread.execute(this::resume));
+            return;
+        }
+        while (!postponed.isEmpty()) {
+            handle(postponed.remove());
+        }
+    }
+
+    /** A node would survive an exception from its peer, but the result would then not be that of the scenario. */
+    private synchronized void handle(Runnable input) {
+        try {
+            if (!hasEnded()) {
+                input.run();
+            }
+        } catch (RuntimeException e) {
+            context.fail(e);
+            end();
+        }
+    }
+
+    private void log(String line) {
+        try {
+            Objects.requireNonNull(journal).append(line).append('\n');
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Passes the peer's outputs to the node, and adds what the scenario knows about the peer. */
+    private final class Outputs implements Environment {
+        private final Environment driver;
+        private final RunConditions.Filter filter = context.conditions().filter(id);
+
+        Outputs(Environment driver) {
+            this.driver = driver;
+        }
+
+        @Override
+        public long nowMicros() {
+            return driver.nowMicros();
+        }
+
+        @Override
+        public void send(int to, Message honest) {
+            Message message = filter.apply(honest, machine().peer());
+            if (message != null) {
+                context.sent(id, ids.swap(to), message, message instanceof Announcement flood && flood.origin() != 0);
+                driver.send(to, message);
+            }
+        }
+
+        @Override
+        public void wake(Timer timer, long delayMicros) {
+            dueMicros[timer.ordinal()] = context.clock().nowMicros() + delayMicros;
+            driver.wake(timer, delayMicros);
+        }
+
+        /** The scenario's time for a decision determines how often peers decide at once, so it applies here too. */
+        @Override
+        public void solve(WiringProblem problem) {
+            long due = context.clock().nowMicros()
+                    + context.cell().scenario().timing().decisionMicros();
+            context.clock().at(due, () -> peerThread.execute(() -> driver.solve(problem)));
+        }
+
+        @Override
+        public boolean carriesBack(int opener, boolean own) {
+            return context.cell().carriesBack(id).test(opener);
+        }
+
+        @Override
+        public double localLoad() {
+            return context.conditions().load(id, context.clock().nowMicros());
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package egoist.sim.live.internal;
+
+import egoist.protocol.metric.PathAlgebra;
+import egoist.protocol.overlay.Overlay;
+import egoist.protocol.overlay.Wiring;
+import egoist.sim.engine.Carriage;
+import egoist.sim.engine.Traffic;
+import egoist.sim.engine.internal.ObservedPeers;
+import egoist.sim.measure.Measured;
+import egoist.sim.realtime.internal.LiveCell;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The state of a cell's peers at one instant. Applications that run afterwards see these links unchanged. */
+record Moment(
+        LiveCell cell, long nowMicros, List<PeerState> states, Counts counts, long traceHash, List<Measured> measures)
+        implements ObservedPeers, Carriage {
+
+    /**
+     * The links of one peer, with the ids of the scenario.
+     *
+     * @param carrying the links that carry its traffic
+     * @param view the overlay by which it routes; null if the cell does not measure that
+     */
+    record PeerState(
+            boolean present,
+            Wiring wiring,
+            Wiring carrying,
+            @Nullable Overlay view) {
+        static final PeerState OFFLINE = new PeerState(false, Wiring.EMPTY, Wiring.EMPTY, null);
+    }
+
+    /** The messages so far, and the rewirings since the last sample. */
+    record Counts(Traffic traffic, long messages, CellCounters.Rewirings rewirings) {}
+
+    /** Returns a copy with what is known only after the nodes are closed. */
+    Moment finished(long fingerprint, List<Measured> own) {
+        return new Moment(cell, nowMicros, states, counts, fingerprint, own);
+    }
+
+    @Override
+    public int peers() {
+        return states.size();
+    }
+
+    @Override
+    public boolean present(int id) {
+        return states.get(id).present;
+    }
+
+    @Override
+    public Wiring wiring(int id) {
+        return states.get(id).wiring;
+    }
+
+    @Override
+    public Overlay overlay() {
+        Overlay overlay = new Overlay(peers(), cell.setting().config().degree());
+        for (int from = 0; from < peers(); from++) {
+            for (int to : states.get(from).carrying.toArray()) {
+                int cost = present(to) ? cell.setting().truth().cost(from, to, nowMicros) : PathAlgebra.NO_LINK;
+                if (cost != PathAlgebra.NO_LINK) {
+                    overlay.add(from, to, cost);
+                }
+            }
+        }
+        return overlay;
+    }
+
+    @Override
+    public Overlay view(int id) {
+        return Objects.requireNonNull(states.get(id).view);
+    }
+
+    @Override
+    public int rewiredPeers() {
+        return counts.rewirings.peers();
+    }
+
+    @Override
+    public long linksChanged() {
+        return counts.rewirings.links();
+    }
+
+    @Override
+    public Traffic traffic() {
+        return counts.traffic;
+    }
+
+    @Override
+    public long messages() {
+        return counts.messages;
+    }
+
+    @Override
+    public Carriage carriage() {
+        return this;
+    }
+
+    @Override
+    public int[] partners(int peer, long atMicros) {
+        return states.get(peer).carrying.toArray();
+    }
+
+    @Override
+    public long delayMicros(int from, int to, long atMicros) {
+        return present(to) ? cell.conditions().delayMicros(from, to, atMicros) : LOST;
+    }
+}

@@ -1,0 +1,176 @@
+package egoist.sim.live.internal;
+
+import egoist.node.Endpoint;
+import egoist.node.Node;
+import egoist.node.NodeLimits;
+import egoist.node.NodeSettings;
+import egoist.node.NodeThreads;
+import egoist.node.identity.Credentials;
+import egoist.node.identity.DenyList;
+import egoist.node.identity.GlobalId;
+import egoist.node.identity.Identity;
+import egoist.node.identity.OverlayKeys;
+import egoist.protocol.Bootstrap;
+import egoist.protocol.PeerRecipe;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.fault.Fault;
+import egoist.sim.realtime.internal.LiveCell;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** Starts the nodes of one cell, as an overlay with a name and a key of its own. Thread-safe. */
+final class NodeFactory {
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(3);
+
+    private final CellContext context;
+    private final LiveCell cell;
+    private final Path data;
+    private final String overlay = "live-" + UUID.randomUUID();
+    private final OverlayKeys keys = OverlayKeys.of(OverlayKeys.generate());
+    private final Map<String, String> protocol;
+    private final List<Identity> identities = new ArrayList<>();
+    private final List<GlobalId> everyone;
+
+    /** The node of one incarnation of a peer. */
+    record PeerNode(Node node, HostedPeer peer, Decisions decisions) {
+        /** Leaves the overlay as an operator's command would, which closes the node. */
+        void leave() {
+            node.leave(LEAVE_TIMEOUT);
+        }
+    }
+
+    /** Creates the peers' identities. The nodes keep their data in subfolders of {@code data}. */
+    NodeFactory(CellContext context, Path data) {
+        this.context = context;
+        this.cell = context.cell();
+        this.data = data;
+        this.protocol = cell.scenario().protocolValues();
+        for (int peer = 0; peer < cell.peers(); peer++) {
+            identities.add(identity("peer-" + peer));
+        }
+        this.everyone = identities.stream().map(Identity::id).toList();
+    }
+
+    private Identity identity(String name) {
+        try {
+            return Identity.selfSigned(name, overlay);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("cannot create the key of a node", e);
+        }
+    }
+
+    Node startBootstrap() {
+        NodeUnderlay underlay = new NodeUnderlay(context, Bootstrap.ID);
+        NodeSettings settings = settings(
+                        identity("bootstrap"), "bootstrap", 0, cell.config(0).policy(), 1)
+                .withRole(NodeSettings.Role.BOOTSTRAP)
+                .withUnderlay(underlay);
+        try {
+            return Node.startIn(new HostedRoster(context, underlay, everyone), settings, event -> {});
+        } catch (IOException e) {
+            throw cannotStart(e);
+        }
+    }
+
+    /**
+     * Starts a node with a new data directory, because a peer that returns knows nothing of its earlier incarnations.
+     *
+     * @param port the port of the peer's previous node, or 0; another is chosen if it has been taken
+     */
+    PeerNode start(int id, int incarnation, int port, Endpoint bootstrap) {
+        HostedPeer peer = new HostedPeer(context, id, incarnation, everyone);
+        Decisions decisions = new Decisions(peer.config().policy(), context::fail);
+        NodeSettings settings = settings(
+                        identities.get(id),
+                        id + "-" + incarnation,
+                        port,
+                        decisions,
+                        peer.config().degree())
+                .withBootstraps(List.of(bootstrap))
+                .withUnderlay(peer.underlay())
+                .withHidden(hidden(id));
+        try {
+            return new PeerNode(Node.startIn(peer, settings, event -> {}), peer, decisions);
+        } catch (IOException e) {
+            if (port != 0) {
+                return start(id, incarnation, 0, bootstrap);
+            }
+            throw cannotStart(e);
+        }
+    }
+
+    private static IllegalArgumentException cannotStart(IOException cause) {
+        return new IllegalArgumentException(
+                "a node cannot start: " + cause.getMessage() + "; --dry-run says how many nodes fit", cause);
+    }
+
+    private NodeSettings settings(Identity identity, String folder, int port, WiringPolicy policy, int degree) {
+        // The node reads the number of links from the recipe, where a link that is used both ways counts twice.
+        int links = policy.linkUse() == WiringPolicy.LinkUse.BOTH_WAYS ? 2 * degree : degree;
+        String metric = cell.setting().config().metric().name();
+        return NodeSettings.of(
+                        overlay,
+                        new Endpoint(LOOPBACK, port),
+                        data.resolve(folder),
+                        Credentials.sharedKey(identity, keys, DenyList.empty()),
+                        new PeerRecipe(links, "scenario", Map.of(), metric, protocol, policy))
+                .withLimits(limits());
+    }
+
+    /** Returns a node's default limits, with room for all nodes on one address, and with rates that follow the speed-up. */
+    private NodeLimits limits() {
+        NodeLimits usual = NodeLimits.DEFAULT;
+        int connections = Math.max(usual.connections(), 4 * cell.peers());
+        return usual.withConnections(connections, connections, connections)
+                .withMembers(Math.max(usual.members(), cell.peers() + 1), faster(usual.joinsPerSecond()))
+                .withControl(faster(usual.controlBitsPerSecond()), usual.controlBurstBytes())
+                .withVerifications(faster(usual.verificationsPerSecond()));
+    }
+
+    private int faster(int perSecond) {
+        return (int) (perSecond * cell.scenario().speedUp().factor());
+    }
+
+    /** A peer that is hidden during only a part of the run must find that out, like a node that changes its network. */
+    private NodeSettings.Hidden hidden(int id) {
+        List<Fault> hiding = cell.setting().options().faults().stream()
+                .filter(fault -> fault.hides(id))
+                .toList();
+        long duration = cell.scenario().timing().durationMicros();
+        if (hiding.stream().anyMatch(fault -> fault.fromMicros() == 0 && fault.untilMicros() >= duration)) {
+            return NodeSettings.Hidden.TRUE;
+        }
+        return hiding.isEmpty() ? NodeSettings.Hidden.FALSE : NodeSettings.Hidden.AUTO;
+    }
+
+    /** Ends a peer, closes its node and completes its journal. */
+    void close(PeerNode running) {
+        running.peer().end();
+        running.decisions().finish();
+        close(running.node());
+        try {
+            running.peer().closeJournal();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    void close(Node node) {
+        Map<String, Long> rejected = node.traffic().rejected();
+        node.close();
+        context.counters().rejected(rejected);
+        if (rejected.containsKey(NodeThreads.NO_THREAD)) {
+            context.fail(
+                    new IllegalArgumentException(
+                            "this machine has too few threads for the nodes (TasksMax, ulimit -u); --dry-run says how many nodes fit"));
+        }
+    }
+}

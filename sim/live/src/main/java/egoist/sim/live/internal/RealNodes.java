@@ -1,0 +1,51 @@
+package egoist.sim.live.internal;
+
+import egoist.node.Underlay;
+import egoist.sim.engine.internal.ObservedPeers;
+import egoist.sim.realtime.internal.LiveCell;
+import egoist.sim.realtime.internal.LiveDriver;
+import java.io.IOException;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/** Runs cells on nodes that listen on 127.0.0.1. Several threads may each run a cell at the same time. */
+public final class RealNodes implements LiveDriver {
+    private static final long REPORT_MILLIS = 200;
+
+    private final Semaphore handshakes = Underlay.sharedTurns();
+
+    @Override
+    public @Nullable ObservedPeers run(LiveCell cell, Watcher watcher) throws IOException {
+        CellNodes nodes = new CellNodes(cell, handshakes);
+        Moment end;
+        try (nodes) {
+            nodes.start();
+            end = follow(nodes, cell, watcher);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return null;
+        }
+        if (end == null) {
+            return null;
+        }
+        nodes.throwFailure();
+        return end.finished(cell.journals().fingerprint(), nodes.measures());
+    }
+
+    /** Passes the samples to the watcher, and returns the state at the end, or null if the watcher stops the run. */
+    private static @Nullable Moment follow(CellNodes nodes, LiveCell cell, Watcher watcher)
+            throws InterruptedException {
+        long duration = cell.scenario().timing().durationMicros();
+        while (watcher.advanced(Math.min(duration, nodes.nowMicros()))) {
+            Moment moment = nodes.nextMoment(REPORT_MILLIS);
+            nodes.throwFailure();
+            if (moment != null && moment.nowMicros() % cell.scenario().timing().sampleMicros() == 0) {
+                watcher.sample(moment.nowMicros(), moment);
+            }
+            if (moment != null && moment.nowMicros() == duration) {
+                return moment;
+            }
+        }
+        return null;
+    }
+}

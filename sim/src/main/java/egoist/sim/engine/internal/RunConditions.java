@@ -1,0 +1,54 @@
+package egoist.sim.engine.internal;
+
+import egoist.protocol.Peer;
+import egoist.protocol.PeerConfig;
+import egoist.protocol.message.Message;
+import egoist.sim.churn.ChurnEvent;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the simulator derives from a setting, for a driver that runs the same peers elsewhere. Ids are those of the
+ * scenario, and the roster has {@link egoist.protocol.Bootstrap#ID}. Thread-safe.
+ */
+public interface RunConditions {
+    /** Returned in place of a delay if a message is lost. */
+    long LOST = -1;
+
+    /** Changes the messages of a peer that misbehaves. */
+    interface Filter {
+        /** Returns the message to send in place of {@code message}, or null to send nothing. */
+        @Nullable
+        Message apply(Message message, Peer peer);
+    }
+
+    /** Returns a peer's configuration, with the settings of its group. */
+    PeerConfig config(int id);
+
+    /** Returns the seed of a peer's random numbers. Its incarnations are numbered from 0. */
+    long seed(int id, int incarnation);
+
+    /** Returns the first joins and the churn, in chronological order. */
+    List<ChurnEvent> events();
+
+    /** Returns a new filter for a peer that numbers the others by {@link LocalIds}. */
+    Filter filter(int id);
+
+    /** Returns whether the links that a peer opens carry traffic in both directions. */
+    boolean opensBothWays(int id);
+
+    /** Returns the delay of a message that is sent at the given time, or {@link #LOST}. */
+    long delayMicros(int from, int to, long atMicros);
+
+    /** Returns whether every message is lost, because there is no path or a fault has cut it. */
+    boolean isBlocked(int from, int to, long atMicros);
+
+    /** Returns whether others cannot open a connection to the peer. */
+    boolean isHidden(int id, long atMicros);
+
+    /** Returns the time at which a paused peer resumes, or 0 if it is not paused. */
+    long pausedUntilMicros(int id, long atMicros);
+
+    /** Returns the load of a peer's host. */
+    double load(int id, long atMicros);
+}

@@ -1,0 +1,47 @@
+package egoist.sim.experiment;
+
+import egoist.protocol.PeerConfig;
+import egoist.protocol.metric.Metric;
+import egoist.protocol.policy.WiringPolicy;
+import egoist.sim.engine.Setting;
+import egoist.sim.engine.SimulatorOptions;
+import egoist.sim.fault.FaultModels;
+import egoist.sim.measure.CostTable;
+import egoist.sim.misbehaviour.Claims;
+import egoist.sim.network.internal.PeerResolver;
+import egoist.sim.scenario.Scenario;
+
+/**
+ * The inputs of a cell whose peers exchange messages. They are the same in the modes protocol and live.
+ *
+ * @param actual the run that the scenario describes
+ * @param honest the same run without misbehaviour and without the audits against it
+ */
+record CellSettings(Setting actual, Setting honest) {
+    static CellSettings of(Scenario scenario, Cell cell, Worlds.Shared shared, int threads) {
+        Metric metric = scenario.metric(cell.metric()).made();
+        WiringPolicy chosen = scenario.policies().get(cell.policy()).made();
+        int degree = chosen.degree(cell.degree(), cell.peers());
+        int oddDegree = chosen.degree(cell.degree(), cell.peers(), 1);
+        CostTable costs = shared.costs(metric);
+        WiringPolicy policy = chosen.withAllCosts((from, to) -> costs.cost(from, to, 0));
+        PeerConfig config = PeerConfig.from(scenario.protocol(), degree, policy, metric, scenario.preference());
+        Scenario.Timing timing = scenario.timing();
+        PeerResolver peers = shared.world.resolver();
+        SimulatorOptions options = SimulatorOptions.DEFAULT
+                .withJoinOver(timing.joinOverMicros())
+                .withDecision(timing.decisionMicros())
+                .withThreads(threads)
+                .withChurn(shared.groups.churn(scenario.churn(), peers, timing.durationMicros(), shared.seeds))
+                .withFaults(scenario.faults().stream()
+                        .map(fault -> FaultModels.on(fault, peers))
+                        .toList())
+                .withQuick(scenario.quick());
+        Claims claims = shared.groups.claims(scenario.misbehaviour(), cell.peers(), shared.seeds);
+        PeerConfig audited = scenario.misbehaviour().audited(config);
+        return new CellSettings(
+                Setting.of(audited, shared.world, shared.seeds, options.withClaims(claims))
+                        .withOddDegree(oddDegree),
+                Setting.of(config, shared.world, shared.seeds, options).withOddDegree(oddDegree));
+    }
+}

@@ -1,0 +1,57 @@
+package egoist.sim.experiment;
+
+import egoist.sim.engine.Setting;
+import egoist.sim.engine.internal.ObservedPeers;
+import egoist.sim.realtime.internal.Journals;
+import egoist.sim.realtime.internal.LiveCell;
+import egoist.sim.realtime.internal.LiveDriver;
+import egoist.sim.realtime.internal.LiveModule;
+import egoist.sim.scenario.Scenario;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the peers of a cell on real nodes, reporting to a {@link CellWatch}. */
+record LiveRun(Cell cell, Observations observations, CellWatch watch, BooleanSupplier stopped, long durationMicros)
+        implements LiveDriver.Watcher {
+
+    /** Returns the peers at the end, or null if the run was stopped. Only a finished run leaves journals. */
+    @Nullable
+    ObservedPeers run(Scenario scenario, Setting setting) {
+        try {
+            Path kept = watch.journals(cell);
+            Journals journals = new Journals(kept == null ? Files.createTempDirectory("egoist-live") : kept);
+            journals.delete();
+            Files.createDirectories(journals.folder());
+            ObservedPeers end = null;
+            try {
+                end = LiveModule.driver()
+                        .run(
+                                new LiveCell(
+                                        scenario, setting, setting.conditions(), journals, observations.readsViews()),
+                                this);
+                return end;
+            } finally {
+                if (end == null || kept == null) {
+                    journals.delete();
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public boolean advanced(long nowMicros) {
+        watch.ranLive(cell, nowMicros, durationMicros);
+        return !stopped.getAsBoolean();
+    }
+
+    @Override
+    public void sample(long atMicros, ObservedPeers peers) {
+        observations.sample(atMicros, peers);
+    }
+}

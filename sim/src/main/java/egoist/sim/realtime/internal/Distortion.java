@@ -1,0 +1,64 @@
+package egoist.sim.realtime.internal;
+
+import egoist.sim.measure.Measured;
+import java.util.List;
+
+/**
+ * How much the machine distorted a live cell after its warm-up.
+ *
+ * @param timerMillis the time after its due time within which 99 % of the timers fired
+ * @param worstTimerMillis the lateness of the latest timer
+ * @param delayMillis the mean difference between the one-way delays that pings measured and those intended
+ * @param delayShare that difference as a share of the mean intended delay
+ */
+public record Distortion(double timerMillis, double worstTimerMillis, double delayMillis, double delayShare) {
+    /** The measure that holds {@link #timerMillis} and {@link #worstTimerMillis}. */
+    public static final String TIMERS = "late-timers-ms";
+
+    /** The measure that holds {@link #delayMillis} and {@link #delayShare}. */
+    public static final String DELAYS = "delay-error";
+
+    /** The greatest {@link #timerMillis} without a warning. */
+    public static final double MAX_TIMER_MILLIS = 50;
+
+    /** The greatest {@link #worstTimerMillis} without a warning. It catches a single stall of the whole process. */
+    public static final double MAX_WORST_TIMER_MILLIS = 1000;
+
+    /** The greatest {@link #delayShare} without a warning. */
+    public static final double MAX_DELAY_SHARE = 0.03;
+
+    /** Returns the distortion that a cell's measures record. Its values are NaN if they record none. */
+    public static Distortion in(List<Measured> measures) {
+        return new Distortion(
+                value(measures, TIMERS, "p99"),
+                value(measures, TIMERS, "max"),
+                value(measures, DELAYS, "ms"),
+                value(measures, DELAYS, "share"));
+    }
+
+    private static double value(List<Measured> measures, String name, String at) {
+        return measures.stream()
+                .filter(each -> each.name().equals(name) && each.at().equals(at))
+                .mapToDouble(Measured::value)
+                .findFirst()
+                .orElse(Double.NaN);
+    }
+
+    /** Returns the measures for {@code measures.csv}. A value is left out if nothing was there to measure. */
+    public List<Measured> measures() {
+        return List.of(
+                        new Measured(TIMERS, "p99", timerMillis),
+                        new Measured(TIMERS, "max", worstTimerMillis),
+                        new Measured(DELAYS, "ms", delayMillis),
+                        new Measured(DELAYS, "share", delayShare))
+                .stream()
+                .filter(each -> !Double.isNaN(each.value()))
+                .toList();
+    }
+
+    public boolean exceedsBounds() {
+        return timerMillis > MAX_TIMER_MILLIS
+                || worstTimerMillis > MAX_WORST_TIMER_MILLIS
+                || delayShare > MAX_DELAY_SHARE;
+    }
+}

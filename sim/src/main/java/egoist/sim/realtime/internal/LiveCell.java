@@ -1,0 +1,46 @@
+package egoist.sim.realtime.internal;
+
+import egoist.protocol.PeerConfig;
+import egoist.protocol.policy.Preference;
+import egoist.sim.engine.Setting;
+import egoist.sim.engine.internal.LocalIds;
+import egoist.sim.engine.internal.RunConditions;
+import egoist.sim.scenario.Scenario;
+import java.util.function.IntPredicate;
+
+/**
+ * The inputs of a cell in mode live.
+ *
+ * @param setting what the simulator would run in mode protocol
+ * @param conditions the conditions of that setting
+ * @param journals where the nodes' journals are kept
+ * @param withViews whether the measurements read the overlay as each peer knows it
+ */
+public record LiveCell(
+        Scenario scenario, Setting setting, RunConditions conditions, Journals journals, boolean withViews) {
+    public int peers() {
+        return setting.peers();
+    }
+
+    /** Returns the configuration of a peer for a node, in which it has the id 0. Its policy sees the scenario's ids. */
+    public PeerConfig config(int peer) {
+        PeerConfig config = conditions.config(peer);
+        LocalIds ids = new LocalIds(peer);
+        return config.withPolicy(new RenumberedPolicy(config.policy(), ids), config.degree())
+                .withPreference(renumbered(config.preference(), ids))
+                .withRing(ids::swap);
+    }
+
+    private static Preference renumbered(Preference preference, LocalIds ids) {
+        return (self, members, size) -> {
+            int[] weights = preference.weights(ids.swap(self), ids.swapSorted(members), Math.max(size, ids.self() + 1));
+            return weights == null ? null : ids.swapValues(weights, size, 0);
+        };
+    }
+
+    /** Returns a test, by a peer's local ids, of whether the links that another opens carry traffic back. */
+    public IntPredicate carriesBack(int peer) {
+        LocalIds ids = new LocalIds(peer);
+        return opener -> conditions.opensBothWays(ids.swap(opener));
+    }
+}

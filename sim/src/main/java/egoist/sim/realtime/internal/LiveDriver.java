@@ -1,0 +1,27 @@
+package egoist.sim.realtime.internal;
+
+import egoist.sim.engine.internal.ObservedPeers;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a cell on real nodes. The module {@code egoist-live} provides it as a service, because it depends on the node. */
+public interface LiveDriver {
+    /** Follows a run. It is called on the thread that called {@link #run}. */
+    interface Watcher {
+        /** Reports the progress several times a second, and returns whether the run should continue. */
+        boolean advanced(long nowMicros);
+
+        /** Receives the state of the peers at each multiple of the sample interval. */
+        void sample(long atMicros, ObservedPeers peers);
+    }
+
+    /**
+     * Runs the cell in real time, and stops all its nodes and threads.
+     *
+     * @return the state at the end, or null if the watcher stopped the run
+     * @throws IOException if a journal cannot be written
+     * @throws RuntimeException if a node cannot start or a policy fails
+     */
+    @Nullable
+    ObservedPeers run(LiveCell cell, Watcher watcher) throws IOException;
+}

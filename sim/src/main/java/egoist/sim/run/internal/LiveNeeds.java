@@ -1,0 +1,92 @@
+package egoist.sim.run.internal;
+
+import egoist.protocol.parameter.Parameters;
+import egoist.sim.scenario.Scenario;
+import java.util.EnumMap;
+import java.util.Map;
+
+/**
+ * Estimates what the nodes of a live cell need. The constants were measured with best response on Linux.
+ *
+ * @param links the number of directed links for each peer
+ */
+record LiveNeeds(Scenario scenario, int peers, int links) {
+    /** The share of the processors that nodes may use on average. Beyond it, their bursts delay each other's pings. */
+    private static final double CPU_SHARE = 0.35;
+
+    /** The share of every other resource that nodes may use. */
+    private static final double SHARE = 0.8;
+
+    private static final int NODE_THREADS = 12;
+    private static final int NODE_DESCRIPTORS = 8;
+    private static final double NODE_HEAP_BYTES = 1.5e6;
+    private static final double MEMBER_HEAP_BYTES = 6e3;
+    private static final double CONNECTION_HEAP_BYTES = 120e3;
+    private static final double THREAD_BYTES = 120e3;
+
+    private static final double NODE_CPU = 1e-3;
+    private static final double MESSAGE_CPU_SECONDS = 100e-6;
+    private static final double SIGNATURE_CPU_SECONDS = 200e-6;
+    /** The announcements of a peer in an epoch while the overlay still changes. */
+    private static final double ANNOUNCEMENTS = 1;
+
+    /** Something that limits the number of nodes. */
+    enum Resource {
+        THREADS("threads"),
+        DESCRIPTORS("file descriptors"),
+        MEMORY("memory"),
+        CPU("CPU");
+
+        final String label;
+
+        Resource(String label) {
+            this.label = label;
+        }
+    }
+
+    /** Returns the share of the machine's room that the cell takes of each resource; above 1 if it does not fit. */
+    Map<Resource, Double> shares(MachineRoom room) {
+        // Besides its links in both directions, a node keeps a connection to the bootstrap node and some idle ones.
+        double connections = Math.min(peers - 1, 3 * links) + 2.0;
+        double threads = peers * (NODE_THREADS + 2 * connections);
+        double heap = peers * (NODE_HEAP_BYTES + peers * MEMBER_HEAP_BYTES + connections * CONNECTION_HEAP_BYTES);
+        Map<Resource, Double> shares = new EnumMap<>(Resource.class);
+        shares.put(Resource.THREADS, threads / room.threads() / SHARE);
+        shares.put(Resource.DESCRIPTORS, peers * (NODE_DESCRIPTORS + connections) / room.descriptors() / SHARE);
+        shares.put(
+                Resource.MEMORY,
+                Math.max(heap / room.heapBytes(), (heap + threads * THREAD_BYTES) / room.memoryBytes()) / SHARE);
+        shares.put(Resource.CPU, cores() / room.cores() / CPU_SHARE);
+        return shares;
+    }
+
+    /** Returns the CPU seconds that all nodes use in a second. */
+    private double cores() {
+        Parameters protocol = scenario.protocol();
+        double partners = Math.min(peers - 1, 2 * links);
+        int limit = protocol.integer("ping-limit");
+        double pings = (limit == 0 ? peers - 1 : Math.min(limit, peers - 1)) * rate("ping") + links * rate("link-ping");
+        double announcements = peers
+                * (protocol.choice("announce").equals("periodic")
+                        ? rate("announce-period")
+                        : ANNOUNCEMENTS * rate("epoch") + rate("refresh"));
+        double messages = 2 * pings + partners * (rate("keep-alive") + announcements) + 4 * rate("path-probe");
+        return peers * (NODE_CPU + messages * MESSAGE_CPU_SECONDS + announcements * SIGNATURE_CPU_SECONDS);
+    }
+
+    private double rate(String period) {
+        long micros = scenario.protocol().micros(period);
+        return micros == 0 ? 0 : 1e6 / micros;
+    }
+
+    /** Returns the greatest number of nodes with which a cell like this one has enough of a resource. */
+    int mostNodes(MachineRoom room, Resource resource) {
+        int fits = 0;
+        for (int step = 1 << 20; step > 0; step /= 2) {
+            double share =
+                    new LiveNeeds(scenario, fits + step, links).shares(room).getOrDefault(resource, 0.0);
+            fits += share <= 1 ? step : 0;
+        }
+        return fits;
+    }
+}

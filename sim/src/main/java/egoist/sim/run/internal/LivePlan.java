@@ -1,0 +1,192 @@
+package egoist.sim.run.internal;
+
+import egoist.cli.UserError;
+import egoist.sim.experiment.Cell;
+import egoist.sim.experiment.CellRun;
+import egoist.sim.experiment.Grid;
+import egoist.sim.group.internal.Group;
+import egoist.sim.run.internal.LiveNeeds.Resource;
+import egoist.sim.scenario.Mode;
+import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.ScenarioCodes;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Decides how many of a sweep's live cells run at once, and how long they take. */
+public final class LivePlan {
+    /** The parts into which the machine's room is divided. */
+    private static final int PARTS = 1000;
+
+    /** The time that the keys, nodes and first handshakes of a cell take for each peer. Cells start this far apart. */
+    private static final double START_SECONDS = 0.1;
+
+    private static final long POLL_MILLIS = 100;
+
+    private final Grid grid;
+    private final List<Cell> cells;
+    private final MachineRoom room;
+    private final int mostAtOnce;
+
+    /**
+     * Plans the live cells among those that have to run.
+     *
+     * @param mostAtOnce the user's limit on the number of cells that run at once
+     */
+    public LivePlan(Grid grid, List<Cell> toRun, int mostAtOnce) {
+        this(grid, toRun, MachineRoom::ofProcess, mostAtOnce);
+    }
+
+    LivePlan(Grid grid, List<Cell> toRun, Supplier<MachineRoom> machine, int mostAtOnce) {
+        this.grid = grid;
+        this.cells = toRun.stream().filter(cell -> isLive(grid, cell)).toList();
+        // Reading the limits would slow the start of every simulation.
+        this.room = cells.isEmpty() ? new MachineRoom(0, 0, 0, 0, 0) : machine.get();
+        this.mostAtOnce = mostAtOnce;
+    }
+
+    public static boolean isLive(Grid grid, Cell cell) {
+        return grid.scenario(cell).mode() == Mode.LIVE;
+    }
+
+    public List<Cell> cells() {
+        return cells;
+    }
+
+    private LiveNeeds needs(Cell cell) {
+        return new LiveNeeds(grid.scenario(cell), cell.peers(), grid.links(cell));
+    }
+
+    private double share(Cell cell) {
+        return Collections.max(needs(cell).shares(room).values());
+    }
+
+    private int parts(Cell cell) {
+        return (int) Math.min(PARTS, Math.ceil(PARTS * share(cell)));
+    }
+
+    /** Returns the greatest number of cells that may run at once, at least 1. */
+    public int atOnce() {
+        int fit = PARTS / cells.stream().mapToInt(this::parts).min().orElse(PARTS);
+        return Math.max(1, Math.min(Math.min(fit, mostAtOnce), cells.size()));
+    }
+
+    /** Returns the real time of one cell. With misbehaviour it runs twice, the first time with honest peers. */
+    private double seconds(Cell cell) {
+        Scenario scenario = grid.scenario(cell);
+        boolean twice = scenario.misbehaviour().happens()
+                || scenario.groups().all().stream()
+                        .map(Group::misbehaviour)
+                        .anyMatch(how -> how != null && how.happens());
+        return (twice ? 2 : 1) * (scenario.timing().durationMicros() / 1e6 + START_SECONDS * cell.peers());
+    }
+
+    /** Returns the real time from the start of the first cell to the end of the last. */
+    public double seconds() {
+        record Running(double until, int parts) {}
+        PriorityQueue<Running> running = new PriorityQueue<>(Comparator.comparingDouble(Running::until));
+        int atOnce = atOnce();
+        int free = PARTS;
+        double now = 0;
+        double end = 0;
+        for (Cell cell : cells) {
+            while (free < parts(cell) || running.size() == atOnce) {
+                now = Math.max(now, running.element().until);
+                free += running.remove().parts;
+            }
+            free -= parts(cell);
+            running.add(new Running(now + seconds(cell), parts(cell)));
+            end = Math.max(end, now + seconds(cell));
+            now += START_SECONDS * cell.peers();
+        }
+        return end;
+    }
+
+    /** Describes how many nodes fit with the settings of the most demanding cell. There must be a live cell. */
+    public String fit() {
+        LiveNeeds needs = needs(Collections.max(cells, Comparator.comparingDouble(this::share)));
+        int most = Arrays.stream(Resource.values())
+                .mapToInt(resource -> needs.mostNodes(room, resource))
+                .min()
+                .orElseThrow();
+        return "about " + most + " nodes fit into one cell at these periods ("
+                + Arrays.stream(Resource.values())
+                        .map(resource -> resource.label + ": " + needs.mostNodes(room, resource))
+                        .collect(Collectors.joining(", "))
+                + "); " + needs.peers() + (needs.peers() <= most ? " are needed" : " do not fit");
+    }
+
+    /** Returns whether the nodes of some cell probably need more CPU time than is good for the result. */
+    public boolean overloads() {
+        return cells.stream().anyMatch(cell -> needs(cell).shares(room).getOrDefault(Resource.CPU, 0.0) > 1);
+    }
+
+    /** Rejects a cell whose nodes cannot exist. Too little CPU time is no reason, because the run measures its effect. */
+    public void check() {
+        for (Cell cell : cells) {
+            needs(cell).shares(room).forEach((resource, share) -> {
+                if (share > 1 && resource != Resource.CPU) {
+                    String code = ScenarioCodes.TOO_MANY_NODES.id();
+                    throw new UserError(code + ": " + cell + " needs " + cell.peers()
+                            + " real nodes, but this process has "
+                            + resource.label + " for about " + needs(cell).mostNodes(room, resource)
+                            + "; use fewer peers or links, or raise the limit; see 'egoist sim explain " + code + "'");
+                }
+            });
+        }
+    }
+
+    /** Returns a run in which each live cell first waits until its nodes fit and the previous cell's have started. */
+    public CellRun admitting(CellRun run) {
+        Set<Cell> planned = new HashSet<>(cells);
+        Admission admission = new Admission();
+        return (cell, stopped) -> {
+            if (!planned.contains(cell)) {
+                return run.run(cell, stopped);
+            }
+            if (!admission.enter(parts(cell), START_SECONDS * cell.peers(), stopped)) {
+                return null;
+            }
+            try {
+                return run.run(cell, stopped);
+            } finally {
+                admission.free.release(parts(cell));
+            }
+        };
+    }
+
+    /** Lets one cell at a time take its parts of the machine. */
+    private static final class Admission {
+        private final Semaphore free = new Semaphore(PARTS);
+        private double pauseSeconds;
+
+        /** Returns false if the run was stopped meanwhile. */
+        synchronized boolean enter(int parts, double startSeconds, BooleanSupplier stopped) {
+            try {
+                boolean taken = false;
+                while (!taken && !stopped.getAsBoolean()) {
+                    if (pauseSeconds > 0 && free.availablePermits() < PARTS) {
+                        Thread.sleep(POLL_MILLIS);
+                        pauseSeconds -= POLL_MILLIS / 1e3;
+                    } else {
+                        taken = free.tryAcquire(parts, POLL_MILLIS, TimeUnit.MILLISECONDS);
+                    }
+                }
+                pauseSeconds = startSeconds;
+                return taken;
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return false;
+            }
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package egoist.sim.run.internal;
+
+import egoist.cli.UserError;
+import egoist.sim.experiment.Cell;
+import egoist.sim.experiment.Experiment;
+import egoist.sim.experiment.Grid;
+import egoist.sim.realtime.internal.Journals;
+import egoist.sim.store.CellCodec;
+import egoist.sim.store.CellKeys;
+import egoist.sim.store.CellRecord;
+import egoist.sim.store.CellStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Verifies the live cells of a result folder. Running them again would give other bytes, so their stored results stand
+ * in for a repetition, and their journals are replayed.
+ */
+public final class LiveVerification {
+    private final Path directory;
+    private final Grid grid;
+    private final CellKeys keys;
+    private final CellStore stored;
+    /** The fingerprint of each live cell that has run. */
+    private final Map<Cell, Long> fingerprints = new LinkedHashMap<>();
+
+    private int journals;
+    private long inputs;
+    private long decisions;
+
+    public LiveVerification(Path directory, Grid grid, CellKeys keys) {
+        this.directory = directory;
+        this.grid = grid;
+        this.keys = keys;
+        this.stored = CellStore.existing(directory);
+    }
+
+    /**
+     * Copies the stored results of the live cells among {@code cells} into the store of the repetition.
+     *
+     * @param cause continues the error for a missing result
+     * @throws UserError if a result is missing
+     */
+    public void supply(List<Cell> cells, CellStore repetition, String cause) throws IOException {
+        int[] twins = grid.twins(cells);
+        for (Cell cell : cells) {
+            String key = keys.key(cell);
+            if (LivePlan.isLive(grid, cell) && twins[cell.index()] == cell.index() && !repetition.has(key)) {
+                Optional<CellRecord> record = stored.read(key, cell);
+                if (record.isEmpty()) {
+                    throw new UserError("cannot verify the live cell " + cell + ": "
+                            + directory.resolve(CellStore.FOLDER) + " has no result and journals for it" + cause);
+                }
+                repetition.write(key, CellCodec.encode(record.get()));
+                fingerprints.put(cell, record.get().figures().traceHash());
+            }
+        }
+    }
+
+    /** Replays the journals of the supplied cells, and returns the differences. */
+    public List<String> replay(BooleanSupplier stopped) throws IOException {
+        List<String> differences = new ArrayList<>();
+        Experiment experiment = new Experiment(grid, List.copyOf(fingerprints.keySet()));
+        for (Map.Entry<Cell, Long> cell : fingerprints.entrySet()) {
+            Journals kept = stored.journals(keys.key(cell.getKey()));
+            if (kept.fingerprint() != cell.getValue()) {
+                differences.add(cell.getKey() + ": the journals in " + kept.folder() + " are missing or have changed");
+            }
+            Journals.Replayed replayed = experiment.replay(cell.getKey(), kept, stopped);
+            replayed.differences().forEach(difference -> differences.add(cell.getKey() + ": " + difference));
+            journals += replayed.journals();
+            inputs += replayed.inputs();
+            decisions += replayed.decisions();
+        }
+        return differences;
+    }
+
+    /** Says what was replayed; empty if the folder has no live cells. */
+    public Optional<String> summary() {
+        return fingerprints.isEmpty()
+                ? Optional.empty()
+                : Optional.of("replayed " + journals + " journals of " + fingerprints.size() + " live cells, with "
+                        + inputs + " inputs and " + decisions + " decisions; live cells are not run again");
+    }
+}

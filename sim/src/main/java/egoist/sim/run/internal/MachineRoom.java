@@ -1,0 +1,75 @@
+package egoist.sim.run.internal;
+
+import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The resources that this process may use for real nodes.
+ *
+ * @param memoryBytes the memory of the machine, which holds the threads' stacks
+ */
+public record MachineRoom(int cores, long threads, long descriptors, long heapBytes, long memoryBytes) {
+    /** The limit on threads where the system does not state one. It is that of macOS on small machines. */
+    private static final long USUAL_THREADS = 2048;
+
+    private static final long USUAL_DESCRIPTORS = 10_240;
+    private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
+
+    /** Reads the limits of this process. */
+    public static MachineRoom ofProcess() {
+        java.lang.management.OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
+        long heap = Runtime.getRuntime().maxMemory();
+        return new MachineRoom(
+                Runtime.getRuntime().availableProcessors(),
+                threadLimit(),
+                system instanceof UnixOperatingSystemMXBean unix ? unix.getMaxFileDescriptorCount() : USUAL_DESCRIPTORS,
+                heap,
+                system instanceof OperatingSystemMXBean sized ? sized.getTotalMemorySize() : heap);
+    }
+
+    private static long threadLimit() {
+        long least = number(Path.of("/proc/sys/kernel/threads-max"), "(\\d+)");
+        if (least == Long.MAX_VALUE) {
+            return USUAL_THREADS;
+        }
+        least = Math.min(least, number(Path.of("/proc/sys/kernel/pid_max"), "(\\d+)"));
+        least = Math.min(least, number(Path.of("/proc/self/limits"), "Max processes +(\\d+).*"));
+        // A thread has two memory mappings: its stack and the guard below it.
+        least = Math.min(least, number(Path.of("/proc/sys/vm/max_map_count"), "(\\d+)") / 2);
+        least = Math.min(least, number(CGROUPS.resolve("pids/pids.max"), "(\\d+)"));
+        for (String line : lines(Path.of("/proc/self/cgroup"))) {
+            if (line.startsWith("0::/")) {
+                Path group = CGROUPS.resolve(line.substring("0::/".length()));
+                for (; group != null && group.startsWith(CGROUPS); group = group.getParent()) {
+                    least = Math.min(least, number(group.resolve("pids.max"), "(\\d+)"));
+                }
+            }
+        }
+        return least;
+    }
+
+    /** Returns the number in the first line of a file that matches, or the greatest long if there is none. */
+    private static long number(Path file, String line) {
+        return lines(file).stream()
+                .map(Pattern.compile(line)::matcher)
+                .filter(Matcher::matches)
+                .mapToLong(match -> (long) Double.parseDouble(match.group(1)))
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private static List<String> lines(Path file) {
+        try {
+            return Files.readAllLines(file);
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+}
