@@ -129,7 +129,12 @@ public final class Node implements NodeView, AutoCloseable {
                             announcer,
                             announcer::streamOpened),
                     this::excludes);
-            this.topics = new NodeTopics(settings, clock, streams);
+            this.topics = new NodeTopics(
+                    settings,
+                    transport.messageLinks(),
+                    threads,
+                    action -> driver.run(() -> machine.withPeer(action)),
+                    streams);
         } catch (IOException | RuntimeException | Error e) {
             transport.close();
             if (opened != null) {

@@ -13,6 +13,7 @@ import egoist.protocol.random.SplitMix64;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +83,13 @@ final class OwnMachine {
     boolean hasOtherLinks() {
         Peer now = peer;
         return now != null && !Arrays.equals(partners, now.floodTargets());
+    }
+
+    /** Passes the peer to an action, unless this is a bootstrap node. Must be called on the peer's thread. */
+    void withPeer(Consumer<Peer> action) {
+        if (peer != null) {
+            action.accept(peer);
+        }
     }
 
     /** Takes a snapshot of the state machine. Must be called on the peer's thread. */

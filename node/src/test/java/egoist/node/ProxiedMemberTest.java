@@ -20,7 +20,7 @@ class ProxiedMemberTest {
     }
 
     @Test
-    void streamsPassInBothDirectionsAlsoAfterTheFounderRestarts(@TempDir Path directory) throws Exception {
+    void streamsAndMessagesPassInBothDirectionsAlsoAfterTheFounderRestarts(@TempDir Path directory) throws Exception {
         try (LocalOverlay overlay = new LocalOverlay(directory, LocalOverlay.fast(2));
                 TestService echo = new TestService(TestService.Work::echo);
                 TestProxy proxy = new TestProxy(request -> TestProxy.OPEN)) {
@@ -47,6 +47,9 @@ class ProxiedMemberTest {
             assertTrue(member.members().get(0).hidden());
             assertEchoes(outwards);
             assertEchoes(inwards);
+            Inbox behindProxy = Inbox.of(member);
+            Inbox.publish(founder, "inwards");
+            behindProxy.expect(founder, "inwards");
 
             overlay.crash(founder);
             Node restarted = Node.start(settings, event -> {}, rules);
@@ -54,6 +57,9 @@ class ProxiedMemberTest {
             restarted.streams().follow(rules);
             assertEchoes(outwards);
             assertEchoes(inwards);
+            Inbox outside = Inbox.of(restarted);
+            Inbox.publish(member, "outwards");
+            outside.expect(member, "outwards");
             assertEquals(List.of(), restarted.streams().failures());
             assertTrue(proxy.requests.stream().allMatch(request -> request.startsWith("CONNECT " + name.get(0) + " ")));
         }

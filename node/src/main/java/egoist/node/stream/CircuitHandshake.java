@@ -3,21 +3,15 @@ package egoist.node.stream;
 import egoist.node.identity.Credentials;
 import egoist.node.identity.GlobalId;
 import egoist.node.transport.Leg;
+import egoist.node.transport.LegTls;
 import java.io.IOException;
-import java.net.Socket;
-import java.security.GeneralSecurityException;
-import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Performs the TLS 1.3 handshake in which the two end nodes of a circuit, the entry and the exit, prove their keys to
  * each other. A relay between them sees only ciphertext. A key proves no membership, which the caller must check.
  */
 final class CircuitHandshake {
-    private static final String[] PROTOCOLS = {"TLSv1.3"};
     /**
      * The TLS protocol name of version 2 of the stream protocol, which adds acknowledgements and the frames that
      * resume a stream on another circuit.
@@ -55,37 +49,6 @@ final class CircuitHandshake {
     }
 
     private SSLSocket prove(Leg leg, GlobalId other, boolean client) throws IOException {
-        Socket socket = leg.socket();
-        SSLSocketFactory factory;
-        try {
-            factory = credentials.tls(overlay).getSocketFactory();
-        } catch (GeneralSecurityException e) {
-            throw new IOException("the credentials cannot be used: " + e.getMessage(), e);
-        }
-        SSLSocket tls = (SSLSocket)
-                (client
-                        ? factory.createSocket(socket, other.toString(), socket.getPort(), true)
-                        : factory.createSocket(socket, null, true));
-        tls.setUseClientMode(client);
-        SSLParameters parameters = tls.getSSLParameters();
-        parameters.setProtocols(PROTOCOLS);
-        parameters.setApplicationProtocols(new String[] {VERSION_2, VERSION_1});
-        parameters.setNeedClientAuth(!client);
-        tls.setSSLParameters(parameters);
-        tls.startHandshake();
-        if (!isResumable(tls) && !VERSION_1.equals(tls.getApplicationProtocol())) {
-            throw new IOException("the other end speaks another version of streams");
-        }
-        try {
-            X509Certificate shown = (X509Certificate) tls.getSession().getPeerCertificates()[0];
-            GlobalId proved = credentials.trust(overlay).check(shown);
-            if (!proved.equals(other)) {
-                throw new IOException("node " + proved.brief() + " answers instead of " + other.brief());
-            }
-        } catch (CertificateException e) {
-            throw new IOException(e.getMessage(), e);
-        }
-        leg.settled();
-        return tls;
+        return LegTls.prove(leg, other, client, credentials, overlay, VERSION_2, VERSION_1);
     }
 }

@@ -1,12 +1,16 @@
 package egoist.node.topic;
 
+import egoist.protocol.forwarding.ForwardingRule;
+import egoist.protocol.forwarding.ForwardingRules;
 import java.time.Duration;
+import java.util.Map;
 import org.immutables.value.Value;
 
 /**
  * How a node forwards messages, and the limits on them. Start from {@link #DEFAULT}. All members should use the same
  * limits for a source, because a node discards what exceeds its own.
  *
+ * @param forwarding decides which partners get each message from this node; see {@link ForwardingRules}
  * @param retention how long a message is kept for partners that have missed it
  * @param sourceBytes the memory for the retained messages of one source; the oldest are discarded first
  * @param totalBytes the memory for the retained messages of all sources
@@ -19,6 +23,7 @@ import org.immutables.value.Value;
  */
 @Value.Builder
 public record MessageSettings(
+        ForwardingRule forwarding,
         Duration retention,
         long sourceBytes,
         long totalBytes,
@@ -33,8 +38,15 @@ public record MessageSettings(
     public static final long MIN_BITS_PER_SECOND = 100_000;
 
     /** The default settings. */
-    public static final MessageSettings DEFAULT =
-            new MessageSettings(Duration.ofSeconds(60), 32 << 20, 64 << 20, 50_000_000, 400_000_000, 0, 32 << 20);
+    public static final MessageSettings DEFAULT = new MessageSettings(
+            ForwardingRules.registry().get(ForwardingRules.DEFAULT).create(Map.of()),
+            Duration.ofSeconds(60),
+            32 << 20,
+            64 << 20,
+            50_000_000,
+            400_000_000,
+            0,
+            32 << 20);
 
     public MessageSettings {
         require(
@@ -57,6 +69,10 @@ public record MessageSettings(
         if (!condition) {
             throw new IllegalArgumentException(rule);
         }
+    }
+
+    public MessageSettings withForwarding(ForwardingRule rule) {
+        return new MessageSettingsBuilder().from(this).forwarding(rule).build();
     }
 
     public MessageSettings withRetention(Duration time) {

@@ -33,7 +33,8 @@ public interface Topics {
     boolean publish(String topic, byte[] payload, Duration timeout) throws InterruptedException;
 
     /**
-     * Waits until the partners to which this node has sent its messages have received them. Returns false on a timeout,
+     * Waits until another member has all that this node has published so far, so that it spreads even if this node
+     * stops. Returns false on a timeout,
      * which is also the result if the node has published and has no partner that carries messages.
      */
     boolean flush(Duration timeout) throws InterruptedException;

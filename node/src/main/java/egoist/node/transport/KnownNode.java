@@ -68,6 +68,15 @@ record KnownNode(
         }
     }
 
+    /** Returns whether the node forwards published messages. */
+    boolean carriesMessages() {
+        try {
+            return NodeRecord.parseFrom(signed.getPayload()).getMessages();
+        } catch (InvalidProtocolBufferException e) {
+            return false;
+        }
+    }
+
     /** Returns the numbers of the revocation lists that the node has stored, or null if it does not accept any. */
     @Nullable
     List<Long> revocationLists() {

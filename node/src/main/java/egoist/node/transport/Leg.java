@@ -4,6 +4,8 @@ import egoist.node.identity.GlobalId;
 import egoist.protocol.annotation.Internal;
 import java.io.IOException;
 import java.net.Socket;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One TCP connection between two nodes that is part of a circuit, the encrypted channel between a stream's first node
@@ -32,7 +34,9 @@ public final class Leg implements AutoCloseable {
         /** The called node is the last node (exit) of a circuit that begins at the node {@link Leg#about}. */
         CALL(ProbeRecord.CALL),
         /** The called node is asked to relay the circuit to the node {@link Leg#about}. */
-        OPEN(ProbeRecord.OPEN);
+        OPEN(ProbeRecord.OPEN),
+        /** The connection is no part of a circuit, and carries published messages between its two ends. */
+        MESSAGES(ProbeRecord.MESSAGES);
 
         private final byte type;
 
@@ -42,6 +46,14 @@ public final class Leg implements AutoCloseable {
 
         byte type() {
             return type;
+        }
+
+        /** Returns the purpose that a first record of this type states, or null if it begins no connection. */
+        static @Nullable Errand of(byte type) {
+            return Arrays.stream(values())
+                    .filter(one -> one.type == type)
+                    .findFirst()
+                    .orElse(null);
         }
     }
 

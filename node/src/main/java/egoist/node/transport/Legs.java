@@ -25,9 +25,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens and accepts the TCP connections that carry streams ({@link Leg}s), on the same port as overlay links. Until a
- * {@link Taker} is set, incoming stream connections are closed like those of any other non-TLS client, unless this node
- * is waiting for a call-back. A connection to a hidden member is dialled by that member, and is then used as if this node
+ * Opens and accepts the TCP connections that carry streams ({@link Leg}s), on the same port as overlay links. {@link MessageLinks}
+ * uses the same kind of connection. An incoming connection for which no {@link Taker} is set is closed without an
+ * answer. A connection to a hidden member is dialled by that member, and is then used as if this node
  * had dialled it.
  *
  * @hidden
@@ -87,6 +87,7 @@ public final class Legs {
     private final Semaphore pending = new Semaphore(PENDING);
     private final SeenNumbers seen;
     private volatile @Nullable Taker taker;
+    private volatile @Nullable Taker messageTaker;
 
     /**
      * Receives the connections that other nodes make.
@@ -164,8 +165,13 @@ public final class Legs {
         return sightings.isCatchingUp();
     }
 
+    /** Sets the handler of incoming connections for published messages, which are independent of stream roles. */
+    void takeMessages(Taker by) {
+        messageTaker = by;
+    }
+
     boolean isTaking() {
-        return taker != null;
+        return taker != null || messageTaker != null;
     }
 
     /** Returns the service that sends and receives the datagrams of UDP flows. */
@@ -264,12 +270,12 @@ public final class Legs {
 
     /** Serves a connection whose first byte was read, and returns when it has ended. */
     void serve(Socket plain) {
-        Taker by = taker;
         Deadlines.Guard guard = context.deadlines().guard(() -> Sockets.close(plain));
         guard.within(TIMEOUT);
         boolean handedOver = false;
         try {
             ProbeRecord record = firstRecord(plain);
+            Taker by = record != null && record.type() == ProbeRecord.MESSAGES ? messageTaker : taker;
             if (record != null && record.type() == ProbeRecord.ANSWER) {
                 handedOver = answered(record, plain);
             } else if (record != null && by != null) {
@@ -314,9 +320,7 @@ public final class Legs {
     }
 
     private Leg begun(ProbeRecord record, Socket plain, Deadlines.Guard guard) throws IOException {
-        Leg.Errand errand = record.type() == ProbeRecord.CALL
-                ? Leg.Errand.CALL
-                : record.type() == ProbeRecord.OPEN ? Leg.Errand.OPEN : null;
+        Leg.Errand errand = Leg.Errand.of(record.type());
         KnownNode caller = context.directory().record(record.from());
         if (errand == null || caller == null) {
             throw new IOException("a stream connection that begins with a record of another kind");
@@ -327,7 +331,7 @@ public final class Legs {
         sightings.seen(caller.id());
         plain.setTcpNoDelay(true);
         plain.setKeepAlive(true);
-        LegSocket socket = new LegSocket(plain, output(plain, caller), null, largeBuffers);
+        LegSocket socket = new LegSocket(plain, output(plain, caller, errand), null, largeBuffers);
         Leg.Answers answers = reason -> plain.getOutputStream().write(record(caller, reason.type(), record.from()));
         return new Leg(socket, caller.id(), errand, new GlobalId(record.t1(), record.t2()), guard, answers);
     }
@@ -373,7 +377,7 @@ public final class Legs {
                     underlay.delayMicros(self, node.endpoint()) + underlay.delayMicros(node.endpoint(), self));
             plain.setTcpNoDelay(true);
             plain.setKeepAlive(true);
-            OutputStream out = output(plain, node);
+            OutputStream out = output(plain, node, errand);
             out.write(record(node, errand.type(), about));
             LegSocket socket = new LegSocket(plain, out, (first, in) -> refused(read(first, in, node)), largeBuffers);
             if (node.isHidden()) {
@@ -507,7 +511,7 @@ public final class Legs {
         return new ProbeRecord(type, self, nonces.nextLong(), about.high(), about.low()).encode(tag, key);
     }
 
-    private OutputStream output(Socket plain, KnownNode to) throws IOException {
+    private OutputStream output(Socket plain, KnownNode to, Leg.Errand errand) throws IOException {
         Underlay underlay = context.settings().underlay();
         if (underlay == Underlay.REAL) {
             return plain.getOutputStream();
@@ -517,7 +521,9 @@ public final class Legs {
                 plain.getOutputStream(),
                 context.threads(),
                 context.clock()::nanos,
-                () -> underlay.delayMicros(self, to.endpoint()),
+                () -> errand == Leg.Errand.MESSAGES
+                        ? MessageLinks.transitMicros(underlay, self, to.endpoint())
+                        : underlay.delayMicros(self, to.endpoint()),
                 () -> underlay.passes(self, to.endpoint()));
     }
 }

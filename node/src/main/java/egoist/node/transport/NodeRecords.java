@@ -134,6 +134,7 @@ final class NodeRecords {
                 .setPort(endpoints.get(0).port())
                 .setIssuedMicros(issuedMicros)
                 .setRoster(roster)
+                .setMessages(!roster)
                 .setVersion(Version.text())
                 .addAllFurther(
                         endpoints.stream().skip(1).map(NodeRecords::address).toList())

@@ -51,6 +51,7 @@ public class NodeTransport implements AutoCloseable {
     private final Snapshots snapshots;
     private final OwnRecord own;
     private final Legs legs;
+    private final MessageLinks messageLinks;
     private final Reach reach;
     private final Sightings sightings;
     private final CallRequests calls;
@@ -114,6 +115,7 @@ public class NodeTransport implements AutoCloseable {
                 new Sightings(context.directory(), !settings.bootstraps().isEmpty(), clock::nanos);
         this.legs = new Legs(context, keys, own, membership, reach, calls, server, sightings, this::exchangeRecords);
         links.leaveLegsTo(legs);
+        this.messageLinks = new MessageLinks(context, legs, membership);
         this.callReceiver = new CallReceiver(
                 context.directory(), keys, tag, direct, new CallAnswers(context, direct, legs, calls), clock::nanos);
         this.revocations = new RevocationExchange(
@@ -412,6 +414,11 @@ public class NodeTransport implements AutoCloseable {
     /** Returns the service that opens and accepts connections for application streams. */
     public Legs legs() {
         return legs;
+    }
+
+    /** Returns the service that opens and accepts connections for published messages. */
+    public MessageLinks messageLinks() {
+        return messageLinks;
     }
 
     /** Returns the service that knows how each member is reached. */

@@ -77,6 +77,9 @@ record ProbeRecord(byte type, GlobalId from, long nonce, long t1, long t2) {
     /** Begins a connection that was dialled for {@link #CALL_FOR_LEG} or {@link #CALL_FOR_CHECK}. */
     static final byte ANSWER = 25;
 
+    /** Begins a connection for published messages. It is sent only to nodes whose record accepts such connections. */
+    static final byte MESSAGES = 26;
+
     static final short MAGIC = (short) 0xE607;
     /** The first byte of every record, which distinguishes it from the start of TLS. */
     static final int MAGIC_FIRST = 0xE6;

@@ -14,6 +14,7 @@
  *   <li>Records: a <em>record</em> is a node's signed statement of its keys and addresses. {@code NodeRecords}
  *       verifies records, and {@code Directory} stores them and maps global ids to the peer's local ids.
  *   <li>Streams: {@link egoist.node.transport.Legs} opens the connections that carry application streams.
+ *   <li>Published messages: {@link egoist.node.transport.MessageLinks} opens the connections that carry them.
  * </ul>
  *
  * <p>One thread accepts connections, one receives datagrams and one does {@code Housekeeping}. Each connection has a

@@ -71,12 +71,13 @@ class NodeRecordsTest {
         SignedRecord signed =
                 verifier.own(new byte[32], endpoints, false, NOW_MICROS).signed();
         String payload = HexFormat.of().formatHex(signed.getPayload().toByteArray());
-        String version = HexFormat.of()
+        String laterFields = HexFormat.of()
                 .formatHex(NodeRecord.newBuilder()
+                        .setMessages(true)
                         .setVersion(Version.text())
                         .build()
                         .toByteArray());
-        assertTrue(payload.endsWith("4206" + "0a0162" + "10ac02" + "4803" + version), payload);
+        assertTrue(payload.endsWith("4206" + "0a0162" + "10ac02" + "4803" + laterFields), payload);
         assertEquals(endpoints, verifier("reader").check(signed, NOW_MICROS).endpoints());
     }
 

@@ -12,22 +12,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Consecutive messages of one source, which share a signature. The encoding uses protobuf's varints and length-prefixed
+ * The content of a batch: consecutive messages of one source, which share a signature. The encoding uses protobuf's varints and length-prefixed
  * strings, but no tags, so that counts are checked before memory is allocated:
  *
- * <p>{@code before | count | count * (topic | number | payload)}
+ * <p>{@code count | count * (topic | number | payload)}
  *
  * <p>An empty topic repeats the previous message's topic, and is not followed by a number.
- *
- * @param before the number of messages, on all topics, that the source published earlier in this incarnation
  */
-record Body(long before, List<Entry> entries) {
+record Body(List<Entry> entries) {
     static final int MAX_MESSAGES = 1024;
 
     /** An upper bound on the bytes that the encoding adds to a batch, and to each message apart from its topic. */
     static final int FRAMING = 16;
-
-    static final int MAX_BYTES = Topics.MAX_MESSAGE_BYTES + TopicRules.MAX_TOPIC + 2 * FRAMING;
 
     /** One message, with its number on its topic. */
     record Entry(String topic, long number, ByteString payload) {}
@@ -40,7 +36,6 @@ record Body(long before, List<Entry> entries) {
         byte[] bytes = new byte[bound];
         CodedOutputStream out = CodedOutputStream.newInstance(bytes);
         try {
-            out.writeUInt64NoTag(before);
             out.writeUInt32NoTag(entries.size());
             String previous = "";
             for (Entry entry : entries) {
@@ -61,13 +56,13 @@ record Body(long before, List<Entry> entries) {
     /**
      * Decodes a batch. Its signature does not make it trustworthy, because the source may be malicious.
      *
+     * @param signedCount the number of messages that the header states
      * @throws IOException if it is malformed
      */
-    static Body decode(ByteString bytes) throws IOException {
+    static Body decode(ByteString bytes, int signedCount) throws IOException {
         CodedInputStream in = bytes.newCodedInput();
-        long before = in.readUInt64();
         int count = in.readUInt32();
-        require(before >= 0 && count >= 1 && count <= MAX_MESSAGES);
+        require(count == signedCount && count >= 1 && count <= MAX_MESSAGES);
         List<Entry> entries = new ArrayList<>(count);
         String topic = "";
         long number = 0;
@@ -92,7 +87,7 @@ record Body(long before, List<Entry> entries) {
             }
         }
         require(in.isAtEnd());
-        return new Body(before, entries);
+        return new Body(entries);
     }
 
     private static String topic(ByteString name) throws IOException {

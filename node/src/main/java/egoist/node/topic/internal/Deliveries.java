@@ -6,13 +6,15 @@ import egoist.node.stream.rule.TopicRules;
 import egoist.node.topic.TopicGap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delivers the batches that the core has put in order to the subscriptions, as far as the rules allow, and translates
- * missed batches into gaps on topics. Not thread-safe.
+ * missed batches into gaps on topics. Thread-safe.
  */
 final class Deliveries {
     /** How long the result of resolving names is reused. Resolving takes time in proportion to the members. */
@@ -21,8 +23,9 @@ final class Deliveries {
     private final Subscriptions subscriptions;
     private final Names names;
     private final MessageCounters counters;
+    private final int maxSources;
     private final LongSupplier nanoClock;
-    private final Map<GlobalId, Source> sources = new HashMap<>();
+    private final Map<GlobalId, Source> sources = new LinkedHashMap<>(16, 0.75f, true);
     /** The sources with missed batches that the subscribers have not been told about. */
     private final Set<Source> unreported = new HashSet<>();
 
@@ -35,7 +38,13 @@ final class Deliveries {
         String verifiedName(GlobalId member);
     }
 
-    Deliveries(Subscriptions subscriptions, Names names, MessageCounters counters, LongSupplier nanoClock) {
+    Deliveries(
+            Subscriptions subscriptions,
+            Names names,
+            MessageCounters counters,
+            int maxSources,
+            LongSupplier nanoClock) {
+        this.maxSources = maxSources;
         this.subscriptions = subscriptions;
         this.names = names;
         this.counters = counters;
@@ -50,8 +59,10 @@ final class Deliveries {
         private final Map<String, Long> numbers = new HashMap<>();
         /** The topics on which the source is accepted. Refusals are not cached, because its name may become known. */
         private final Set<String> accepted = new HashSet<>();
-        /** The count of messages on all topics up to the last delivered batch, or -1. */
-        private long messages = -1;
+        /** The first message, counted over all topics, that was neither delivered nor reported; -1 at first. */
+        private long next = -1;
+        /** The end of the lost messages that have not been reported. */
+        private long lostEnd;
 
         private Subscriptions.Origin origin;
         private long resolvedNanos;
@@ -84,8 +95,11 @@ final class Deliveries {
         }
     }
 
-    void follow(TopicRules next) {
+    synchronized void follow(TopicRules next) {
         rules = next;
+        if (isIdle()) {
+            sources.clear(); // nothing will keep their positions up to date
+        }
         for (Source source : sources.values()) {
             source.accepted.clear();
             source.numbers.keySet().retainAll(next.sources().keySet());
@@ -93,27 +107,45 @@ final class Deliveries {
         subscriptions.end(topic -> next.from(topic).isEmpty(), "the topic is no longer in this node's rules");
     }
 
-    private Source source(GlobalId id, long incarnation) {
+    /** Returns whether the rules name no topic, so that bodies need not be decoded. */
+    synchronized boolean isIdle() {
+        return rules.sources().isEmpty();
+    }
+
+    /** Returns the state of a source's incarnation, or null if a later incarnation has been delivered. */
+    private @Nullable Source source(GlobalId id, long incarnation) {
         Source source = sources.get(id);
-        if (source == null || source.incarnation != incarnation) {
+        if (source == null || source.incarnation < incarnation) {
             settle();
             source = new Source(id, incarnation);
             sources.put(id, source);
+            if (sources.size() > maxSources) {
+                sources.remove(sources.keySet().iterator().next());
+            }
         }
         if (!rules.sources().isEmpty()) {
             source.resolve();
         }
-        return source;
+        return source.incarnation == incarnation ? source : null;
     }
 
-    void deliver(GlobalId id, long incarnation, Body batch) {
+    /**
+     * Delivers a batch, unless that has happened before. The core can repeat one, because it forgets a source whose
+     * membership is interrupted.
+     *
+     * @param first the number of the source's earlier messages on all topics
+     */
+    synchronized void deliver(GlobalId id, long incarnation, long first, Body body) {
         Source source = source(id, incarnation);
-        if (unreported.remove(source)) {
-            reportBefore(source, batch);
+        if (source == null || first < source.next) {
+            return;
         }
-        source.messages = batch.before() + batch.entries().size();
+        if (unreported.remove(source) || (source.next >= 0 && first > source.next)) {
+            reportBefore(source, first, body);
+        }
+        source.next = first + body.entries().size();
         Set<String> refused = new HashSet<>();
-        for (Body.Entry entry : batch.entries()) {
+        for (Body.Entry entry : body.entries()) {
             if (!rules.sources().containsKey(entry.topic())) {
                 continue;
             }
@@ -128,32 +160,37 @@ final class Deliveries {
         }
     }
 
-    /** Notes that batches of a source are lost. The next batch may show how many messages each topic lost. */
-    void missed(GlobalId id, long incarnation) {
-        unreported.add(source(id, incarnation));
+    /** Notes that messages of a source are lost. The next batch may show how many of them each topic had. */
+    synchronized void missed(GlobalId id, long incarnation, long first, long end) {
+        Source source = isIdle() ? null : source(id, incarnation);
+        if (source != null && end > source.next) {
+            source.next = source.next < 0 ? first : source.next;
+            source.lostEnd = end;
+            unreported.add(source);
+        }
     }
 
-    /** Reports the lost batches that no other batch has followed. Call it after each input to the core. */
-    void settle() {
+    /** Reports the lost messages that no batch has followed. Call it after each input to the core. */
+    synchronized void settle() {
         for (Source source : unreported) {
             rules.sources().keySet().forEach(topic -> source.report(topic, TopicGap.UNKNOWN));
             source.numbers.clear();
-            source.messages = -1;
+            source.next = source.lostEnd;
         }
         unreported.clear();
     }
 
-    private void reportBefore(Source source, Body batch) {
+    private void reportBefore(Source source, long first, Body body) {
         Map<String, Long> counts = new HashMap<>();
         long explained = 0;
-        for (Body.Entry entry : batch.entries()) {
+        for (Body.Entry entry : body.entries()) {
             Long last = entry.number() == 1 ? Long.valueOf(0) : source.numbers.get(entry.topic());
             if (last != null && entry.number() > last && !counts.containsKey(entry.topic())) {
                 counts.put(entry.topic(), entry.number() - last - 1);
                 explained += entry.number() - last - 1;
             }
         }
-        boolean complete = source.messages >= 0 && batch.before() - source.messages == explained;
+        boolean complete = first - source.next == explained;
         for (String topic : rules.sources().keySet()) {
             long missed = counts.getOrDefault(topic, complete ? 0 : TopicGap.UNKNOWN);
             source.report(topic, missed);
@@ -161,11 +198,5 @@ final class Deliveries {
                 source.numbers.remove(topic);
             }
         }
-    }
-
-    /** Discards what is known of a former member. */
-    void forget(GlobalId id) {
-        settle();
-        sources.remove(id);
     }
 }

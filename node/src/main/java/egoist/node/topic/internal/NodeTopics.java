@@ -1,6 +1,7 @@
 package egoist.node.topic.internal;
 
 import egoist.node.NodeSettings;
+import egoist.node.NodeThreads;
 import egoist.node.identity.GlobalId;
 import egoist.node.stream.Streams;
 import egoist.node.stream.rule.Audience;
@@ -9,39 +10,49 @@ import egoist.node.topic.MessageEvent;
 import egoist.node.topic.MessageTraffic;
 import egoist.node.topic.Subscription;
 import egoist.node.topic.Topics;
-import egoist.node.transport.WallClock;
+import egoist.node.transport.MessageLinks;
+import egoist.protocol.Peer;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** The topics of a running node. Thread-safe. */
 public final class NodeTopics implements Topics, AutoCloseable {
     private final MessageCounters counters = new MessageCounters();
-    private final List<Consumer<MessageEvent>> listeners = new CopyOnWriteArrayList<>();
     private final Subscriptions subscriptions;
-    private final PublishQueue queue;
     private final Deliveries deliveries;
-    private final GlobalId self;
-    private final long incarnation;
+    private final Outcomes outcomes;
+    private final Engine engine;
     private volatile TopicRules rules = TopicRules.NONE;
 
     /**
      * Creates the component without starting anything.
      *
+     * @param onPeerThread runs an action on the peer's thread, without waiting for it
      * @param streams resolves the names in rules
      */
-    public NodeTopics(NodeSettings settings, WallClock clock, Streams streams) {
+    public NodeTopics(
+            NodeSettings settings,
+            MessageLinks links,
+            NodeThreads threads,
+            Consumer<Consumer<Peer>> onPeerThread,
+            Streams streams) {
         this.subscriptions = new Subscriptions(settings.messages().subscriberBytes());
-        this.queue = new PublishQueue(16_384, counters, clock::nanos);
-        this.deliveries = new Deliveries(subscriptions, new StreamNames(streams), counters, clock::nanos);
-        this.self = settings.credentials().identity().id();
-        this.incarnation = clock.startMicros();
+        this.deliveries = new Deliveries(
+                subscriptions,
+                new StreamNames(streams),
+                counters,
+                settings.limits().members(),
+                links.clock()::nanos);
+        this.outcomes = new Outcomes(links, deliveries, counters);
+        this.engine = new Engine(settings, links, threads, onPeerThread, outcomes, counters);
         if (settings.role() == NodeSettings.Role.BOOTSTRAP) {
             stop("a bootstrap node has no links, so it carries no messages; use a member");
+        } else {
+            links.accept(engine.lanes()::accepted);
         }
     }
 
@@ -73,18 +84,14 @@ public final class NodeTopics implements Topics, AutoCloseable {
             throw new IllegalArgumentException("the message has " + payload.length + " bytes; at most "
                     + MAX_MESSAGE_BYTES + " (4 MiB) are allowed");
         }
-        long number = queue.add(topic, payload, timeoutNanos);
-        synchronized (this) {
-            for (Body body = queue.poll(); body != null; body = queue.poll()) {
-                deliveries.deliver(self, incarnation, body);
-            }
-        }
+        long number = engine.queue().add(topic, payload, timeoutNanos);
+        engine.start(); // in case no thread could be created for an earlier message
         return number;
     }
 
     @Override
-    public boolean flush(Duration timeout) {
-        return queue.added() == 0;
+    public boolean flush(Duration timeout) throws InterruptedException {
+        return engine.receipts().await(engine.queue().added(), TimeUnit.NANOSECONDS.convert(timeout));
     }
 
     @Override
@@ -109,6 +116,11 @@ public final class NodeTopics implements Topics, AutoCloseable {
     public MessageTraffic traffic() {
         Set<String> names = new TreeSet<>(counters.topics());
         names.addAll(rules.sources().keySet());
+        Map<String, Long> dropped = counters.dropped();
+        long throttled = engine.read(Core::throttled);
+        if (throttled > 0) {
+            dropped.put("source-rate", throttled);
+        }
         return new MessageTraffic(
                 counters.published.sum(),
                 counters.publishedBytes.sum(),
@@ -122,10 +134,10 @@ public final class NodeTopics implements Topics, AutoCloseable {
                 counters.chunksOut.sum(),
                 counters.duplicates.sum(),
                 counters.requestsOut.sum(),
-                0,
-                counters.dropped(),
+                engine.read(Core::storedBytes),
+                dropped,
                 names.stream().map(this::traffic).toList(),
-                List.of());
+                engine.lanes().traffic());
     }
 
     private MessageTraffic.Topic traffic(String topic) {
@@ -141,23 +153,25 @@ public final class NodeTopics implements Topics, AutoCloseable {
 
     @Override
     public Runnable watch(Consumer<MessageEvent> listener) {
-        listeners.add(listener);
-        return () -> listeners.remove(listener);
+        return outcomes.watch(listener);
     }
 
     /** Refuses further messages, and waits for the partners to receive the published ones. */
     public void leave(Duration timeout) throws InterruptedException {
-        queue.stop("the node is leaving");
-        flush(timeout);
+        engine.queue().stop("the node is leaving");
+        if (engine.read(core -> core.hasPartners() ? 0 : 1) == 0) {
+            flush(timeout);
+        }
     }
 
     private void stop(String reason) {
-        queue.stop(reason);
+        engine.queue().stop(reason);
         subscriptions.stop(reason);
     }
 
     @Override
     public void close() {
         stop("the node has stopped");
+        engine.close();
     }
 }

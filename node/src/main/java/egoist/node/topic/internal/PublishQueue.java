@@ -1,5 +1,7 @@
 package egoist.node.topic.internal;
 
+import static egoist.protocol.forwarding.ForwardingRule.CHUNK_BYTES;
+
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import egoist.node.topic.Topics;
@@ -22,7 +24,7 @@ final class PublishQueue {
 
     private static final int MAX_BYTES = 256 << 10;
 
-    private final int batchBytes;
+    private final Runnable ready;
     private final MessageCounters counters;
     private final LongSupplier nanoClock;
 
@@ -48,10 +50,10 @@ final class PublishQueue {
     /**
      * Creates an empty queue.
      *
-     * @param batchBytes the maximum size of a batch with more than one message
+     * @param ready runs when the queue stops being empty, and when it begins to fill a batch; must not block
      */
-    PublishQueue(int batchBytes, MessageCounters counters, LongSupplier nanoClock) {
-        this.batchBytes = batchBytes;
+    PublishQueue(Runnable ready, MessageCounters counters, LongSupplier nanoClock) {
+        this.ready = ready;
         this.counters = counters;
         this.nanoClock = nanoClock;
     }
@@ -69,8 +71,12 @@ final class PublishQueue {
                     + " topics since it started, which is the limit; use one of them instead of " + topic);
         }
         Body.Entry entry = new Body.Entry(topic, numbers.merge(topic, 1L, Long::sum), ByteString.copyFrom(payload));
+        boolean filled = fillsBatch();
         queue.add(entry);
         bytes += size(entry);
+        if (queue.size() == 1 || fillsBatch() != filled) {
+            ready.run();
+        }
         added++;
         counters.published.increment();
         counters.publishedBytes.add(payload.length);
@@ -109,7 +115,7 @@ final class PublishQueue {
 
     /** Returns whether waiting would not make the next batch any larger. */
     synchronized boolean fillsBatch() {
-        return bytes >= batchBytes - Body.FRAMING;
+        return bytes >= CHUNK_BYTES - Body.FRAMING || queue.size() >= Body.MAX_MESSAGES;
     }
 
     /** Returns the number of messages added so far. */
@@ -117,12 +123,11 @@ final class PublishQueue {
         return added;
     }
 
-    /** Removes the messages of the next batch, or returns null if there are none. */
+    /** Removes one large message, or as many as fit in one chunk, or returns null if there are none. */
     synchronized @Nullable Body poll() {
         if (queue.isEmpty()) {
             return null;
         }
-        long before = added - queue.size();
         List<Body.Entry> entries = new ArrayList<>();
         int taken = 0;
         do {
@@ -130,10 +135,10 @@ final class PublishQueue {
             entries.add(queue.remove());
         } while (!queue.isEmpty()
                 && entries.size() < Body.MAX_MESSAGES
-                && Body.FRAMING + taken + size(queue.element()) <= batchBytes);
+                && Body.FRAMING + taken + size(queue.element()) <= CHUNK_BYTES);
         bytes -= taken;
         notifyAll();
-        return new Body(before, entries);
+        return new Body(entries);
     }
 
     /** Refuses further messages. The queued ones can still be removed. */

@@ -3,11 +3,12 @@
  * {@link egoist.node.topic.internal.NodeTopics}.
  *
  * <ul>
- *   <li>Publishing: {@code PublishQueue} collects messages into a {@code Body}, and {@code Seals} signs it and cuts it
+ *   <li>Publishing: {@code PublishQueue} collects messages into a {@code Body}, and {@code Signer} signs it and cuts it
  *       into chunks, which a {@code HashTree} binds to the signature.
- *   <li>Forwarding: {@code Engine} runs the protocol's core, and {@code Ingress} checks all that partners send.
+ *   <li>Forwarding: {@code Engine} runs the protocol's core ({@code Core}) on the links that {@code LinkWatch} sees, and
+ *       {@code Ingress} checks all that partners send.
  *   <li>Connections: {@code Lanes} holds a {@code Lane}, the send queue, for each partner. A {@code Channel} is one
- *       connection, and {@code PacketCodec} defines its frames.
+ *       connection, and {@code FrameEncoder} and {@code FrameDecoder} translate its frames.
  *   <li>Subscribing: {@code Deliveries} applies the rules and finds gaps, and {@code Subscriptions} queues for readers.
  * </ul>
  *

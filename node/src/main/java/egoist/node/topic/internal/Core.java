@@ -1,0 +1,193 @@
+package egoist.node.topic.internal;
+
+import egoist.node.identity.GlobalId;
+import egoist.node.topic.MessageSettings;
+import egoist.node.transport.MessageLinks;
+import egoist.protocol.forwarding.Topology;
+import egoist.protocol.forwarding.internal.Batch;
+import egoist.protocol.forwarding.internal.Packet;
+import egoist.protocol.forwarding.internal.SpreadEnvironment;
+import egoist.protocol.forwarding.internal.SpreadLimits;
+import egoist.protocol.forwarding.internal.Spreader;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongConsumer;
+
+/** Connects the protocol's {@link Spreader} to the lanes and the subscribers. Not thread-safe. */
+final class Core implements SpreadEnvironment {
+    /** The local id of this node. */
+    private static final int SELF = 0;
+
+    private final MessageLinks links;
+    private final Parts parts;
+    private final LongConsumer timer;
+    private final FrameEncoder encoder;
+    private final long incarnation;
+    private final Spreader spreader;
+    /** The member behind each source that the spreader knows, since a local id can be given to another member. */
+    private final Map<Integer, GlobalId> sources = new HashMap<>();
+
+    private LinkWatch.View view;
+    private long nowMicros;
+    private long signed;
+
+    /** The other components that the core uses. */
+    record Parts(Lanes lanes, Outcomes outcomes, Receipts receipts, Signer signer) {}
+
+    /**
+     * Creates the core.
+     *
+     * @param timer sets the time, by the node's clock in microseconds, for the next call of {@link #expire}
+     */
+    Core(MessageSettings settings, MessageLinks links, Parts parts, LinkWatch.View view, LongConsumer timer) {
+        this.links = links;
+        this.parts = parts;
+        this.timer = timer;
+        this.view = view;
+        this.encoder = new FrameEncoder(this::source);
+        this.incarnation = links.incarnation();
+        this.nowMicros = links.clock().micros();
+        SpreadLimits limits = new SpreadLimits(
+                settings.retention().toNanos() / 1000,
+                settings.sourceBytes(),
+                settings.totalBytes(),
+                settings.sourceBitsPerSecond() / Byte.SIZE);
+        this.spreader = new Spreader(
+                SELF,
+                incarnation,
+                links.clock().startMicros(),
+                new GuardedRule(settings.forwarding(), links),
+                limits,
+                this,
+                new SecureRandom().nextLong());
+        follow(view);
+    }
+
+    private GlobalId source(int local) {
+        GlobalId known = sources.get(local);
+        return known != null ? known : links.global(local);
+    }
+
+    /** Returns the spreader, after bringing its clock up to date. */
+    private Spreader spreader() {
+        nowMicros = links.clock().micros();
+        return spreader;
+    }
+
+    void follow(LinkWatch.View next) {
+        view = next;
+        spreader().setPartners(next.partners());
+        for (Map.Entry<Integer, GlobalId> source : List.copyOf(sources.entrySet())) {
+            if (!links.admits(source.getValue())) {
+                spreader.forget(source.getKey());
+                sources.remove(source.getKey());
+            }
+        }
+        parts.outcomes.settle();
+    }
+
+    boolean hasPartners() {
+        return view.partners().ids().length > 0;
+    }
+
+    void receive(GlobalId partner, Packet packet) {
+        int from = links.local(partner);
+        if (from <= SELF) {
+            return;
+        }
+        if (packet instanceof Packet.Piece piece) {
+            register(piece.batch());
+        } else if (packet instanceof Packet.Marker marker) {
+            register(marker.batch());
+        } else if (packet instanceof Packet.Notices notices) {
+            parts.receipts.noticed(notices, SELF, incarnation, signed);
+        }
+        spreader().receive(from, packet);
+        parts.outcomes.settle();
+    }
+
+    private void register(Batch batch) {
+        GlobalId source = FrameEncoder.seal(batch).source();
+        if (!source.equals(sources.getOrDefault(batch.source(), source))) {
+            spreader().forget(batch.source());
+        }
+        sources.put(batch.source(), source);
+    }
+
+    /** Returns how long this node must wait before it may publish a batch. */
+    long publishDelayMicros(Signer.Cut cut) {
+        return spreader().publishDelayMicros(cut.bytes());
+    }
+
+    void publish(Signer.Cut cut) {
+        Batch batch = spreader().nextBatch(cut.count(), cut.bytes());
+        signed = batch.end();
+        spreader.publish(batch.withSeal(parts.signer.sign(batch, cut.root(), links.latestMillis())), cut.chunks());
+        parts.outcomes.settle();
+    }
+
+    void expire() {
+        spreader().expire();
+        parts.outcomes.settle();
+    }
+
+    void writable(GlobalId partner) {
+        int local = links.local(partner);
+        if (local > SELF) {
+            spreader().writable(local);
+        }
+    }
+
+    long storedBytes() {
+        return spreader.storedBytes();
+    }
+
+    long throttled() {
+        return spreader.counts().throttled();
+    }
+
+    // The methods of SpreadEnvironment.
+
+    @Override
+    public long nowMicros() {
+        return nowMicros;
+    }
+
+    @Override
+    public void wake(long atMicros) {
+        timer.accept(atMicros);
+    }
+
+    @Override
+    public void send(int to, Packet packet) {
+        parts.lanes.send(links.global(to), encoder.encode(packet));
+    }
+
+    @Override
+    public boolean hasRoom(int partner) {
+        return parts.lanes.hasRoom(links.global(partner));
+    }
+
+    @Override
+    public void deliver(Batch batch, List<Object> contents) {
+        parts.outcomes.complete(batch, contents.stream().map(Chunk.class::cast).toList());
+    }
+
+    @Override
+    public void gap(int source, long ofIncarnation, long first, long end) {
+        parts.outcomes.missed(source(source), ofIncarnation, first, end);
+    }
+
+    @Override
+    public Topology topology() {
+        return Objects.requireNonNull(view.topology());
+    }
+
+    @Override
+    public void arrived(int from, Packet.Piece piece, boolean fresh) {
+        parts.outcomes.arrived(piece, fresh);
+    }
+}

@@ -1,0 +1,295 @@
+package egoist.node.topic.internal;
+
+import egoist.node.NodeSettings;
+import egoist.node.NodeThreads;
+import egoist.node.identity.GlobalId;
+import egoist.node.topic.MessageSettings;
+import egoist.node.transport.MessageLinks;
+import egoist.protocol.Peer;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the {@link Core} under a lock. Reader and writer threads call it directly, which saves a handover for each chunk.
+ * One more thread signs batches, fires timers and follows the links; it exists only while there are messages.
+ *
+ * <p>The peer's thread never takes the lock: it only supplies snapshots of the links.
+ */
+final class Engine implements Lanes.Owner {
+    /** The shortest time between two batches that are not full. It limits a source to 200 signatures a second. */
+    private static final long BATCH_MICROS = 5_000;
+
+    private static final long MAINTAIN_MICROS = 200_000;
+    private static final long NEVER = Long.MAX_VALUE;
+    private static final long CHECKS_PER_SECOND = 4000;
+    private static final long BURST_NANOS = 1_000_000_000L;
+
+    private final MessageSettings settings;
+    private final MessageLinks links;
+    private final NodeThreads threads;
+    private final Consumer<Consumer<Peer>> onPeerThread;
+    private final PublishQueue queue;
+    private final LinkWatch watch;
+    private final Lanes lanes;
+    private final Core.Parts parts;
+    private final Ingress.Shared ingress;
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition viewed = lock.newCondition();
+    private final AtomicBoolean running = new AtomicBoolean();
+    private final AtomicBoolean asking = new AtomicBoolean();
+    private final AtomicReference<LinkWatch.@Nullable View> nextView = new AtomicReference<>();
+    private volatile @Nullable Thread thread;
+    private volatile boolean closed;
+
+    // Guarded by the lock.
+    private @Nullable Core core;
+    /** Whether the core has a snapshot of the links from since the thread started. */
+    private boolean current;
+
+    private long timerMicros = NEVER;
+
+    // Used only by the engine's thread.
+    private Signer.@Nullable Cut unsigned;
+    private long batchMicros;
+    private long maintainMicros;
+
+    /**
+     * Creates an engine without starting anything.
+     *
+     * @param onPeerThread runs an action on the peer's thread, without waiting for it
+     */
+    Engine(
+            NodeSettings node,
+            MessageLinks links,
+            NodeThreads threads,
+            Consumer<Consumer<Peer>> onPeerThread,
+            Outcomes outcomes,
+            MessageCounters counters) {
+        this.settings = node.messages();
+        this.links = links;
+        this.threads = threads;
+        this.onPeerThread = onPeerThread;
+        this.queue = new PublishQueue(this::wake, counters, links.clock()::nanos);
+        this.watch = new LinkWatch(links, settings.forwarding().needsOverlay());
+        Pacer uplink = new Pacer(this::uplinkBytesPerSecond, 0, links.clock()::nanos);
+        this.lanes = new Lanes(
+                new Lanes.Context(links, threads, counters, uplink),
+                node.limits().silence(),
+                this);
+        this.parts = new Core.Parts(
+                lanes,
+                outcomes,
+                new Receipts(links.clock()::nanos),
+                new Signer(node.credentials().identity(), node.overlay()));
+        this.ingress = new Ingress.Shared(
+                links,
+                new FrameDecoder(node.overlay(), settings.retention().toMillis(), counters),
+                new Pacer(() -> settings.totalBitsPerSecond() / Byte.SIZE, BURST_NANOS, links.clock()::nanos),
+                new Pacer(() -> CHECKS_PER_SECOND, BURST_NANOS, links.clock()::nanos),
+                (partner, packet) -> call(ready -> ready.receive(partner, packet)));
+    }
+
+    private long uplinkBytesPerSecond() {
+        long set = settings.uplinkBitsPerSecond();
+        long emulated = links.emulatedUplinkBitsPerSecond();
+        return (set > 0 && emulated > 0 ? Math.min(set, emulated) : Math.max(set, emulated)) / Byte.SIZE;
+    }
+
+    PublishQueue queue() {
+        return queue;
+    }
+
+    Lanes lanes() {
+        return lanes;
+    }
+
+    Receipts receipts() {
+        return parts.receipts();
+    }
+
+    /** Returns a figure of the core, or 0 if there have been no messages. */
+    long read(ToLongFunction<Core> figure) {
+        lock.lock();
+        try {
+            return core == null ? 0 : figure.applyAsLong(core);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void call(Consumer<Core> input) {
+        lock.lock();
+        try {
+            if (core != null && !closed) {
+                input.accept(core);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public Channel.Receiver connected(GlobalId partner) throws InterruptedException {
+        lock.lock();
+        try {
+            // Without a snapshot of the links, the first chunks would not be forwarded.
+            while (!current && !closed) {
+                wake();
+                boolean unused = viewed.await(MAINTAIN_MICROS, TimeUnit.MICROSECONDS);
+            }
+        } finally {
+            lock.unlock();
+        }
+        return new Ingress(partner, ingress);
+    }
+
+    @Override
+    public void writable(GlobalId partner) {
+        call(ready -> ready.writable(partner));
+    }
+
+    /** Starts the engine's thread unless it runs. */
+    void start() {
+        if (!closed && !running.get() && running.compareAndSet(false, true) && !threads.begin("messages", this::run)) {
+            running.set(false);
+        }
+    }
+
+    private void wake() {
+        start();
+        LockSupport.unpark(thread);
+    }
+
+    private void setTimer(long atMicros) {
+        boolean earlier = atMicros < timerMicros;
+        timerMicros = atMicros;
+        if (earlier && !Thread.currentThread().equals(thread)) {
+            wake();
+        }
+    }
+
+    private void run() {
+        thread = Thread.currentThread();
+        maintainMicros = 0;
+        while (!closed) {
+            long dueMicros;
+            try {
+                dueMicros = round();
+            } catch (RuntimeException e) {
+                links.warn(
+                        "",
+                        "messages-failed",
+                        e + " at "
+                                + Arrays.stream(e.getStackTrace())
+                                        .findFirst()
+                                        .map(String::valueOf)
+                                        .orElse("?"));
+                dueMicros = links.clock().micros() + MAINTAIN_MICROS;
+            }
+            if (dueMicros == NEVER) {
+                running.set(false);
+                // A message or connection that came just before found the thread still running.
+                if (isUnused() || !running.compareAndSet(false, true)) {
+                    return;
+                }
+                maintainMicros = 0;
+            } else {
+                LockSupport.parkNanos(
+                        TimeUnit.MICROSECONDS.toNanos(dueMicros - links.clock().micros()));
+            }
+        }
+    }
+
+    private boolean isUnused() {
+        return queue.isEmpty() && lanes.isEmpty();
+    }
+
+    /** Does all that is due. Returns the time of the next round, or {@link #NEVER} if the thread may end. */
+    private long round() {
+        long now = links.clock().micros();
+        if (now >= maintainMicros) {
+            maintainMicros = now + MAINTAIN_MICROS;
+            requestView();
+            lanes.maintain();
+        }
+        if (unsigned == null && (now >= batchMicros || queue.fillsBatch())) {
+            Body body = queue.poll();
+            unsigned = body == null ? null : Signer.cut(body); // hashes up to 4 MB, so not under the lock
+        }
+        lock.lock();
+        try {
+            Core ready = applyView();
+            if (ready == null) {
+                return maintainMicros;
+            }
+            long publishMicros = publish(ready, now);
+            if (now >= timerMicros) {
+                timerMicros = NEVER;
+                ready.expire();
+            }
+            if (timerMicros == NEVER && unsigned == null && isUnused()) {
+                current = false;
+                return NEVER;
+            }
+            return Math.min(maintainMicros, Math.min(timerMicros, publishMicros));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void requestView() {
+        if (asking.compareAndSet(false, true)) {
+            onPeerThread.accept(peer -> {
+                asking.set(false);
+                nextView.set(watch.snapshot(peer));
+                LockSupport.unpark(thread);
+            });
+        }
+    }
+
+    /** Gives the core the latest snapshot of the links. Returns the core, or null while it has none. */
+    private @Nullable Core applyView() {
+        LinkWatch.View view = nextView.getAndSet(null);
+        if (view != null) {
+            if (core == null) {
+                core = new Core(settings, links, parts, view, this::setTimer);
+            } else {
+                core.follow(view);
+            }
+            current = true;
+            viewed.signalAll();
+        }
+        return current ? core : null;
+    }
+
+    /** Publishes the next batch if the rate allows it. Returns when to try again. */
+    private long publish(Core ready, long now) {
+        Signer.Cut cut = unsigned;
+        if (cut != null) {
+            long delay = ready.publishDelayMicros(cut);
+            if (delay > 0) {
+                return now + delay;
+            }
+            unsigned = null;
+            batchMicros = now + BATCH_MICROS;
+            ready.publish(cut);
+        }
+        return queue.fillsBatch() ? now : queue.isEmpty() ? NEVER : batchMicros;
+    }
+
+    void close() {
+        closed = true;
+        lanes.close();
+        parts.receipts().stop();
+        LockSupport.unpark(thread);
+    }
+}

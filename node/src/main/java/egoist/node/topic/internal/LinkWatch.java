@@ -1,0 +1,76 @@
+package egoist.node.topic.internal;
+
+import egoist.node.transport.MessageLinks;
+import egoist.protocol.Peer;
+import egoist.protocol.forwarding.Topology;
+import egoist.protocol.forwarding.internal.PartnerSet;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
+/** Takes snapshots of the peer's links for the core. Only the peer's thread may use it. */
+final class LinkWatch {
+    private final MessageLinks links;
+    private final boolean needsTopology;
+    private BitSet carriers = new BitSet();
+    private long digest;
+    private @Nullable Topology topology;
+    private int[] bridges = {};
+
+    /**
+     * The links between the members that carry messages.
+     *
+     * @param topology null if the forwarding rule does not need it
+     */
+    record View(PartnerSet partners, @Nullable Topology topology) {}
+
+    LinkWatch(MessageLinks links, boolean needsTopology) {
+        this.links = links;
+        this.needsTopology = needsTopology;
+    }
+
+    View snapshot(Peer peer) {
+        BitSet now = new BitSet();
+        for (int id = 0; id < peer.ids(); id++) {
+            now.set(id, links.carriesMessages(links.global(id)) && links.admits(links.global(id)));
+        }
+        now.set(peer.id());
+        if (!now.equals(carriers) || peer.linkStateDigest() != digest) {
+            carriers = now;
+            digest = peer.linkStateDigest();
+            topology = needsTopology ? peer.topology(now::get) : null;
+            bridges = bridges(peer);
+        }
+        return new View(withBridges(peer.partnerSet(now::get)), topology);
+    }
+
+    private int[] bridges(Peer peer) {
+        BitSet alive = new BitSet();
+        Arrays.stream(peer.status().members()).forEach(alive::set);
+        if (alive.stream().noneMatch(id -> links.predatesMessages(links.global(id)))) {
+            return new int[0];
+        }
+        alive.set(peer.id());
+        alive.and(carriers);
+        // Two hidden members may be unable to connect, so open ones come first.
+        Comparator<Integer> order = Comparator.comparing((Integer id) -> links.isHidden(links.global(id)))
+                .thenComparing(links::global);
+        return Bridges.of(peer.id(), peer.countedLinks(), alive, order);
+    }
+
+    private PartnerSet withBridges(PartnerSet linked) {
+        int[] added = Arrays.stream(bridges)
+                .filter(id -> Arrays.stream(linked.ids()).noneMatch(partner -> partner == id))
+                .toArray();
+        int from = linked.ids().length;
+        int[] ids = Arrays.copyOf(linked.ids(), from + added.length);
+        long[] keys = Arrays.copyOf(linked.keys(), ids.length);
+        int[] costs = Arrays.copyOf(linked.costs(), ids.length);
+        for (int i = 0; i < added.length; i++) {
+            ids[from + i] = added[i];
+            keys[from + i] = links.global(added[i]).high();
+        }
+        return new PartnerSet(linked.selfKey(), ids, keys, costs, linked.carrying());
+    }
+}

@@ -1,0 +1,92 @@
+package egoist.node.topic.internal;
+
+import com.google.protobuf.ByteString;
+import egoist.node.identity.GlobalId;
+import egoist.node.topic.MessageEvent;
+import egoist.node.transport.MessageLinks;
+import egoist.protocol.forwarding.internal.Batch;
+import egoist.protocol.forwarding.internal.Packet;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/** Passes what the core has received or given up on to the subscribers, the counters and the listeners. */
+final class Outcomes {
+    private final MessageLinks links;
+    private final Deliveries deliveries;
+    private final MessageCounters counters;
+    private final List<Consumer<MessageEvent>> listeners = new CopyOnWriteArrayList<>();
+
+    Outcomes(MessageLinks links, Deliveries deliveries, MessageCounters counters) {
+        this.links = links;
+        this.deliveries = deliveries;
+        this.counters = counters;
+    }
+
+    Runnable watch(Consumer<MessageEvent> listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    void complete(Batch batch, List<Chunk> chunks) {
+        GlobalId source = FrameEncoder.seal(batch).source();
+        String from = chunks.get(chunks.size() - 1).from();
+        if (!from.isEmpty()) {
+            counters.received.add(batch.count());
+            counters.receivedBytes.add(batch.bytes());
+        }
+        report(from.isEmpty() ? MessageEvent.Kind.PUBLISHED : MessageEvent.Kind.RECEIVED, batch, from, batch.bytes());
+        if (deliveries.isIdle()) {
+            return;
+        }
+        try {
+            Body body = Body.decode(
+                    ByteString.copyFrom(chunks.stream().map(Chunk::data).toList()), batch.count());
+            deliveries.deliver(source, batch.incarnation(), batch.first(), body);
+        } catch (IOException e) {
+            counters.dropped("malformed-batch"); // the source's fault, since forwarders do not read bodies
+            missed(source, batch.incarnation(), batch.first(), batch.end());
+        }
+    }
+
+    void missed(GlobalId source, long incarnation, long first, long end) {
+        counters.missed.add(end - first);
+        deliveries.missed(source, incarnation, first, end);
+        report(new MessageEvent(MessageEvent.Kind.MISSED, source.toString(), incarnation, first, end - first, "", 0));
+    }
+
+    void arrived(Packet.Piece piece, boolean fresh) {
+        counters.chunksIn.increment();
+        if (!fresh && piece.content() instanceof Chunk chunk) {
+            counters.duplicates.increment();
+            report(
+                    MessageEvent.Kind.DUPLICATE,
+                    piece.batch(),
+                    chunk.from(),
+                    chunk.data().size());
+        }
+    }
+
+    /** Ends one input to the core. */
+    void settle() {
+        deliveries.settle();
+    }
+
+    private void report(MessageEvent.Kind kind, Batch batch, String from, int bytes) {
+        if (!listeners.isEmpty()) {
+            String source = FrameEncoder.seal(batch).source().toString();
+            report(new MessageEvent(kind, source, batch.incarnation(), batch.first(), batch.count(), from, bytes));
+        }
+    }
+
+    private void report(MessageEvent event) {
+        for (Consumer<MessageEvent> listener : listeners) {
+            try {
+                listener.accept(event);
+            } catch (RuntimeException e) {
+                links.warn("", "message-listener", "a listener for messages failed: " + e);
+            }
+        }
+    }
+}

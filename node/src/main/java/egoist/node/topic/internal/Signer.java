@@ -1,0 +1,61 @@
+package egoist.node.topic.internal;
+
+import static egoist.protocol.forwarding.ForwardingRule.CHUNK_BYTES;
+
+import com.google.protobuf.ByteString;
+import egoist.node.identity.Identity;
+import egoist.node.wire.BatchHeader;
+import egoist.protocol.forwarding.internal.Batch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Cuts this node's batches into chunks and signs them. */
+final class Signer {
+    /** Distinguishes these signatures from those of records and announcements. */
+    static final String PURPOSE = "messages";
+
+    private final Identity identity;
+    private final String overlay;
+
+    Signer(Identity identity, String overlay) {
+        this.identity = identity;
+        this.overlay = overlay;
+    }
+
+    /** A body that is ready to be signed. */
+    record Cut(int count, int bytes, List<Chunk> chunks, ByteString root) {}
+
+    static Cut cut(Body body) {
+        return cut(body.entries().size(), body.encode());
+    }
+
+    static Cut cut(int count, ByteString encoded) {
+        List<ByteString> parts = new ArrayList<>();
+        for (int from = 0; from < encoded.size(); from += CHUNK_BYTES) {
+            parts.add(encoded.substring(from, Math.min(encoded.size(), from + CHUNK_BYTES)));
+        }
+        HashTree tree = new HashTree(parts);
+        List<Chunk> chunks = IntStream.range(0, parts.size())
+                .mapToObj(index -> new Chunk(parts.get(index), tree.proof(index), ""))
+                .toList();
+        return new Cut(count, encoded.size(), chunks, tree.root());
+    }
+
+    Seal sign(Batch batch, ByteString root, long clockMillis) {
+        ByteString header = BatchHeader.newBuilder()
+                .setSource(ByteString.copyFrom(identity.id().bytes()))
+                .setIncarnation(batch.incarnation())
+                .setFirst(batch.first())
+                .setCount(batch.count())
+                .setBytes(batch.bytes())
+                .setPublishedMicros(batch.publishedMicros())
+                .setPreviousMicros(batch.previousMicros())
+                .setClockMillis(clockMillis)
+                .setRoot(root)
+                .build()
+                .toByteString();
+        byte[] signature = identity.sign(PURPOSE, overlay, header.toByteArray());
+        return new Seal(identity.id(), header, ByteString.copyFrom(signature));
+    }
+}

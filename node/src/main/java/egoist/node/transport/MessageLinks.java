@@ -1,0 +1,206 @@
+package egoist.node.transport;
+
+import egoist.node.Endpoint;
+import egoist.node.Underlay;
+import egoist.node.identity.GlobalId;
+import egoist.node.view.NodeEvent;
+import egoist.protocol.annotation.Internal;
+import java.io.IOException;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What published messages need of the transport: connections of their own, and the members' keys. The connections are
+ * {@link Leg}s, so they reach hidden members and pass HTTP proxies as streams do. Thread-safe.
+ *
+ * @hidden
+ */
+@Internal
+public final class MessageLinks {
+    private static final String PROTOCOL = "egoist-messages/1";
+
+    /** A partner needs one connection. Others may be left from its previous run, or be about to time out. */
+    private static final int MAX_FROM_MEMBER = 4;
+
+    private static final int MAX_LOSSES = 15;
+
+    private final LinkContext context;
+    private final Legs legs;
+    private final Membership membership;
+    private final ConnectionQuota incoming;
+
+    /**
+     * An encrypted connection to a member. Writes are collected until {@link Leg#flushOutput}.
+     *
+     * @hidden
+     */
+    @Internal
+    public record Secured(Leg leg, SSLSocket tls) {}
+
+    MessageLinks(LinkContext context, Legs legs, Membership membership) {
+        this.context = context;
+        this.legs = legs;
+        this.membership = membership;
+        this.incoming = new ConnectionQuota(context.settings().limits().connections(), MAX_FROM_MEMBER);
+    }
+
+    /** Accepts connections. The handler runs on the connection's own thread, and the connection closes when it returns. */
+    public void accept(Consumer<Secured> handler) {
+        legs.takeMessages(leg -> serve(leg, handler));
+    }
+
+    private void serve(Leg leg, Consumer<Secured> handler) {
+        GlobalId caller = leg.next();
+        if (!mayConnect(caller)) {
+            context.refuse(caller.toString(), "message-link", "is not admitted, or is banned for invalid input");
+        } else if (!incoming.take(true)) {
+            context.refuse(caller.toString(), "message-link", "this node has reached limits.connections");
+        } else if (!incoming.takeAt(caller)) {
+            incoming.release();
+            context.refuse(caller.toString(), "message-link", "opened too many connections for messages");
+        } else {
+            try {
+                handler.accept(secure(leg, false));
+            } catch (IOException e) {
+                context.refuse(caller.toString(), "message-link", String.valueOf(e.getMessage()));
+            } finally {
+                incoming.releaseAt(caller);
+                incoming.release();
+            }
+        }
+    }
+
+    /** Opens a connection. Blocks for up to ten seconds. */
+    public Secured dial(GlobalId member) throws IOException, InterruptedException {
+        if (!carriesMessages(member) || !mayConnect(member)) {
+            throw new IOException("it carries no messages, or is not admitted");
+        }
+        Leg leg = legs.call(member, Leg.Errand.MESSAGES, self());
+        try {
+            return secure(leg, true);
+        } catch (IOException | RuntimeException e) {
+            leg.close();
+            throw e;
+        }
+    }
+
+    private Secured secure(Leg leg, boolean client) throws IOException {
+        SSLSocket tls = LegTls.prove(
+                leg,
+                leg.next(),
+                client,
+                context.settings().credentials(),
+                context.settings().overlay(),
+                PROTOCOL);
+        leg.holdOutput();
+        return new Secured(leg, tls);
+    }
+
+    /** Returns whether a node is a member now, and is not banned for invalid input. */
+    public boolean mayConnect(GlobalId id) {
+        return admits(id) && !context.penalties().isBanned(id);
+    }
+
+    /** Returns whether a node is a member now. */
+    public boolean admits(GlobalId id) {
+        return membership.admits(id);
+    }
+
+    /** Returns whether a node's record states that it forwards messages. Versions before 0.4 do not. */
+    public boolean carriesMessages(GlobalId id) {
+        KnownNode node = context.directory().record(id);
+        return node != null && node.carriesMessages();
+    }
+
+    /** Returns whether a node is known to run a version without messages. */
+    public boolean predatesMessages(GlobalId id) {
+        KnownNode node = context.directory().record(id);
+        return node != null && !node.roster() && !node.carriesMessages();
+    }
+
+    public boolean isHidden(GlobalId id) {
+        return legs.reach().isHidden(id);
+    }
+
+    /** Returns the key that verifies a member's signatures, or null if the node is not a member now. */
+    public byte @Nullable [] publicKey(GlobalId id) {
+        KnownNode node = context.directory().record(id);
+        return node != null && admits(id) ? node.publicKey() : null;
+    }
+
+    /**
+     * Asks a partner for the record of a source that is not a member as far as this node knows. Returns whether a
+     * valid record can be expected, which it cannot for a member that was denied or removed.
+     */
+    public boolean requestRecord(GlobalId source, GlobalId partner) {
+        return !context.settings().credentials().denyList().denies(source)
+                && membership.askRelay(source, partner)
+                && !context.directory().wasDropped(source);
+    }
+
+    /** Counts, reports and penalises input that no correct node sends. */
+    public void penalise(GlobalId partner, String reason, String detail, int points) {
+        context.refuse(partner.toString(), reason, detail);
+        context.penalties().penalise(partner, points);
+    }
+
+    public void warn(String peer, String reason, String text) {
+        context.reporter().happened(new NodeEvent(NodeEvent.Kind.WARNING, peer, reason, text));
+    }
+
+    public GlobalId self() {
+        return context.directory().self().id();
+    }
+
+    /** Returns a node's local id, or -1 if none is available. */
+    public int local(GlobalId id) {
+        return context.directory().local(id);
+    }
+
+    public GlobalId global(int local) {
+        return context.directory().global(local);
+    }
+
+    /**
+     * Returns a number above all that this method returned in earlier runs. It is the issue time of the node's record,
+     * which supersedes the earlier records that members hold even if the clock was set back and the data directory lost.
+     */
+    public long incarnation() {
+        return context.directory().self().issuedMicros();
+    }
+
+    public WallClock clock() {
+        return context.clock();
+    }
+
+    /** Returns the later of the machine's clock and the steady clock, either of which may be wrong. */
+    public long latestMillis() {
+        return Math.max(clock().wallMillis(), clock().steadyMillis());
+    }
+
+    /** Returns a lower bound on the time that has passed since another member's {@link #latestMillis} had this value. */
+    public long minAgeMillis(long theirMillis) {
+        long earliest = Math.min(clock().wallMillis(), clock().steadyMillis());
+        return Math.max(0, earliest - context.settings().limits().clockSkew().toMillis() - Math.max(0, theirMillis));
+    }
+
+    /** Returns the emulated delay of one write. As with TCP, each loss delays it and all later writes by a round trip. */
+    static long transitMicros(Underlay underlay, Endpoint from, Endpoint to) {
+        long lostMicros = 0;
+        for (int attempt = 0; attempt < MAX_LOSSES; attempt++) {
+            long micros = underlay.transitMicros(from, to, "messages");
+            if (micros >= 0) {
+                return lostMicros + micros;
+            }
+            lostMicros += underlay.delayMicros(from, to) + underlay.delayMicros(to, from);
+        }
+        return lostMicros;
+    }
+
+    /** Returns the rate of the emulated network's uplink, or 0 for none. */
+    public long emulatedUplinkBitsPerSecond() {
+        Endpoint self = context.directory().self().endpoint();
+        return context.settings().underlay().uplinkBitsPerSecond(self);
+    }
+}

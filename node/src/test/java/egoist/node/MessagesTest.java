@@ -1,0 +1,170 @@
+package egoist.node;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.node.stream.rule.TopicRules;
+import egoist.node.topic.MessageSettings;
+import egoist.node.topic.MessageTraffic;
+import egoist.node.topic.TopicMessage;
+import egoist.node.topic.Topics;
+import egoist.node.view.NodeEvent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Publishing and subscribing between real nodes in this process. */
+@Timeout(600)
+class MessagesTest {
+    @TempDir
+    private Path directory;
+
+    private LocalOverlay overlay;
+
+    @BeforeEach
+    void create() {
+        overlay = new LocalOverlay(directory, LocalOverlay.fast(2));
+    }
+
+    @AfterEach
+    void stop() {
+        overlay.close();
+    }
+
+    /** Returns the settings of a member. Member 0 founds the overlay. */
+    private NodeSettings settings(int number) throws Exception {
+        NodeSettings settings = overlay.settings(number).withHidden(NodeSettings.Hidden.FALSE);
+        return number == 0 ? settings.withBootstraps(List.of()) : settings;
+    }
+
+    private void join() throws InterruptedException {
+        overlay.await("joining", Await.DEADLINE, overlay::whole);
+    }
+
+    private static List<Thread> messageThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().matches("egoist n\\d+ messages.*"))
+                .toList();
+    }
+
+    @Test
+    void messagesReachHiddenMembersAndSurviveRestartsUntilTheirSourceIsDenied() throws Exception {
+        Node first = overlay.start(settings(0));
+        NodeSettings journaled = settings(1).withJournal(directory.resolve("journal"));
+        Node source = overlay.start(journaled);
+        overlay.lans.put(overlay.endpoint(2), "home");
+        Node hidden = overlay.start(settings(2).withHidden(NodeSettings.Hidden.TRUE));
+        List<Inbox> inboxes = List.of(Inbox.of(first), Inbox.of(hidden));
+        Inbox own = Inbox.of(source);
+        join();
+
+        byte[] largest = Inbox.bytes(Topics.MAX_MESSAGE_BYTES, 1);
+        Inbox.publish(source, "");
+        source.publish("another", new byte[9]);
+        assertEquals(2, source.publish(Inbox.TOPIC, largest));
+        for (Inbox inbox : List.of(inboxes.get(0), inboxes.get(1), own)) {
+            inbox.expect(source, "");
+            TopicMessage message = inbox.message();
+            assertArrayEquals(largest, message.payload());
+            assertEquals("n1 2", message.sourceName() + " " + message.number());
+        }
+        Inbox.publish(hidden, "from behind a NAT");
+        for (Inbox inbox : inboxes) {
+            inbox.expect(hidden, "from behind a NAT");
+        }
+
+        Inbox.publish(source, "last words");
+        source.leave(Await.DEADLINE, true);
+        overlay.nodes.remove(source);
+        assertThrows(IllegalStateException.class, () -> Inbox.publish(source, "too late"));
+        Node restarted = overlay.start(journaled);
+        Inbox.publish(restarted, "before it has links");
+        for (Inbox inbox : inboxes) {
+            inbox.expect(source, "last words");
+            inbox.expect(restarted, "before it has links");
+        }
+
+        overlay.changeSecrets(first, () -> Files.writeString(overlay.denied(0), source.id() + "\n"));
+        Inbox.publish(restarted, "denied by one");
+        inboxes.get(1).expect(restarted, "denied by one");
+        Inbox.publish(hidden, "still here");
+        inboxes.get(0).expect(hidden, "still here");
+        assertNull(inboxes.get(0).subscription().poll(Duration.ZERO));
+
+        first.follow(TopicRules.NONE);
+        assertNull(inboxes.get(0).subscription().take());
+        assertFalse(inboxes.get(0).subscription().isOpen());
+    }
+
+    @Test
+    void messagesCostNothingBeforeTheFirstAndAfterTheLast() throws Exception {
+        overlay.await(
+                "the end of other tests' threads",
+                Await.DEADLINE,
+                () -> messageThreads().isEmpty());
+        List<Inbox> inboxes = new ArrayList<>();
+        Duration second = Duration.ofSeconds(1);
+        for (int number = 0; number < 2; number++) {
+            inboxes.add(Inbox.of(
+                    overlay.start(settings(number).withMessages(MessageSettings.DEFAULT.withRetention(second)))));
+        }
+        join();
+        assertEquals(List.of(), messageThreads());
+        for (Inbox inbox : inboxes) {
+            MessageTraffic traffic = inbox.node().topics().traffic();
+            assertEquals(
+                    0,
+                    traffic.bytesIn() + traffic.bytesOut() + traffic.partners().size());
+        }
+
+        Node source = inboxes.get(0).node();
+        Inbox.publish(source, "one");
+        inboxes.get(1).expect(source, "one");
+        assertTrue(source.topics().flush(Await.DEADLINE));
+        overlay.await(
+                "the release of the message",
+                Await.DEADLINE,
+                () -> inboxes.stream()
+                        .allMatch(inbox -> inbox.node().topics().traffic().retainedBytes() == 0));
+        overlay.close();
+        overlay.await(
+                "the end of the threads", Await.DEADLINE, () -> messageThreads().isEmpty());
+    }
+
+    @Test
+    void aFastPublisherIsSlowedAndAFailingRuleLosesNothing() throws Exception {
+        MessageSettings slow = MessageSettings.DEFAULT
+                .withMemory(MessageSettings.MIN_BYTES, MessageSettings.MIN_BYTES)
+                .withRates(MessageSettings.MIN_BITS_PER_SECOND, 1_000_000_000)
+                .withForwarding(problem -> {
+                    throw new IllegalStateException("a bug");
+                });
+        Node source = overlay.start(settings(0).withMessages(slow));
+        Inbox inbox = Inbox.of(overlay.start(settings(1)));
+        join();
+        Inbox.publish(source, "fetched");
+        inbox.expect(source, "fetched");
+        assertTrue(overlay.log.stream()
+                .anyMatch(line -> line.contains("forwarding-failed") && line.contains(NodeEvent.Kind.WARNING.name())));
+
+        // The burst is half of the memory, and two more messages wait in the node. The next takes 80 s at this rate.
+        int accepted = 0;
+        while (source.topics().publish("large", new byte[1 << 20], Duration.ofMillis(200))) {
+            assertTrue(++accepted <= 4, "the publisher is not slowed");
+        }
+        assertTrue(source.topics().traffic().publishWaitMicros() > 0);
+        assertThrows(
+                IllegalArgumentException.class, () -> source.publish("large", new byte[Topics.MAX_MESSAGE_BYTES + 1]));
+    }
+}
