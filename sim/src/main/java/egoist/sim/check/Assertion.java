@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.DoubleBinaryOperator;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -28,6 +29,9 @@ import java.util.stream.Stream;
  *
  * <p>The figure {@code measure(name)} or {@code measure(name:at)} is a measure of {@code measures.csv}.
  *
+ * <p>The figure {@code live-ratio(name)} is a figure or measure in mode live divided by the simulated one. An assertion
+ * about modes that were not run is skipped, so that a scenario can be run in fewer modes than it lists.
+ *
  * <p>A term {@code figure.policy.group} is a figure of one group of peers. With {@code figure.group}, the assertion
  * must hold under every policy. Settings in which a named group has no peers are skipped.
  *
@@ -40,7 +44,14 @@ public final class Assertion {
     private final String operator;
     private final Term right;
     private final Predicate<Setting> where;
+    private final Predicate<String> inMode;
     private final List<Reference> references;
+
+    /** The beginning of a figure that compares mode live with a simulation. */
+    static final String LIVE_RATIO = "live-ratio(";
+
+    /** The values of {@code mode}. This package comes before the scenario, which declares them. */
+    static final List<String> MODES = List.of("game", "protocol", "live");
 
     /** The beginning of a figure that is a measure of {@code measures.csv}. */
     static final String MEASURE = "measure(";
@@ -102,7 +113,14 @@ public final class Assertion {
     }
 
     Assertion(
-            String text, Term left, String operator, Term right, Predicate<Setting> where, List<Reference> references) {
+            String text,
+            Term left,
+            String operator,
+            Term right,
+            Predicate<Setting> where,
+            Predicate<String> inMode,
+            List<Reference> references) {
+        this.inMode = inMode;
         this.text = text;
         this.left = left;
         this.operator = operator;
@@ -137,7 +155,7 @@ public final class Assertion {
          */
         @Override
         public String toString() {
-            return (holds ? "✓ " : "✗ ") + assertion + " (" + detail + ")";
+            return (detail.startsWith("skipped") ? "- " : holds ? "✓ " : "✗ ") + assertion + " (" + detail + ")";
         }
     }
 
@@ -155,6 +173,11 @@ public final class Assertion {
         return MEASURE + name + (at.isEmpty() ? "" : ":" + at) + ")";
     }
 
+    /** Returns the name under which a {@link Finding} of mode live holds the ratio of a figure to the simulated one. */
+    public static String liveRatio(String figure) {
+        return LIVE_RATIO + figure + ")";
+    }
+
     /** Parses one assertion from each line that is not blank. */
     public static List<Assertion> parseAll(String block) {
         return block.lines()
@@ -166,9 +189,26 @@ public final class Assertion {
 
     /** Checks the assertion against the results of a run. */
     public Outcome check(List<Finding> findings) {
+        return check(findings, "");
+    }
+
+    /**
+     * Checks the assertion against the results of a run.
+     *
+     * @param mode that of the findings whose setting has no axis of modes; empty if unknown
+     */
+    public Outcome check(List<Finding> findings, String mode) {
+        Function<Finding, String> modeOf =
+                finding -> finding.setting.point.values().getOrDefault("mode", mode);
+        List<String> modes = findings.stream().map(modeOf).distinct().toList();
+        boolean ratio = references.stream().anyMatch(term -> term.figure().startsWith(LIVE_RATIO));
+        Predicate<String> wanted = ratio ? inMode.and(each -> each.equals("live") && modes.size() > 1) : inMode;
+        if (!modes.isEmpty() && MODES.containsAll(modes) && modes.stream().noneMatch(wanted)) {
+            return new Outcome(text, true, "skipped: the run has only mode " + String.join(" and ", modes));
+        }
         Map<Setting, List<Finding>> settings = new LinkedHashMap<>();
         for (Finding finding : findings) {
-            if (where.test(finding.setting)) {
+            if (where.test(finding.setting) && wanted.test(modeOf.apply(finding))) {
                 settings.computeIfAbsent(finding.setting, ignored -> new ArrayList<>())
                         .add(finding);
             }

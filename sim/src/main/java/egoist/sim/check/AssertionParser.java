@@ -27,6 +27,7 @@ final class AssertionParser {
 
     private final String text;
     private final List<Reference> references = new ArrayList<>();
+    private Predicate<String> inMode = mode -> true;
     private int at;
 
     AssertionParser(String text) {
@@ -46,7 +47,7 @@ final class AssertionParser {
                 where = where.and(condition());
             }
         }
-        return new Assertion(text, left, operator, right, where, references);
+        return new Assertion(text, left, operator, right, where, inMode, references);
     }
 
     private Term sum() {
@@ -92,10 +93,13 @@ final class AssertionParser {
                 .orElse(word);
         if (word.equals("measure")) {
             name = Assertion.measure(measure(), "");
+        } else if (word.equals("live-ratio")) {
+            name = Assertion.liveRatio(measure());
         } else if (!Assertion.FIGURES.contains(name)
                 && GroupColumns.called(name).isEmpty()) {
             at = start;
-            throw syntaxError("one of the figures " + String.join(", ", Assertion.FIGURES) + ", or measure(NAME)");
+            throw syntaxError("one of the figures " + String.join(", ", Assertion.FIGURES)
+                    + ", live-ratio(FIGURE) or measure(NAME)");
         }
         if (at >= text.length() || text.charAt(at) != '.') {
             throw syntaxError("a '.' and the label of a policy");
@@ -133,18 +137,28 @@ final class AssertionParser {
 
     private Predicate<Setting> condition() {
         int start = at;
-        String key = take(WORD, "k, n or metric");
-        if (!List.of("k", "n", "metric").contains(key)) {
+        String key = take(WORD, "k, n, metric or mode");
+        if (!List.of("k", "n", "metric", "mode").contains(key)) {
             at = start;
-            throw syntaxError("k, n or metric");
+            throw syntaxError("k, n, metric or mode");
         }
         String operator = take(CONDITION, "=, !=, <, <=, > or >=");
-        if (key.equals("metric")) {
-            String metric = take(LABEL, "the name of a metric");
+        if (key.equals("metric") || key.equals("mode")) {
+            int before = at;
+            String name = take(LABEL, "the name of a " + key);
             if (!operator.equals("=") && !operator.equals("!=")) {
                 throw syntaxError("= or != before it");
             }
-            return setting -> setting.metric().equals(metric) == operator.equals("=");
+            Predicate<String> test = value -> value.equals(name) == operator.equals("=");
+            if (key.equals("metric")) {
+                return setting -> test.test(setting.metric());
+            }
+            if (!Assertion.MODES.contains(name)) {
+                at = before;
+                throw syntaxError("one of " + String.join(", ", Assertion.MODES));
+            }
+            inMode = inMode.and(test);
+            return setting -> true;
         }
         double bound = Double.parseDouble(take(NUMBER, "a number"));
         return setting -> compare(key.equals("k") ? setting.degree() : setting.peers(), operator, bound);

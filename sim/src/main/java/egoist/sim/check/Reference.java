@@ -24,7 +24,9 @@ record Reference(String figure, String label, String group) {
             return "there is no policy '" + label + "'; the run has " + String.join(", ", policies) + known;
         }
         if (named.isEmpty()) {
-            return Assertion.FIGURES.contains(figure) || figure.startsWith(Assertion.MEASURE)
+            return Assertion.FIGURES.contains(figure)
+                            || figure.startsWith(Assertion.MEASURE)
+                            || figure.startsWith(Assertion.LIVE_RATIO)
                     ? ""
                     : "only a group has the figure " + figure + "; write " + figure + "." + label + ".GROUP";
         }

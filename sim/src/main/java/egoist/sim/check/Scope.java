@@ -69,8 +69,12 @@ record Scope(List<Finding> findings, List<String> policies, List<String> groups,
 
     /** Returns the likely reason why a measure has no value. */
     private static String advice(String figure, Finding finding) {
+        if (figure.startsWith(Assertion.LIVE_RATIO)) {
+            return "; modes.csv lists the ratios of this run";
+        }
         if (!figure.startsWith(Assertion.MEASURE)) {
-            return "";
+            String mode = finding.setting().point().values().getOrDefault("mode", "");
+            return mode.isEmpty() ? "" : " in mode " + mode + "; add 'where mode != " + mode + "'";
         }
         if (finding.figures().containsKey(figure)) {
             return " in every seed";

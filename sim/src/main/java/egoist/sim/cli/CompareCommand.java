@@ -7,6 +7,7 @@ import egoist.sim.report.compare.ComparisonTable;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.MeasuredFigure;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
 import java.io.PrintWriter;
@@ -37,6 +38,7 @@ import picocli.CommandLine.TypeConversionException;
             "  egoist sim compare results/before results/after",
             "  egoist sim compare results/rivals --against best-response",
             "  egoist sim compare results/rivals --against best-response --fail-on better",
+            "  egoist sim compare results/modes --against protocol --tolerance 0.03",
             "  egoist sim compare results/adoption --group adopters --against others --figure path-cost",
             "  egoist sim compare results/a results/b --figure links --tolerance 0.01"
         },
@@ -61,8 +63,9 @@ final class CompareCommand implements Callable<Integer> {
     @Option(
             names = "--against",
             paramLabel = "POLICY",
-            description = "compare the other policies of DIR_A with this policy; with --group it may instead"
-                    + " name another group, to compare with under each policy")
+            description =
+                    "compare the other policies of DIR_A with this policy, or its other modes with this mode; with --group it may instead"
+                            + " name another group, to compare with under each policy")
     private @Nullable String against;
 
     @Option(
@@ -167,6 +170,10 @@ final class CompareCommand implements Callable<Integer> {
      */
     private void printNotes() {
         PrintWriter err = spec.commandLine().getErr();
+        if (after != null) {
+            Comparison.notes(new ResultFolder(before), new ResultFolder(after))
+                    .forEach(note -> err.println("note: " + note));
+        }
         if (quantity.equals(ResultColumn.COST) && (hasPenalty(before) || (after != null && hasPenalty(after)))) {
             err.println("note: the cost includes a penalty for pairs without a path; --figure path-cost and --figure"
                     + " unreachable-share compare the two parts separately");
@@ -185,9 +192,21 @@ final class CompareCommand implements Callable<Integer> {
     }
 
     private ComparisonTable.Names names() {
-        return after == null
-                ? new ComparisonTable.Names(String.valueOf(against), againstGroup() ? String.valueOf(group) : "other")
-                : ComparisonTable.Names.of(before, after);
+        if (after == null) {
+            return new ComparisonTable.Names(String.valueOf(against), againstGroup() ? String.valueOf(group) : "other");
+        }
+        ComparisonTable.Names names = ComparisonTable.Names.of(before, after);
+        return new ComparisonTable.Names(
+                names.a(),
+                names.b(),
+                Stream.of(before, after).map(ResultFolder::new).anyMatch(FolderModes::isRecording));
+    }
+
+    /** Returns whether {@code --against} names a mode of the run. A policy of the same name takes precedence. */
+    private boolean againstMode() {
+        ResultFolder run = ResultFolder.open(before);
+        return FolderModes.swept(run).contains(String.valueOf(against))
+                && run.runs().stream().noneMatch(row -> row.treatment().policy().equals(against));
     }
 
     /** Returns whether {@code --against} names a group. A policy of the same name takes precedence. */
@@ -208,6 +227,9 @@ final class CompareCommand implements Callable<Integer> {
                             "'" + policy + "' is a group; add --group to name the group to compare with it");
                 }
                 return Comparison.ofGroups(first.ofGroup(policy), first, quantity, level, tolerance);
+            }
+            if (againstMode()) {
+                return Comparison.ofModes(first, policy, quantity, level, tolerance);
             }
             try {
                 return Comparison.within(first, policy, quantity, level, tolerance);

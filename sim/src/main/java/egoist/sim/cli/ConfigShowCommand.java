@@ -67,7 +67,7 @@ final class ConfigShowCommand implements Callable<Integer> {
         if (value.equals(setting.value())) {
             return setting;
         }
-        String origin = setting.origin().text() + ": " + setting.value() + " / " + SpeedUp.KEY;
+        String origin = setting.origin().text() + ": " + setting.value() + ", shortened by " + SpeedUp.KEY;
         return new Setting(setting.path(), value, Origin.whole(Source.defaults(origin)));
     }
 

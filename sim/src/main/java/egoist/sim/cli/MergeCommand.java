@@ -11,6 +11,7 @@ import egoist.sim.program.KeptProgram;
 import egoist.sim.program.OwnPrograms;
 import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
+import egoist.sim.report.internal.ModeTables;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.run.Manifest;
@@ -233,6 +234,7 @@ final class MergeCommand implements Callable<Integer> {
             List<Summary.Row> rows = folder.summary(reference);
             folder.finish(reference, rows, 0, false);
             spec.commandLine().getOut().print(ResultTable.of(rows, output.format(), whole.policyNotes(sweep)));
+            spec.commandLine().getOut().print(ModeTables.of(folder.modes(), output.format()));
             spec.commandLine().getOut().flush();
             if (!quiet) {
                 err.println(cells.size() + " cells of " + byIndex.size() + " parts; results in " + out + otherBuild);

@@ -6,13 +6,16 @@ import egoist.protocol.parameter.Durations;
 import egoist.sim.experiment.Cell;
 import egoist.sim.experiment.Grid;
 import egoist.sim.program.OwnPrograms;
+import egoist.sim.report.Findings;
 import egoist.sim.report.MeasureSummary;
 import egoist.sim.report.MeasureTable;
 import egoist.sim.report.ResultTable;
 import egoist.sim.report.Summary;
 import egoist.sim.report.internal.GroupTable;
+import egoist.sim.report.internal.ModeTables;
 import egoist.sim.report.results.internal.FolderNames;
 import egoist.sim.report.results.internal.GroupSummary;
+import egoist.sim.report.results.internal.ModeSummary;
 import egoist.sim.run.DryRun;
 import egoist.sim.run.Engine;
 import egoist.sim.run.Interruption;
@@ -21,6 +24,7 @@ import egoist.sim.run.RunFolder;
 import egoist.sim.run.RunSpec;
 import egoist.sim.run.Stopwatch;
 import egoist.sim.run.SweepRun;
+import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.ScenarioCodes;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.store.CellKeys;
@@ -194,6 +198,12 @@ final class RunCommand implements Callable<Integer> {
 
     /** Runs the cells (the single runs) of the scenario, or only lists them if {@code --dry-run} is given. */
     private int prepare(Job job, Engine engine) throws IOException {
+        if (!engine.isLocal()
+                && job.cells.stream().anyMatch(cell -> job.grid.scenario(cell).mode() == Mode.LIVE)) {
+            throw new UserError(
+                    "mode live needs this machine's clock and sockets to itself, so it cannot run on Spark; run the other"
+                            + " modes there with --only 'mode != live', then repeat the command without --engine and --only");
+        }
         DryRun before = DryRun.of(
                 job.grid,
                 job.cells,
@@ -268,9 +278,11 @@ final class RunCommand implements Callable<Integer> {
             } else {
                 notes.forEach(note -> messages.info("note: " + note));
             }
+            ModeSummary modes = folder.modes();
+            out.print(ModeTables.of(modes, output.format()));
             out.flush();
-            messages.close(job.sweep.base(), folder, run, watch.seconds(), failFast, interrupted);
-            boolean holds = messages.check(job.sweep.base().assertions(), rows, groups, measures);
+            messages.close(job.sweep, folder, run, watch.seconds(), failFast, interrupted);
+            boolean holds = messages.check(Findings.check(job.sweep.base(), rows, groups, measures, modes));
             int outcome = interrupted ? ExitCodes.INTERRUPTED : outcome(folder, run.complete(), messages);
             return outcome == ExitCodes.OK && !holds ? SimExitCodes.FAILED : outcome;
         } finally {

@@ -4,16 +4,13 @@ import egoist.cli.Version;
 import egoist.config.InvalidProgramException;
 import egoist.sim.check.Assertion;
 import egoist.sim.data.FileSummary;
-import egoist.sim.report.Findings;
-import egoist.sim.report.MeasureSummary;
-import egoist.sim.report.Summary;
 import egoist.sim.report.internal.GroupNotes;
-import egoist.sim.report.results.internal.GroupSummary;
 import egoist.sim.run.RunFolder;
 import egoist.sim.run.Stopwatch;
 import egoist.sim.run.SweepRun;
 import egoist.sim.run.internal.LiveNotes;
 import egoist.sim.scenario.Engines;
+import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.OtherWorlds;
 import egoist.sim.scenario.Repeats;
 import egoist.sim.scenario.Scenario;
@@ -26,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Prints the messages of a run to standard error: its size, its outcome, assertions and failed cells. */
@@ -73,17 +71,30 @@ final class RunMessages {
 
     /** Returns notes on settings that have no effect, or an effect that the user may not expect. */
     static List<String> notes(Sweep sweep) {
-        Scenario scenario = sweep.base();
         return Stream.of(
                         Unused.notes(sweep),
                         SpeedUp.notes(sweep),
-                        Repeats.notes(scenario),
-                        Engines.notes(scenario),
+                        ofEachMode(sweep)
+                                .flatMap(each -> Repeats.notes(each).stream())
+                                .distinct()
+                                .toList(),
+                        ofEachMode(sweep)
+                                .flatMap(each -> Engines.notes(each).stream())
+                                .distinct()
+                                .toList(),
                         OtherWorlds.notes(sweep),
                         GroupNotes.of(sweep))
                 .flatMap(List::stream)
                 .map(note -> "note: " + note)
                 .toList();
+    }
+
+    /** Returns the scenario without its axes, or with several modes the first scenario of each. */
+    private static Stream<Scenario> ofEachMode(Sweep sweep) {
+        Map<Mode, Scenario> first = new LinkedHashMap<>();
+        first.put(sweep.base().mode(), sweep.base());
+        sweep.scenarios().values().forEach(scenario -> first.putIfAbsent(scenario.mode(), scenario));
+        return first.values().stream().filter(scenario -> sweep.has(scenario.mode()));
     }
 
     /** Returns lines that describe how each data file was read, with its warnings. */
@@ -97,8 +108,7 @@ final class RunMessages {
     }
 
     /** Prints the closing summary of a run. */
-    void close(
-            Scenario scenario, RunFolder folder, SweepRun run, double seconds, boolean failFast, boolean interrupted) {
+    void close(Sweep sweep, RunFolder folder, SweepRun run, double seconds, boolean failFast, boolean interrupted) {
         if (!run.speed().text().isEmpty()) {
             info(run.speed().text());
         }
@@ -114,7 +124,7 @@ final class RunMessages {
                 info("note: " + note);
             }
         }
-        String plain = Engines.plain(scenario);
+        String plain = ofEachMode(sweep).map(Engines::plain).collect(Collectors.joining());
         info(counts + " in " + Stopwatch.text(seconds) + (plain.isEmpty() ? "" : ", " + plain) + "; results in "
                 + folder.directory());
         if (failFast && failed > 0) {
@@ -127,13 +137,9 @@ final class RunMessages {
     }
 
     /** Prints the outcome of each assertion, even with {@code --quiet}, and returns whether all passed. */
-    boolean check(
-            List<Assertion> assertions,
-            List<Summary.Row> rows,
-            List<GroupSummary> groups,
-            List<MeasureSummary.Row> measures) {
+    boolean check(List<Assertion.Outcome> outcomes) {
         boolean all = true;
-        for (Assertion.Outcome outcome : Findings.check(assertions, rows, groups, measures)) {
+        for (Assertion.Outcome outcome : outcomes) {
             err.println(outcome);
             all &= outcome.holds();
         }

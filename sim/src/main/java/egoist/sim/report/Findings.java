@@ -5,7 +5,11 @@ import egoist.sim.check.Assertion;
 import egoist.sim.check.Assertion.Finding;
 import egoist.sim.check.Assertion.Setting;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.GroupSummary;
+import egoist.sim.report.results.internal.ModeSummary;
+import egoist.sim.scenario.Mode;
+import egoist.sim.scenario.Scenario;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,14 +36,44 @@ public final class Findings {
             List<Summary.Row> rows,
             List<GroupSummary> groups,
             List<MeasureSummary.Row> measures) {
+        List<Finding> findings = findings(rows, groups, measures, Map.of());
+        return assertions.stream().map(assertion -> assertion.check(findings)).toList();
+    }
+
+    /** Returns the outcome of each assertion of a scenario, including those that name or compare modes. */
+    public static List<Assertion.Outcome> check(
+            Scenario scenario,
+            List<Summary.Row> rows,
+            List<GroupSummary> groups,
+            List<MeasureSummary.Row> measures,
+            ModeSummary modes) {
+        Map<Treatment, Map<String, Double>> ratios = new HashMap<>();
+        modes.rows()
+                .forEach(row -> ratios.computeIfAbsent(
+                                FolderModes.in(Mode.LIVE.toString(), row.treatment()), live -> new HashMap<>())
+                        .put(Assertion.liveRatio(row.figure()), row.ratio().mean()));
+        List<Finding> findings = findings(rows, groups, measures, ratios);
+        return scenario.assertions().stream()
+                .map(assertion -> assertion.check(findings, scenario.mode().toString()))
+                .toList();
+    }
+
+    private static List<Finding> findings(
+            List<Summary.Row> rows,
+            List<GroupSummary> groups,
+            List<MeasureSummary.Row> measures,
+            Map<Treatment, Map<String, Double>> ratios) {
         Map<Treatment, List<MeasureSummary.Row>> measured = measures.stream()
                 .collect(Collectors.groupingBy(
                         row -> new Treatment(row.policy(), row.degree(), row.peers(), row.metric(), row.point())));
-        List<Finding> findings = Stream.concat(
-                        rows.stream().map(row -> of(row, measured.getOrDefault(Verdict.treatment(row), List.of()))),
+        return Stream.concat(
+                        rows.stream()
+                                .map(row -> of(
+                                        row,
+                                        measured.getOrDefault(Verdict.treatment(row), List.of()),
+                                        ratios.getOrDefault(Verdict.treatment(row), Map.of()))),
                         groups.stream().map(Findings::ofGroup))
                 .toList();
-        return assertions.stream().map(assertion -> assertion.check(findings)).toList();
     }
 
     private static Finding ofGroup(GroupSummary row) {
@@ -50,8 +84,8 @@ public final class Findings {
                 of.policy(), new Setting(of.metric(), of.peers(), of.degree(), of.point()), figures, row.group());
     }
 
-    private static Finding of(Summary.Row row, List<MeasureSummary.Row> measures) {
-        Map<String, Double> figures = new HashMap<>();
+    private static Finding of(Summary.Row row, List<MeasureSummary.Row> measures, Map<String, Double> ratios) {
+        Map<String, Double> figures = new HashMap<>(ratios);
         for (MeasureSummary.Row each : measures) {
             // The mean over only those seeds that have a value, for example because a message arrived, would be too
             // kind.

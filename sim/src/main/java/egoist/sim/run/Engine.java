@@ -59,6 +59,11 @@ public interface Engine {
         return "JDK_JAVA_OPTIONS=-Xmx" + mebibytes + "m";
     }
 
+    /** Returns whether the cells run on this machine, as those in mode live must. */
+    default boolean isLocal() {
+        return true;
+    }
+
     /** Makes the user's programs available to the machines that run cells. Called before the run. */
     default void carry(List<KeptProgram> programs) {}
 

@@ -8,7 +8,9 @@ import egoist.sim.data.Understood;
 import egoist.sim.program.KeptProgram;
 import egoist.sim.report.internal.PolicyNotes;
 import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.report.results.internal.ManifestPaths;
+import egoist.sim.scenario.Mode;
 import egoist.sim.scenario.Scenario;
 import egoist.sim.scenario.Sweep;
 import egoist.sim.store.CellKeys;
@@ -114,6 +116,11 @@ public final class Manifest {
         document.put("programs", programs);
         document.put("network", network(scenario));
         document.put("axes", sweep.axes());
+        if (!sweep.axes().contains(Mode.KEY)) {
+            document.put(FolderModes.FIELD, scenario.mode().toString());
+        }
+        document.put("speed_up", scenario.speedUp().factor());
+        document.put("protocol_defaults", scenario.setting("protocol.defaults"));
         document.put("warmup_seconds", warmups());
         document.put("own_policies", ownPolicies());
         document.put("only", spec.only());

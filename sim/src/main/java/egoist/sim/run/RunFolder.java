@@ -11,9 +11,11 @@ import egoist.sim.report.ResultFiles;
 import egoist.sim.report.Summary;
 import egoist.sim.report.html.HtmlReport;
 import egoist.sim.report.internal.GroupFiles;
+import egoist.sim.report.internal.ModeTables;
 import egoist.sim.report.results.InvalidResultsException;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.internal.GroupSummary;
+import egoist.sim.report.results.internal.ModeSummary;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.run.internal.LiveNotes;
 import egoist.sim.run.internal.RecordedRun;
@@ -202,6 +204,11 @@ public final class RunFolder implements AutoCloseable {
         return GroupSummary.of(new ResultFolder(directory));
     }
 
+    /** Compares the modes of the cells finished so far; without rows if there is one mode. */
+    public ModeSummary modes() {
+        return ModeSummary.of(new ResultFolder(directory));
+    }
+
     public CellStore store() {
         return store;
     }
@@ -285,6 +292,7 @@ public final class RunFolder implements AutoCloseable {
         if (grouped) {
             GroupFiles.writeSummary(directory, axes, groups());
         }
+        ModeTables.write(directory, modes());
         manifest.write(
                 interrupted ? "interrupted" : failures.isEmpty() ? "complete" : "partial", finished.size(), seconds);
         if (!rows.isEmpty()) {

@@ -261,7 +261,8 @@ public record Scenario(
         return setting("applications[" + index + "].as");
     }
 
-    private String setting(String path) {
+    /** Returns the value of a dotted key as written; empty if there is none. */
+    public String setting(String path) {
         return settings.stream()
                 .filter(setting -> setting.path().equals(path))
                 .map(Setting::value)

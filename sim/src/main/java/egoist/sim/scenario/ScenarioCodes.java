@@ -68,6 +68,7 @@ public final class ScenarioCodes {
         The figures are cost, ratio, rewired, links, efficiency, unreachable and bits. A policy's label follows the
         dot, in double quotes if it contains anything but letters, digits and dashes. A line must be true for every
         metric, n and k that 'where' selects; otherwise the run exits with code 3.
+        'where mode = live' selects a mode, and live-ratio(cost).best-response is live divided by simulated.
         A measure of measures.csv is written measure(NAME) or measure(NAME:AT), and must have a value in every seed:
               measure(diameter).best-response <= 8
         A group of peers follows the policy, or replaces it if the line must be true under every policy. Its figures

@@ -42,6 +42,12 @@ public record SpeedUp(double factor) {
             "path-memory",
             "epoch");
 
+    /**
+     * A ping on a link counts as lost when the next one is due, so {@code link-ping} is also a timeout. It is not
+     * shortened to less than this.
+     */
+    private static final long SHORTEST_LINK_PING_MICROS = 1_000_000;
+
     private static final String SHORTENED =
             "duration|warmup|sample|join-over|game\\.epoch|faults\\[\\d+]\\.(from|until)|protocol\\.("
                     + String.join("|", PERIODS) + ")";
@@ -90,13 +96,22 @@ public record SpeedUp(double factor) {
 
     /** Returns the value that a run uses for a setting, where that is the written value divided by the factor. */
     public String applied(Setting setting) {
-        return setting.path().matches(SHORTENED) ? shorten(setting.value()) : setting.value();
+        return applied(setting.path(), setting.value());
+    }
+
+    private String applied(String path, String value) {
+        if (!shortens() || !path.matches(SHORTENED)) {
+            return value;
+        }
+        long micros = Durations.micros(value);
+        long least = path.equals("protocol.link-ping") ? Math.min(micros, SHORTEST_LINK_PING_MICROS) : 0;
+        return text(Math.max(least, shorten(micros)));
     }
 
     /** Shortens the periods among the values of a {@code protocol:} block. */
     Map<String, String> protocol(Map<String, String> values) {
         Map<String, String> shortened = new LinkedHashMap<>(values);
-        shortened.replaceAll((key, value) -> PERIODS.contains(key) ? shorten(value) : value);
+        shortened.replaceAll((key, value) -> applied("protocol." + key, value));
         return shortened;
     }
 

@@ -38,8 +38,9 @@ final class SpeedUpNotes {
         String prefix = "speed-up " + factor + " shortens ";
         long linkPing = protocol.micros("link-ping");
         if (linkPing > 0 && linkPing <= roundTrip) {
-            notes.add(prefix + "'protocol.link-ping' to " + text(linkPing) + ", but a round trip takes up to "
-                    + text(roundTrip) + ", so long links will seem to lose packets; lengthen 'protocol.link-ping'");
+            notes.add("with speed-up " + factor + ", 'protocol.link-ping' is " + text(linkPing)
+                    + ", but a round trip takes up to " + text(roundTrip)
+                    + ", so long links will seem to lose packets; lengthen 'protocol.link-ping'");
         }
         long epoch = protocol.micros("epoch");
         long change = scenario.timing().decisionMicros() + ROUND_TRIPS_PER_CHANGE * roundTrip;

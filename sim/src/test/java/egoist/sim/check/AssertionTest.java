@@ -77,7 +77,7 @@ class AssertionTest {
                 "cost < 1 | at column 6 there is '< 1', not a '.' and the label of a policy",
                 "cost.a < (1 | there is the end, not a ')'",
                 "cost.a < 1 when k = 2 | at column 12 there is 'when k = 2', not 'where' or the end",
-                "cost.a < 1 where q = 2 | not k, n or metric",
+                "cost.a < 1 where q = 2 | not k, n, metric or mode",
                 "cost.a < 1 where metric < delay | not = or !="
             })
     void syntaxErrorsGiveTheColumnAndTheExpectedToken(String line, String why) {

@@ -49,7 +49,7 @@ class SpeedUpTest {
                 "faults={fault: slow, by: 40ms, peers: 0-1, from: 2m, until: 3m}");
         Replication byHand = run(
                 "mode=protocol",
-                "protocol={defaults: node, ping: 3500ms, link-ping: 300ms, keep-alive: 500ms, keep-alive-donated: 100ms,"
+                "protocol={defaults: node, ping: 3500ms, link-ping: 1s, keep-alive: 500ms, keep-alive-donated: 100ms,"
                         + " announce-interval: 500ms, refresh: 30s, expiry: 90s, remove: 5s, path-probe: 1s,"
                         + " path-memory: 1m, epoch: 6s}",
                 "duration=30s",
@@ -102,10 +102,10 @@ class SpeedUpTest {
     void periodsBelowATimeoutAreRefusedAndThoseBelowARoundTripNoted() {
         assertTrue(errors("mode=protocol", "speed-up=12").contains("use a speed-up of at most 11"));
         assertTrue(errors("speed-up=400", "protocol.ping=1h").contains("'protocol.refresh' would be 750ms"));
-        String far = "network.latency={model: euclidean, side: 1s}";
+        String far = "network.latency={model: euclidean, side: 2s}";
         assertTrue(SpeedUp.notes(read("mode=protocol", "protocol.defaults=node", "speed-up=10", far))
                 .toString()
-                .contains("'protocol.link-ping' to 300ms"));
+                .contains("'protocol.link-ping' is 1s"));
         assertEquals(1, SpeedUp.notes(read("mode=game,protocol", "speed-up=10")).size());
         assertEquals(List.of(), SpeedUp.notes(read("mode=protocol", far)));
     }

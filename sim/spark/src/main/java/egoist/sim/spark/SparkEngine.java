@@ -59,6 +59,11 @@ public final class SparkEngine implements Engine, AutoCloseable {
     }
 
     @Override
+    public boolean isLocal() {
+        return false;
+    }
+
+    @Override
     public int atOnce() {
         return spark().isLocal()
                 ? spark().defaultParallelism()

@@ -5,6 +5,7 @@ import egoist.sim.report.Interval;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.ResultRows.Run;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.FolderModes;
 import egoist.sim.result.ResultColumn;
 import egoist.sim.result.internal.GroupColumns;
 import java.util.ArrayList;
@@ -91,16 +92,21 @@ public record Comparison(
      * The values that one policy has in one setting, one value per seed, in each of the two runs. If {@code paired} is
      * true, values at the same index belong to the same seed.
      */
-    private record Sides(Treatment treatment, double[] a, double[] b, boolean paired, boolean sameNetwork) {
+    private record Sides(
+            Treatment treatment, double[] a, double[] b, boolean paired, boolean sameNetwork, boolean recorded) {
+        private Welch unpaired() {
+            return recorded ? Welch.ofOne(a, b) : Welch.of(a, b);
+        }
+
         Interval difference() {
-            return paired ? Interval.of(differences()) : Welch.of(a, b).difference();
+            return paired ? Interval.of(differences()) : unpaired().difference();
         }
 
         double pValue() {
             if (!sameNetwork) {
                 return Double.NaN;
             }
-            return paired ? Comparison.pValue(differences()) : Welch.of(a, b).pValue();
+            return paired ? Comparison.pValue(differences()) : unpaired().pValue();
         }
 
         private double[] differences() {
@@ -115,9 +121,28 @@ public record Comparison(
      * @param tolerance differences up to this share of A's mean count as no difference; at least 0
      */
     public static Comparison of(ResultFolder a, ResultFolder b, ResultColumn quantity, double level, double tolerance) {
-        Map<Treatment, Map<Integer, Double>> valuesA = values(a, quantity);
-        Map<Treatment, Map<Integer, Double>> valuesB = values(b, quantity);
+        Map<Treatment, Map<Integer, Double>> valuesA = ModeChoice.only(ModeChoice.of(a, b), values(a, quantity));
+        Map<Treatment, Map<Integer, Double>> valuesB = ModeChoice.only(ModeChoice.of(b, a), values(b, quantity));
         return of(valuesA, valuesB, quantity, level, tolerance, new RunWorlds(a), new RunWorlds(b));
+    }
+
+    /** Returns notes on which modes {@link #of} compares for two runs, and on settings that make them hard to compare. */
+    public static List<String> notes(ResultFolder a, ResultFolder b) {
+        return ModeChoice.notes(a, b);
+    }
+
+    /** Compares each policy in the other modes of a run (B) with the same policy in one mode (A). */
+    public static Comparison ofModes(
+            ResultFolder run, String against, ResultColumn quantity, double level, double tolerance) {
+        Map<Treatment, Map<Integer, Double>> values = values(run, quantity);
+        Map<Treatment, Map<Integer, Double>> others = new LinkedHashMap<>(values);
+        others.keySet()
+                .removeIf(each ->
+                        FolderModes.of(each).equals(against) || !values.containsKey(FolderModes.in(against, each)));
+        Map<Treatment, Map<Integer, Double>> references = new LinkedHashMap<>(others);
+        references.replaceAll((each, own) -> values.getOrDefault(FolderModes.in(against, each), Map.of()));
+        RunWorlds worlds = new RunWorlds(run);
+        return of(references, others, quantity, level, tolerance, worlds, worlds);
     }
 
     /**
@@ -224,14 +249,18 @@ public record Comparison(
     private static Sides sides(
             Treatment treatment, Map<Integer, Double> a, Map<Integer, Double> b, RunWorlds worldsA, RunWorlds worldsB) {
         List<Integer> common = a.keySet().stream().filter(b::containsKey).toList();
+        // A recording has no seed, so it is compared with all seeds of the other run.
+        boolean recorded = worldsA.recorded() || worldsB.recorded();
         boolean paired = worldsA == worldsB
-                || common.stream().allMatch(replication -> worldsA.same(worldsB, treatment, replication));
+                || (!recorded
+                        && common.stream().allMatch(replication -> worldsA.same(worldsB, treatment, replication)));
         return new Sides(
                 treatment,
                 paired ? values(a, common) : values(a, a.keySet()),
                 paired ? values(b, common) : values(b, b.keySet()),
                 paired,
-                worldsA == worldsB || worldsA.sameNetwork(worldsB));
+                worldsA == worldsB || worldsA.sameNetwork(worldsB),
+                recorded);
     }
 
     private static double[] values(Map<Integer, Double> bySeed, Collection<Integer> replications) {

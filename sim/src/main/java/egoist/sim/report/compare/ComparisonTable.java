@@ -55,7 +55,12 @@ public final class ComparisonTable {
      * @hidden
      */
     @Internal
-    public record Names(String a, String b) {
+    public record Names(String a, String b, boolean recording) {
+        /** Creates the names of two sides of which neither is the recording of a real overlay. */
+        public Names(String a, String b) {
+            this(a, b, false);
+        }
+
         /** Names two results folders by their last path elements, or by their whole paths if those are equal. */
         public static Names of(Path a, Path b) {
             Path lastA = a.toAbsolutePath().normalize().getFileName();
@@ -163,7 +168,9 @@ public final class ComparisonTable {
         StringBuilder text = new StringBuilder(
                 comparison.quantity() + (paired ? ", paired seed by seed; p: paired t-test, adjusted" : "; p: adjusted")
                         + " for the number of rows (Holm)\n");
-        if (!paired) {
+        if (names.recording) {
+            text.append("a recording is one observation: p tests whether it could be another seed of the simulation\n");
+        } else if (!paired) {
             text.append(names.a)
                     .append(" and ")
                     .append(names.b)

@@ -3,6 +3,8 @@ package egoist.sim.report.compare;
 import egoist.protocol.random.SplitMix64;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.FolderModes;
+import egoist.sim.sweep.Point;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -16,9 +18,10 @@ import tools.jackson.databind.JsonNode;
  * of the data files and the peers' locations. Two replications can be paired only if they ran in the same world.
  */
 final class RunWorlds {
-    private record Key(String point, int peers, int seed) {}
+    private record Key(Point point, int peers, int seed) {}
 
     private final String seed;
+    private final boolean recorded;
     /**
      * The network settings by key. Empty for results folders written by the release of commit 915b121, which did not
      * record these settings.
@@ -31,16 +34,25 @@ final class RunWorlds {
 
     RunWorlds(ResultFolder folder) {
         JsonNode manifest = folder.manifest();
+        recorded = FolderModes.isRecording(folder);
         seed = manifest.path("seed").asString("");
         manifest.path("network")
                 .properties()
                 .forEach(each -> network.put(each.getKey(), each.getValue().asString("")));
         manifest.path("data_sha256").forEach(hash -> data.add(hash.asString("")));
         Collections.sort(data);
-        folder.forEachPlace(place -> places.merge(
-                new Key(place.point().toString(), place.peers(), place.seed()),
+        Map<Key, Long> byPoint = new HashMap<>();
+        folder.forEachPlace(place -> byPoint.merge(
+                new Key(place.point(), place.peers(), place.seed()),
                 (long) Objects.hash(place.name(), place.longitude(), place.latitude()),
                 (before, next) -> SplitMix64.mix(before) + next));
+        // A seed gives the same network in every mode.
+        byPoint.forEach((key, hash) -> places.put(new Key(FolderModes.without(key.point), key.peers, key.seed), hash));
+    }
+
+    /** Returns whether the folder is the recording of a real overlay. */
+    boolean recorded() {
+        return recorded;
     }
 
     boolean sameSeed(RunWorlds other) {
@@ -61,7 +73,7 @@ final class RunWorlds {
 
     /** Returns whether the given replication ran on the same network instance in both runs. */
     boolean same(RunWorlds other, Treatment treatment, int replication) {
-        Key key = new Key(treatment.point().toString(), treatment.peers(), replication);
+        Key key = new Key(FolderModes.without(treatment.point()), treatment.peers(), replication);
         Long here = places.get(key);
         Long there = other.places.get(key);
         return sameSeed(other) && sameNetwork(other) && (here == null || there == null || here.equals(there));

@@ -11,6 +11,21 @@ import org.apache.commons.math3.stat.StatUtils;
  * @param pValue two-sided p-value; NaN if a sample has fewer than two values
  */
 record Welch(Interval difference, double pValue) {
+    /**
+     * Tests whether one observation could be another value of the other side's sample, by that sample's prediction
+     * interval. One of the arrays must have a single value.
+     */
+    static Welch ofOne(double[] a, double[] b) {
+        double difference = StatUtils.mean(b) - StatUtils.mean(a);
+        double[] sample = a.length == 1 ? b : a;
+        return sample.length < 2
+                ? new Welch(new Interval(0, difference, Double.NaN), Double.NaN)
+                : test(
+                        difference,
+                        Math.sqrt(StatUtils.variance(sample) * (1 + 1.0 / sample.length)),
+                        sample.length - 1);
+    }
+
     static Welch of(double[] a, double[] b) {
         double difference = StatUtils.mean(b) - StatUtils.mean(a);
         if (a.length < 2 || b.length < 2) {
@@ -18,13 +33,16 @@ record Welch(Interval difference, double pValue) {
         }
         double errorA = StatUtils.variance(a) / a.length;
         double errorB = StatUtils.variance(b) / b.length;
-        double error = Math.sqrt(errorA + errorB);
-        if (error == 0) {
-            return new Welch(new Interval(0, difference, 0), difference == 0 ? 1 : 0);
-        }
         double freedom = (errorA + errorB)
                 * (errorA + errorB)
                 / (errorA * errorA / (a.length - 1) + errorB * errorB / (b.length - 1));
+        return test(difference, Math.sqrt(errorA + errorB), freedom);
+    }
+
+    private static Welch test(double difference, double error, double freedom) {
+        if (error == 0) {
+            return new Welch(new Interval(0, difference, 0), difference == 0 ? 1 : 0);
+        }
         TDistribution t = new TDistribution(freedom);
         double p = 2 * t.cumulativeProbability(-Math.abs(difference) / error);
         return new Welch(new Interval(0, difference, t.inverseCumulativeProbability(0.975) * error), p);

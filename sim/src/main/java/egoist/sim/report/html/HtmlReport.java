@@ -32,7 +32,8 @@ public final class HtmlReport {
     public static final String FILE = "report.html";
 
     private static final String LIBRARY = "/META-INF/resources/webjars/echarts/5.5.0/echarts.min.js";
-    private static final String[] SCRIPTS = {"paper.js", "figures.js", "topology.js", "sweep.js", "trends.js", "page.js"
+    private static final String[] SCRIPTS = {
+        "paper.js", "figures.js", "topology.js", "sweep.js", "trends.js", "modes.js", "page.js"
     };
     private static final Pattern PLACEHOLDER = Pattern.compile("@([a-z]+)@");
 

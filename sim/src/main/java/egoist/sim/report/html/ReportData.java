@@ -16,6 +16,7 @@ import egoist.sim.report.figure.SweepMap;
 import egoist.sim.report.results.ResultFolder;
 import egoist.sim.report.results.Treatment;
 import egoist.sim.report.results.internal.GroupSummary;
+import egoist.sim.report.results.internal.ModeSummary;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -70,6 +71,7 @@ final class ReportData {
                         .filter(GroupSummary::hasPeers)
                         .map(ReportData::group)
                         .toList());
+        data.put("modes", ModeData.of(ModeSummary.of(folder)));
         data.put("decimals", decimals(summary));
         data.put("dimensions", SweepMap.dimensions(summary));
         data.put(

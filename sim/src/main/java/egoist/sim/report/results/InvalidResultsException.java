@@ -12,7 +12,7 @@ import egoist.protocol.annotation.Internal;
 public final class InvalidResultsException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    InvalidResultsException(String message) {
+    public InvalidResultsException(String message) {
         super(message);
     }
 

@@ -22,7 +22,23 @@ public final class MeasuredFigure {
 
     private record Value(Replication of, String name, double value) {}
 
+    /**
+     * Receives the value of a named quantity in one replication.
+     *
+     * @hidden
+     */
+    @Internal
+    @FunctionalInterface
+    public interface Visitor {
+        void visit(Treatment treatment, int seed, String name, double value);
+    }
+
     private MeasuredFigure() {}
+
+    /** Visits every value of {@code measures.csv}, named as for {@link #open}. */
+    public static void forEach(ResultFolder folder, Visitor visitor) {
+        values(folder).forEach(each -> visitor.visit(each.of.treatment, each.of.seed, each.name, each.value));
+    }
 
     /**
      * Returns a view of the results in which each replication also has the given measure.

@@ -3,6 +3,7 @@ package egoist.sim.run.internal;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import egoist.sim.report.internal.ModeTables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,10 @@ public record CsvComparison(List<String> differences, List<String> extended) {
             String name = String.valueOf(now.getFileName());
             Path then = stored.resolve(name);
             if (!Files.exists(then)) {
-                differences.add(name + " is missing");
+                // Versions up to 0.3 could sweep the mode, but did not compare the modes.
+                if (sameBuild || !name.equals(ModeTables.FILE)) {
+                    differences.add(name + " is missing");
+                }
                 continue;
             }
             long offset = Files.mismatch(then, now);

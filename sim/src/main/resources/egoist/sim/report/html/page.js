@@ -117,6 +117,8 @@ function showSummary() {
     make('button', { type: 'button', 'data-sort': key, onclick: () => sortBy(key) }, name(chosen.metric) + (order.key === key ? (order.down ? ' ▾' : ' ▴') : ''))));
   const body = rows.map((row, i) => make('tr', { class: [standingOf(row), !order.key && i && rows[i - 1].k !== row.k ? 'apart' : ''].join(' ') },
     ...used.flatMap(([key]) => cellsOf(row, key, spread.has(key)))));
+  const mode = data.modes.names.length > 1 && rows.length ? ' of mode ' + rows[0].at.mode : '';
+  byId('summary-title').textContent = 'Summary' + mode;
   byId('summary').replaceChildren(make('table', {}, make('thead', {}, make('tr', {}, ...heads)), make('tbody', {}, ...body)));
   const told = Object.entries(marks).filter(([name]) => rows.some(row => name === 'moving' ? row.unconverged : standingOf(row) === name));
   byId('summary-note').textContent = told.map(([, [sign, title]]) => sign + ' ' + title).join('; ') + (told.length ? '. ' : '')
@@ -152,6 +154,7 @@ function sortBy(key) {
 function showAll() {
   settle();
   showHeadline();
+  showModes(chosen);
   showGroups();
   showSummary();
   for (const slot of slots) {

@@ -49,6 +49,11 @@ function leaders(axis, rows) {
 
 function trendOf(axis, chosen) {
   const rows = rowsAlong(axis, chosen), ordered = isOrdered(valuesOf(axis));
+  if (axis === 'mode' && data.modes.names.length) {
+    // The modes are not ranked against each other; they have a table of their own.
+    const best = leaders(axis, rows).replace('At every value', 'In every mode').replace(/ at (game|protocol|live)/g, ' in mode $1');
+    return best ? [make('h3', {}, 'Across the modes'), make('p', {}, best)] : [];
+  }
   const unit = unitOf(chosen.metric) ? '\u00a0' + unitOf(chosen.metric) : '';
   const quantity = (wider(chosen.metric) ? 'bandwidth' : 'cost') + (rows.some(row => row.penalized) ? ' including penalty' : '');
   const items = [...new Set(rows.map(row => row.policy))].flatMap(policy => {

@@ -1,0 +1,78 @@
+package egoist.sim.report.compare;
+
+import egoist.sim.report.results.InvalidResultsException;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.report.results.internal.FolderModes;
+import egoist.sim.scenario.Mode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Chooses which results of a run with several modes are compared with a run that has one. */
+final class ModeChoice {
+    private ModeChoice() {}
+
+    /**
+     * Returns the mode of {@code own} that is compared with {@code other}: the same mode, or for a recording the most
+     * realistic simulated one. Empty if both folders or neither have an axis of modes.
+     *
+     * @throws InvalidResultsException if there is no such mode
+     */
+    static String of(ResultFolder own, ResultFolder other) {
+        List<String> modes = FolderModes.swept(own);
+        if (modes.isEmpty() || !FolderModes.swept(other).isEmpty()) {
+            return "";
+        }
+        String single = FolderModes.single(other);
+        List<String> wanted = single.equals(FolderModes.RECORDED)
+                ? List.of(Mode.PROTOCOL.toString(), Mode.GAME.toString(), Mode.LIVE.toString())
+                : modes.size() == 1 ? modes : List.of(single);
+        return wanted.stream()
+                .filter(modes::contains)
+                .findFirst()
+                .orElseThrow(() -> new InvalidResultsException(other.directory() + " is in mode " + single + ", but "
+                        + own.directory() + " has only " + String.join(" and ", modes)));
+    }
+
+    static List<String> notes(ResultFolder a, ResultFolder b) {
+        List<String> notes = new ArrayList<>();
+        String chosen = of(a, b) + of(b, a);
+        if (!chosen.isEmpty()) {
+            notes.add("of " + (of(a, b).isEmpty() ? b : a).directory() + ", only mode " + chosen + " is compared");
+        } else if (FolderModes.swept(a).isEmpty() && !FolderModes.single(a).equals(FolderModes.single(b))) {
+            notes.add(a.directory() + " is " + described(a) + ", and " + b.directory() + " " + described(b));
+        }
+        if (a.manifest().path("speed_up").asDouble(1)
+                != b.manifest().path("speed_up").asDouble(1)) {
+            notes.add("the runs differ in 'speed-up', which multiplies traffic and other rates per second");
+        }
+        if (!defaults(a).equals(defaults(b))) {
+            notes.add("only one run has a node's defaults; set 'protocol.defaults' alike in both");
+        }
+        return notes;
+    }
+
+    private static String described(ResultFolder folder) {
+        return FolderModes.isRecording(folder) ? "a recording of real nodes" : "in mode " + FolderModes.single(folder);
+    }
+
+    private static String defaults(ResultFolder folder) {
+        return folder.manifest().path("protocol_defaults").asString("simulator");
+    }
+
+    /** Returns the values of one mode without that axis, or all values if the mode is empty. */
+    static <V> Map<Treatment, V> only(String mode, Map<Treatment, V> values) {
+        if (mode.isEmpty()) {
+            return values;
+        }
+        Map<Treatment, V> chosen = new LinkedHashMap<>();
+        values.forEach((treatment, value) -> {
+            if (FolderModes.of(treatment).equals(mode)) {
+                chosen.put(FolderModes.without(treatment), value);
+            }
+        });
+        return chosen;
+    }
+}

@@ -1,0 +1,48 @@
+package egoist.sim.report.html;
+
+import static egoist.sim.report.html.ReportData.number;
+
+import egoist.sim.report.Interval;
+import egoist.sim.report.internal.ModeTables;
+import egoist.sim.report.results.internal.ModeSummary;
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the data of the report's table of modes. */
+final class ModeData {
+    private ModeData() {}
+
+    static Map<String, Object> of(ModeSummary summary) {
+        List<ModeSummary.Row> rows = summary.main();
+        Map<String, Integer> decimals = ModeTables.decimals(rows);
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("names", summary.modes());
+        data.put(
+                "rows",
+                rows.stream().map(row -> row(row, summary.modes(), decimals)).toList());
+        return data;
+    }
+
+    private static Map<String, Object> row(ModeSummary.Row row, List<String> modes, Map<String, Integer> decimals) {
+        Map<String, Object> map = new LinkedHashMap<>();
+        map.put("policy", row.treatment().policy());
+        map.put("k", row.treatment().degree());
+        map.put("n", row.treatment().peers());
+        map.put("metric", row.treatment().metric());
+        map.put("at", row.treatment().point().values());
+        map.put("figure", row.figure());
+        map.put("title", ModeTables.title(row));
+        map.put("decimals", decimals.getOrDefault(ModeTables.title(row), 0));
+        map.put("values", modes.stream().map(mode -> pair(row.value(mode))).toList());
+        map.put("ratio", pair(row.ratio()));
+        return map;
+    }
+
+    private static List<@Nullable BigDecimal> pair(Interval value) {
+        return Arrays.asList(number(value.mean()), number(value.halfWidth()));
+    }
+}

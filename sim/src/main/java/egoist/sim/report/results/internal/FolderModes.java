@@ -1,0 +1,85 @@
+package egoist.sim.report.results.internal;
+
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.Treatment;
+import egoist.sim.result.ResultColumn;
+import egoist.sim.scenario.Mode;
+import egoist.sim.sweep.Point;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Finds the modes in which the results of a folder were obtained. */
+public final class FolderModes {
+    /** The manifest's field for the mode of a run that has only one. Versions up to 0.3 did not write it. */
+    public static final String FIELD = "mode";
+
+    /** The value of {@link #FIELD} in the recording of a real overlay. */
+    public static final String RECORDED = "recorded";
+
+    private FolderModes() {}
+
+    /** Returns the modes that have results, from the least to the most realistic; empty if mode is not an axis. */
+    public static List<String> swept(ResultFolder folder) {
+        if (!folder.axes().contains(Mode.KEY)) {
+            return List.of();
+        }
+        List<String> found = folder.runs().stream()
+                .map(run -> of(run.treatment()))
+                .distinct()
+                .toList();
+        // A scenario may give the name to an axis of another setting.
+        return Mode.names().containsAll(found)
+                ? Mode.names().stream().filter(found::contains).toList()
+                : List.of();
+    }
+
+    /** Returns the mode of a folder in which it is not an axis. */
+    public static String single(ResultFolder folder) {
+        String written = folder.manifest().path(FIELD).asString("");
+        if (!written.isEmpty()) {
+            return written;
+        }
+        boolean games = new ResultFolder(folder.directory())
+                .runs().stream().anyMatch(run -> !Double.isNaN(run.value(ResultColumn.UNCONVERGED)));
+        return (games ? Mode.GAME : Mode.PROTOCOL).toString();
+    }
+
+    public static boolean isRecording(ResultFolder folder) {
+        return folder.manifest().path(FIELD).asString("").equals(RECORDED);
+    }
+
+    /** Returns a treatment's value on the axis of the modes; empty if there is no such axis. */
+    public static String of(Treatment treatment) {
+        return treatment.point().values().getOrDefault(Mode.KEY, "");
+    }
+
+    public static Point without(Point point) {
+        Map<String, String> values = new LinkedHashMap<>(point.values());
+        values.remove(Mode.KEY);
+        return new Point(values);
+    }
+
+    public static Treatment without(Treatment treatment) {
+        return at(treatment, FolderModes::without);
+    }
+
+    /** Returns the same treatment in another mode. */
+    public static Treatment in(String mode, Treatment treatment) {
+        return at(treatment, point -> {
+            Map<String, String> values = new LinkedHashMap<>(point.values());
+            values.put(Mode.KEY, mode);
+            return new Point(values);
+        });
+    }
+
+    private static Treatment at(Treatment treatment, Function<Point, Point> change) {
+        return new Treatment(
+                treatment.policy(),
+                treatment.degree(),
+                treatment.peers(),
+                treatment.metric(),
+                change.apply(treatment.point()));
+    }
+}

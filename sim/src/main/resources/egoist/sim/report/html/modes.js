@@ -1,0 +1,27 @@
+/* The modes side by side, for the chosen setting. */
+/* global byId, data, even, make, policyOf, swatch */
+/* exported showModes */
+
+/** Returns the cells of a mean and its interval. */
+function intervalCells([mean, half], decimals) {
+  return [make('td', {}, even(mean, decimals)), make('td', { class: 'half' }, half === null ? '' : '± ' + even(half, decimals))];
+}
+
+function showModes(chosen) {
+  const { names } = data.modes;
+  const at = (data.summary.find(row => row.point === chosen.point) || { at: {} }).at;
+  const rows = data.modes.rows.filter(row => ['metric', 'n', 'k'].every(key => row[key] === chosen[key])
+    && Object.entries(row.at).every(([name, value]) => at[name] === value));
+  byId('modes').hidden = !rows.length;
+  if (!rows.length) return;
+  const ratio = names.at(-1) + ' / ' + names.at(-2);
+  const heads = [make('th', { scope: 'col' }, 'policy'), ...[...names, ratio].map(name => make('th', { scope: 'col', colspan: 2 }, name))];
+  const bodies = [...new Set(rows.map(row => row.title))].map(title => make('tbody', {},
+    make('tr', { class: 'heading' }, make('th', { scope: 'rowgroup' }, title), make('td', { colspan: 2 * names.length + 2 })),
+    ...rows.filter(row => row.title === title).map(row => make('tr', {},
+      make('th', { scope: 'row' }, swatch(policyOf(row.policy)), row.policy),
+      ...row.values.flatMap(value => intervalCells(value, row.decimals)), ...intervalCells(row.ratio, 3)))));
+  byId('mode-table').replaceChildren(make('table', {}, make('thead', {}, make('tr', {}, ...heads)), ...bodies));
+  byId('mode-note').textContent = 'With ' + chosen.n + ' peers and k = ' + chosen.k + '. Means over the seeds ± half the 95 % confidence interval. '
+    + ratio + ' is paired, seed by seed, in the same network; 1 means that the two agree. modes.csv has every figure and measure.';
+}

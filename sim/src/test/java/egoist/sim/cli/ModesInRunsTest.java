@@ -1,0 +1,162 @@
+package egoist.sim.cli;
+
+import static egoist.sim.cli.Run.egoist;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import egoist.sim.check.Assertion;
+import egoist.sim.experiment.ExperimentRunner;
+import egoist.sim.report.Findings;
+import egoist.sim.report.results.ResultFolder;
+import egoist.sim.report.results.internal.ModeSummary;
+import egoist.sim.run.Engine;
+import egoist.sim.scenario.Scenario;
+import egoist.sim.scenario.ScenarioReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the commands on a folder with several modes. */
+class ModesInRunsTest {
+    @TempDir
+    private static Path folder;
+
+    private static Path both;
+    private static String printed;
+
+    @BeforeAll
+    static void runBothModes() throws IOException {
+        Files.writeString(folder.resolve("s.yaml"), """
+            mode: [game, protocol]
+            peers: 6
+            k: 2
+            seeds: 2
+            policies: [best-response, k-random]
+            network: {latency: euclidean}
+            game: {epochs: 4}
+            duration: 3m
+            warmup: 1m
+            """);
+        both = folder.resolve("both");
+        printed = run("both").out();
+    }
+
+    private static Run run(String out, String... more) {
+        Stream<String> start = Stream.of("run", folder.resolve("s.yaml").toString(), "-q", "--out", path(out));
+        return egoist(Stream.concat(start, Stream.of(more)).toArray(String[]::new))
+                .expect(0);
+    }
+
+    private static String path(String name) {
+        return folder.resolve(name).toString();
+    }
+
+    private static double cost(List<String> runs, String mode, int seed) {
+        return runs.stream()
+                .filter(line -> line.startsWith("k-random,2,6,delay," + seed + ",") && line.contains("," + mode + ","))
+                .mapToDouble(line -> Double.parseDouble(line.split(",", -1)[5]))
+                .sum();
+    }
+
+    @Test
+    void theRatioIsPairedBySeed() throws IOException {
+        List<String> runs = Files.readAllLines(both.resolve("runs.csv"));
+        double first = cost(runs, "protocol", 0) / cost(runs, "game", 0);
+        double second = cost(runs, "protocol", 1) / cost(runs, "game", 1);
+        String[] row = Files.readAllLines(both.resolve("modes.csv")).stream()
+                .filter(line -> line.startsWith("k-random,2,6,delay,cost,"))
+                .findFirst()
+                .orElseThrow()
+                .split(",", -1);
+        assertEquals(List.of("protocol", "game", "2"), List.of(row).subList(11, 14));
+        assertEquals((first + second) / 2, Double.parseDouble(row[14]), 1e-6);
+        // Student's t for one degree of freedom is 12.7062.
+        assertEquals(12.7062 * Math.abs(first - second) / 2, Double.parseDouble(row[15]), 1e-4);
+        assertTrue(printed.contains("protocol / game"), printed);
+        assertTrue(Files.readString(both.resolve("report.html")).contains("\"names\":[\"game\",\"protocol\"]"));
+    }
+
+    @Test
+    void aModeGivesTheSameResultsAloneAndIsComparedWithItself() {
+        run("alone", "--set", "mode=protocol");
+        assertFalse(Files.exists(folder.resolve("alone/modes.csv")));
+        Run compared = egoist("compare", path("both"), path("alone"), "--format", "csv")
+                .expect(0);
+        assertEquals(
+                2,
+                compared.out()
+                        .lines()
+                        .filter(line -> line.matches(".*,2,[0-9.]+,[0-9.]+,0,0,0,.*"))
+                        .count(),
+                compared.out());
+        assertTrue(compared.err().contains("only mode protocol is compared"), compared.err());
+        Run modes = egoist("compare", path("both"), "--against", "game", "--tolerance", "10")
+                .expect(0);
+        assertTrue(modes.out().contains("k-random (mode = protocol)"), modes.out());
+    }
+
+    @Test
+    void shardsMergeToTheSameComparison() throws IOException {
+        run("part-1", "--shard", "1/2");
+        run("part-2", "--shard", "2/2");
+        Run merged = egoist("merge", path("part-1"), path("part-2"), "--out", path("merged"))
+                .expect(0);
+        assertEquals(-1, Files.mismatch(both.resolve("modes.csv"), folder.resolve("merged/modes.csv")));
+        assertTrue(merged.out().contains("protocol / game"));
+    }
+
+    private static List<String> outcomes(ResultFolder results, String assertions) {
+        Scenario scenario = Objects.requireNonNull(new ScenarioReader()
+                .read(folder.resolve("s.yaml"), List.of("assert=\"" + assertions + "\""))
+                .value());
+        return Findings.check(scenario, results.summary(), List.of(), List.of(), ModeSummary.of(results)).stream()
+                .map(Assertion.Outcome::toString)
+                .map(text -> text.substring(0, 1))
+                .toList();
+    }
+
+    @Test
+    void assertionsSelectAndCompareModes() throws IOException {
+        String assertions = "bits.k-random > 0\\nbits.k-random > 0 where mode != game\\n"
+                + "live-ratio(cost).best-response < 1.5\\nlive-ratio(cost).best-response < 0.5";
+        assertEquals(List.of("✗", "✓", "-", "-"), outcomes(new ResultFolder(both), assertions));
+        Path renamed = Files.createDirectory(folder.resolve("renamed"));
+        for (String file : List.of("manifest.json", "runs.csv", "summary.csv")) {
+            Files.writeString(
+                    renamed.resolve(file), Files.readString(both.resolve(file)).replace(",protocol,", ",live,"));
+        }
+        assertEquals(List.of("✗", "✓", "✓", "✗"), outcomes(new ResultFolder(renamed), assertions));
+    }
+
+    @Test
+    void aClusterRefusesLiveCells() {
+        Engine cluster = new Engine() {
+            @Override
+            public String place() {
+                return "elsewhere";
+            }
+
+            @Override
+            public boolean isLocal() {
+                return false;
+            }
+
+            @Override
+            public boolean run(Work work, ExperimentRunner.Listener listener) {
+                throw new AssertionError("no cell may run");
+            }
+
+            @Override
+            public void stop() {}
+        };
+        Run refused = egoist(cluster, "run", path("s.yaml"), "--set", "mode=protocol,live", "--out", path("far"));
+        assertTrue(refused.expect(2).err().contains("--only 'mode != live'"), refused.err());
+    }
+}
